@@ -65,7 +65,6 @@ export default {
     partial: 'Só é mostrado o que os seus papéis incluem.',
     away: 'Não foi possível contatar o servidor. Tentando de novo…',
     revision: (revision) => `Revisão ${number(revision)}`,
-      (since > 0 ? ` · ${plural(since, 'alteração', 'alterações')} desde então` : ''),
     did: ({ by: name, keys: count, deleted }) =>
       `${name ?? 'Alguém'} ${deleted === count ? 'excluiu' : 'alterou'} ${keys(count)}`,
     large: ({ by: name, keys: count, deleted, prefix }) =>
