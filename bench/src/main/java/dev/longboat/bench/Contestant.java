@@ -1,5 +1,7 @@
 package dev.longboat.bench;
 
+import java.nio.file.Path;
+
 /// A product that takes part in an experiment, through one of its doors. Immutable.
 ///
 /// @param door empty for the usual one
@@ -11,12 +13,15 @@ record Contestant(Product product, String door) {
         }
     }
 
-    /// Reads a text such as `longboat` or `longboat/session`.
+    /// Reads a text such as `longboat` or `longboat/session`. A text such as
+    /// `old=../old/bin/lbserver` gives a name to the server of another build.
     ///
     /// @throws IllegalArgumentException when there is no such product, or it has no such door
     static Contestant parse(String text) {
-        String[] parts = text.split("/", 2);
-        return new Contestant(Product.named(parts[0]), parts.length < 2 ? "" : parts[1]);
+        String[] sides = text.split("=", 2);
+        String[] parts = sides[0].split("/", 2);
+        Product product = sides.length < 2 ? Product.named(parts[0]) : Product.server(parts[0], Path.of(sides[1]));
+        return new Contestant(product, parts.length < 2 ? "" : parts[1]);
     }
 
     /// Returns a text such as `longboat/session`.

@@ -54,15 +54,7 @@ record Product(
     private static final Duration START_MAX = Duration.ofMinutes(10);
 
     static final List<Product> ALL = List.of(
-            new Product(
-                    "longboat",
-                    List.of("", "session", "basic"),
-                    new Loading("session", 4, 1024),
-                    () -> "lbserver with defaults; an answered write is synced; our client, one connection for each"
-                            + " client. session: a pipelined stream. basic: keyvalue.KeyValue by bare stubs",
-                    Optional::empty,
-                    (directory, workload) -> ServerProcess.start(
-                            ServerSettings.below(Files.createDirectories(directory)), firstKey(workload))),
+            server("longboat", ServerSettings.ours()),
             new Product(
                     "longboat-secure",
                     List.of("", "session"),
@@ -100,6 +92,20 @@ record Product(
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("no system is named '" + name + "'; there are "
                         + ALL.stream().map(Product::name).collect(Collectors.joining(", "))));
+    }
+
+    /// Returns our server, from this build or from another one.
+    static Product server(String name, Path launcher) {
+        return new Product(
+                name,
+                List.of("", "session", "basic"),
+                new Loading("session", 4, 1024),
+                () -> "lbserver with defaults; an answered write is synced; our client, one connection for each"
+                        + " client. session: a pipelined stream. basic: keyvalue.KeyValue by bare stubs",
+                Optional::empty,
+                (directory, workload) -> ServerProcess.start(
+                        ServerSettings.below(Files.createDirectories(directory)).launcher(launcher),
+                        firstKey(workload)));
     }
 
     private static Product peer(Peer peer) {
