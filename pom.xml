@@ -25,6 +25,7 @@
     <module>api</module>
     <module>rows</module>
     <module>manifest</module>
+    <module>backup</module>
     <module>engine</module>
     <module>lz4</module>
     <module>zstd</module>
@@ -125,6 +126,7 @@
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-rows</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-manifest</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.longboat</groupId><artifactId>longboat-backup</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-engine</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-lz4</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-zstd</artifactId><version>${project.version}</version></dependency>

@@ -12,6 +12,7 @@
   <description>lbclient.</description>
 
   <dependencies>
+    <dependency><groupId>dev.longboat</groupId><artifactId>longboat-backup</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-engine</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-client</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-certs</artifactId></dependency>

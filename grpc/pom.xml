@@ -12,6 +12,7 @@
   <description>The native door longboat.v1.</description>
 
   <dependencies>
+    <dependency><groupId>dev.longboat</groupId><artifactId>longboat-backup</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-engine</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-access</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-survey</artifactId></dependency>

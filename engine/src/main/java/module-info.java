@@ -1,6 +1,7 @@
 /// The embeddable store.
 module dev.longboat.engine {
     requires transitive dev.longboat.api;
+    requires transitive dev.longboat.backup;
     requires transitive dev.longboat.disk;
     requires dev.longboat.journal;
     requires dev.longboat.table;

@@ -22,10 +22,10 @@ import dev.longboat.api.Transaction;
 import dev.longboat.api.Undone;
 import dev.longboat.api.View;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.backup.Image;
 import dev.longboat.engine.Caller;
 import dev.longboat.engine.Scrub;
 import dev.longboat.engine.Store;
-import dev.longboat.engine.StoreImage;
 import dev.longboat.engine.Upload;
 import dev.longboat.engine.Watch;
 import java.time.Duration;
@@ -423,7 +423,7 @@ public final class GuardedStore {
     }
 
     /// See [Store#image].
-    public StoreImage image() {
+    public Image image() {
         requireOnAll(Right.ADMIN, "copy the whole store");
         notes.accept("backup", "of the whole store");
         return store.image();

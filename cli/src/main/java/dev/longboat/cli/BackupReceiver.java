@@ -1,11 +1,11 @@
 package dev.longboat.cli;
 
 import dev.longboat.api.ScrubFinding;
+import dev.longboat.backup.BackupDirectory;
+import dev.longboat.backup.BackupPart;
 import dev.longboat.client.BackupSink;
 import dev.longboat.client.Progress;
 import dev.longboat.client.ScrubReport;
-import dev.longboat.engine.BackupDirectory;
-import dev.longboat.engine.BackupPart;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.longboat.cli;
 
-import dev.longboat.engine.BackupCatalogue;
-import dev.longboat.engine.BackupDirectory;
+import dev.longboat.backup.BackupCatalogue;
+import dev.longboat.backup.BackupDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package dev.longboat.cli;
 
-import dev.longboat.engine.Restored;
+import dev.longboat.backup.Restored;
 import dev.longboat.engine.StoreRestore;
 import java.io.IOException;
 import java.nio.file.Path;

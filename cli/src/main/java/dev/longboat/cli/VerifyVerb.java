@@ -2,8 +2,8 @@ package dev.longboat.cli;
 
 import dev.longboat.api.Finding;
 import dev.longboat.api.StoreReport;
-import dev.longboat.engine.BackupCatalogue;
-import dev.longboat.engine.BackupCheck;
+import dev.longboat.backup.BackupCatalogue;
+import dev.longboat.backup.FinishedBackup;
 import dev.longboat.engine.StoreVerifier;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -36,7 +36,7 @@ final class VerifyVerb implements LocalVerb {
         if (backup == null || data != null) {
             throw new UsageException("give either --data or --backup");
         }
-        BackupCatalogue catalogue = BackupCheck.verify(backup);
+        BackupCatalogue catalogue = FinishedBackup.at(backup).verify();
         boolean sound = catalogue.damaged().isEmpty();
         Facts facts = new Facts()
                 .said("verdict", verdict(sound))

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
-import dev.longboat.engine.BackupDirectory;
-import dev.longboat.engine.BackupPart;
-import dev.longboat.engine.BackupSource;
+import dev.longboat.backup.BackupDirectory;
+import dev.longboat.backup.BackupPart;
+import dev.longboat.backup.BackupSource;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.engine.StoreRestore;
 import dev.longboat.grpc.RefusedException;

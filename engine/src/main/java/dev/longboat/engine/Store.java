@@ -28,6 +28,12 @@ import dev.longboat.api.Transaction;
 import dev.longboat.api.Undone;
 import dev.longboat.api.View;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.backup.BackupCatalogue;
+import dev.longboat.backup.BackupDirectory;
+import dev.longboat.backup.BackupSource;
+import dev.longboat.backup.Checkpoint;
+import dev.longboat.backup.CheckpointWriter;
+import dev.longboat.backup.Image;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -292,12 +298,7 @@ public final class Store implements AutoCloseable {
 
     /// Makes a range exactly what it was at an earlier revision; see [#revert(Revert, String)].
     public Reverted revert(KeyRange range, long revision) {
-        return revert(range, revision, "");
-    }
-
-    /// Like [#revert(KeyRange, long)], with the name of who does it, as in [Transaction#author].
-    public Reverted revert(KeyRange range, long revision, String author) {
-        return revert(Revert.to(range, revision), author);
+        return revert(Revert.to(range, revision), "");
     }
 
     /// Brings keys back to what they were at an earlier revision, all of them in one new revision.
@@ -508,8 +509,9 @@ public final class Store implements AutoCloseable {
     ///     file system
     /// @throws ResourceExhaustedException when the disk is full
     public Checkpoint checkpoint(Path directory) {
-        checkOpen();
-        return CheckpointWriter.write(this, directory);
+        try (Image image = image()) {
+            return CheckpointWriter.write(image, ports.renewed(parts.directory().identity()), ports.disk(), directory);
+        }
     }
 
     /// Makes or updates a backup of the store as it is now, in a directory on any file system.
@@ -540,13 +542,10 @@ public final class Store implements AutoCloseable {
     }
 
     /// Returns the files of the store as they are now. They are kept until the image is closed.
-    /// Backups are made from it.
-    ///
-    /// The newest changes are only in the journal and in memory. If they are damaged in the
-    /// journal, they are first written from memory to a table.
+    /// If the newest changes are damaged in the journal, they first go from memory to a table.
     ///
     /// @throws dev.longboat.api.CorruptionException when a file that all copies need cannot be read
-    public StoreImage image() {
+    public Image image() {
         checkOpen();
         return StoreImage.of(parts, segmentBytes);
     }

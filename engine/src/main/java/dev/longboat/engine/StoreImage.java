@@ -1,6 +1,8 @@
 package dev.longboat.engine;
 
 import dev.longboat.api.ScrubFinding;
+import dev.longboat.backup.Image;
+import dev.longboat.backup.ImageFile;
 import dev.longboat.disk.DataDirectory;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;
@@ -49,7 +51,7 @@ import org.jspecify.annotations.Nullable;
 /// a crash left.
 ///
 /// Confined to one thread at a time. Lifetime: keeps the store's files until it is closed.
-public final class StoreImage implements AutoCloseable {
+final class StoreImage implements Image {
     private static final String MANIFEST = ManifestFile.nameOf(1);
 
     private final OpenStore store;
@@ -167,28 +169,22 @@ public final class StoreImage implements AutoCloseable {
         return store.directory().disk();
     }
 
-    /// The id of the store.
+    @Override
     public UUID id() {
         return store.directory().identity().store();
     }
 
-    /// The revision of the newest change in the image.
+    @Override
     public long revision() {
         return revision;
     }
 
-    /// The files of the image, each once. The manifest, which says which files are live, comes
-    /// last.
+    @Override
     public List<ImageFile> files() {
         return List.copyOf(files);
     }
 
-    /// Fills a buffer with the bytes of a file from `offset` on. The range must not go beyond the
-    /// end of the file. Blocks that the disk can no longer read are filled with zeros, and recorded
-    /// as damage.
-    ///
-    /// @return what is damaged because of such a block; empty when there was none
-    /// @throws dev.longboat.api.CorruptionException when the file is missing
+    @Override
     public Optional<ScrubFinding> read(ImageFile file, long offset, ByteBuffer target) {
         if (offset < 0 || offset + target.remaining() > file.bytes()) {
             throw new IllegalArgumentException(file + " has no bytes at " + offset + " +" + target.remaining());
@@ -255,12 +251,7 @@ public final class StoreImage implements AutoCloseable {
         }
     }
 
-    /// Checks a part of a file against the file's own checksums. Damage is recorded among the
-    /// findings of the scrub.
-    ///
-    /// @param from where the part begins: at 0, or where an earlier image ended
-    /// @param to where it ends: at the end of the file, or where an earlier image ended
-    /// @return what is damaged; empty when every byte is as it was written
+    @Override
     public Optional<ScrubFinding> damageIn(ImageFile file, long from, long to) {
         try {
             return UnreadableException.unlessDamaged(() -> {
@@ -281,8 +272,8 @@ public final class StoreImage implements AutoCloseable {
         return store.damaged().addIfNew(file.name(), met, keys);
     }
 
-    /// Whether damage of a file is known without reading it. What is made for the image is whole.
-    boolean isKnownAsDamaged(ImageFile file) {
+    @Override
+    public boolean isKnownAsDamaged(ImageFile file) {
         return file.kind() != ImageFile.Kind.MADE
                 && store.damaged().of(file.name()).isPresent();
     }
@@ -320,7 +311,6 @@ public final class StoreImage implements AutoCloseable {
                 .orElseThrow();
     }
 
-    /// Releases the store's files.
     @Override
     public void close() {
         try {

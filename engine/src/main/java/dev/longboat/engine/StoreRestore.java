@@ -5,26 +5,24 @@ import dev.longboat.api.CorruptionException;
 import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.StoreFormatException;
+import dev.longboat.backup.BackupCatalogue;
+import dev.longboat.backup.FinishedBackup;
+import dev.longboat.backup.Restored;
+import dev.longboat.backup.StagedDirectory;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.DataDirectory;
 import dev.longboat.disk.Disk;
-import dev.longboat.disk.DiskFile;
 import dev.longboat.disk.DiskFullException;
-import dev.longboat.disk.ForeignFormatException;
 import dev.longboat.disk.Identity;
 import dev.longboat.disk.LinuxDisk;
 import dev.longboat.disk.Randomness;
-import dev.longboat.disk.SyncKind;
 import dev.longboat.manifest.Manifest;
 import dev.longboat.manifest.ManifestEdit;
 import dev.longboat.manifest.ManifestState;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.function.LongUnaryOperator;
-import java.util.zip.CRC32C;
 
 /// Makes a store from a backup.
 ///
@@ -62,18 +60,15 @@ public final class StoreRestore {
     private static final StoreOptions OPTIONS =
             StoreOptions.builder().memoryBytes(64 << 20).ballastBytes(0).build();
 
-    private static final int COPY_BYTES = 1 << 20;
-
-    private final Disk backup;
+    private final FinishedBackup backup;
     private final BackupCatalogue catalogue;
     private final StagedDirectory staged;
     private final StorePorts ports;
     private final StoreOptions options;
 
-    private StoreRestore(
-            Disk backup, BackupCatalogue catalogue, StagedDirectory staged, StorePorts ports, StoreOptions options) {
+    private StoreRestore(FinishedBackup backup, StagedDirectory staged, StorePorts ports, StoreOptions options) {
         this.backup = backup;
-        this.catalogue = catalogue;
+        this.catalogue = backup.catalogue();
         this.staged = staged;
         this.ports = new StorePorts(staged.disk(), ports.clock(), ports.randomness(), false);
         this.options = options;
@@ -111,19 +106,19 @@ public final class StoreRestore {
         }
         LinuxDisk target = LinuxDisk.at(parent);
         try {
-            BackupCatalogue catalogue = catalogue(LinuxDisk.at(from));
+            FinishedBackup backup = FinishedBackup.at(from);
+            BackupCatalogue catalogue = backup.catalogue();
             target.createRoot();
             LinuxDisk volume = LinuxDisk.at(place);
             checkRoom(volume.exists() ? volume : target, catalogue);
             return restore(
-                    LinuxDisk.at(from),
-                    catalogue,
+                    backup,
                     new StorePorts(target, Clock.system(), Randomness.system(), false),
                     place.getFileName().toString(),
                     revisionBump.applyAsLong(catalogue.revision()),
                     OPTIONS);
         } catch (IOException e) {
-            throw failure(e);
+            throw FinishedBackup.failure(e);
         }
     }
 
@@ -152,42 +147,24 @@ public final class StoreRestore {
         }
     }
 
-    /// Reads the catalogue of the backup on a disk.
-    static BackupCatalogue catalogue(Disk backup) throws IOException {
-        try {
-            return BackupDirectory.catalogueOn(backup)
-                    .orElseThrow(() -> new BackupException(
-                            backup + " is no backup, or one that never was finished: it has no CATALOGUE"));
-        } catch (ForeignFormatException e) {
-            throw new StoreFormatException(String.valueOf(e.getMessage()), e);
-        }
-    }
-
     /// Restores a backup on any disk.
     ///
     /// @param ports its disk has the directory of the new store in its root
     /// @param options the options with which the new store is opened once
     static Restored restore(
-            Disk backup,
-            BackupCatalogue catalogue,
-            StorePorts ports,
-            String name,
-            long revisionBump,
-            StoreOptions options) {
+            FinishedBackup backup, StorePorts ports, String name, long revisionBump, StoreOptions options) {
         if (revisionBump < 0) {
             throw new BackupException("the revision moves on by " + revisionBump + ": it never goes back");
         }
         try (StagedDirectory staged = StagedDirectory.begin(ports.disk(), name)) {
-            return new StoreRestore(backup, catalogue, staged, ports, options).restore(revisionBump);
+            return new StoreRestore(backup, staged, ports, options).restore(revisionBump);
         } catch (IOException e) {
-            throw failure(e);
+            throw FinishedBackup.failure(e);
         }
     }
 
     private Restored restore(long revisionBump) throws IOException {
-        for (HeldFile file : catalogue.files()) {
-            copy(file);
-        }
+        backup.copyTo(staged);
         Identity old = DataDirectory.identityOn(staged.disk())
                 .orElseThrow(() -> new DamagedFileException(BackupCatalogue.NAME, 0, "it lists no IDENTITY"));
         staged.disk().delete(DataDirectory.IDENTITY);
@@ -200,36 +177,6 @@ public final class StoreRestore {
                 revision,
                 catalogue.files().size(),
                 catalogue.bytes());
-    }
-
-    private void copy(HeldFile file) throws IOException {
-        String place = BackupDirectory.storedName(file);
-        CRC32C crc = new CRC32C();
-        try (DiskFile source = backup.openToRead(place);
-                DiskFile target = staged.create(file.name())) {
-            if (source.size() != file.bytes()) {
-                throw new DamagedFileException(place, source.size(), "it should have " + file.bytes() + " bytes");
-            }
-            ByteBuffer buffer = ByteBuffer.allocate((int) Math.min(COPY_BYTES, file.bytes()));
-            for (long at = 0; at < file.bytes(); at += buffer.limit()) {
-                buffer.clear().limit((int) Math.min(buffer.capacity(), file.bytes() - at));
-                source.readFully(buffer, at);
-                crc.update(buffer.flip());
-                target.writeFully(buffer.rewind(), at);
-            }
-            target.sync(SyncKind.FULL);
-        } catch (NoSuchFileException e) {
-            DamagedFileException missing = new DamagedFileException(place, 0, "the file is missing");
-            missing.initCause(e);
-            throw missing;
-        }
-        if ((int) crc.getValue() != file.crc32c()) {
-            throw new DamagedFileException(
-                    place,
-                    0,
-                    "it sums to " + BackupCatalogue.hex((int) crc.getValue()) + ", the catalogue says "
-                            + BackupCatalogue.hex(file.crc32c()));
-        }
     }
 
     /// Opens the store once, so that all of its changes get into tables. Then writes the higher
@@ -256,23 +203,5 @@ public final class StoreRestore {
                     state.movedOn(revisionBump, ports.clock().wallMillis())));
             return manifest.state().applied().revision();
         }
-    }
-
-    /// Translates a failure of a disk into the exception for callers.
-    static StoreException failure(IOException e) {
-        return switch (e) {
-            case DiskFullException full ->
-                new ResourceExhaustedException(
-                        ResourceExhaustedException.Reason.DISK_FULL,
-                        "no room for the restored store: " + full.getMessage(),
-                        full);
-            case DamagedFileException damaged ->
-                new CorruptionException("the backup is damaged: " + damaged.getMessage(), damaged);
-            case ForeignFormatException foreign ->
-                new StoreFormatException("the backup cannot be read: " + foreign.getMessage(), foreign);
-            case NoSuchFileException missing ->
-                new BackupException("there is no backup: " + missing.getMessage() + " does not exist", missing);
-            default -> new BackupException("the backup could not be read or restored: " + e.getMessage(), e);
-        };
     }
 }

@@ -5,15 +5,14 @@
 /// a key is a `Change`. It is written to the journal as an effect in an entry, and becomes a row in
 /// a [Memtable] and later in a table. The `Manifest` lists the live files, and a [TableSet] is what
 /// can be read at one moment. The [Committer] makes entries and appends them to the [EntryLog], and
-/// a [Replicator] commits them. A [StoreImage] holds the files of one revision for a [Checkpoint]
-/// or a [BackupDirectory], from which [StoreRestore] makes a store. The [ChangeFeed] wakes a
+/// a [Replicator] commits them. A [StoreImage] holds the files of one revision for a `Checkpoint`
+/// or a `BackupDirectory`, from which [StoreRestore] makes a store. The [ChangeFeed] wakes a
 /// [Watch]. A `ValueCompression` makes values shorter on disk. A `Lease` ends its keys when the
 /// [Lessor] says so. A `Draft` is a transaction that is too large for an entry. [Scrub],
 /// [StoreVerifier] and [StoreDoctor] look for damage. Nouns without a link are types of the rooms
-/// `api`, `rows` and `manifest`.
+/// `api`, `rows`, `manifest` and `backup`.
 ///
-/// **Files.** Those of a backup, described in `docs/formats/backup.md`. The files of a store belong
-/// to the rooms `disk`, `journal`, `table` and `manifest`.
+/// **Files.** Those of a store belong to the rooms `disk`, `journal`, `table` and `manifest`.
 ///
 /// **Threads.** `store-journal` evaluates, appends and applies; `store-flush` flushes;
 /// `store-compaction` merges and gives space back; `store-leases` ends leases; `store-scrub` looks
@@ -34,7 +33,6 @@
 /// - E8. What a read sees does not depend on flushes and merges: all of them follow one `Reach`.
 /// - E9. A segment is deleted only when nothing that can be read, now or after a crash, refers to
 ///   it.
-/// - E10. A copy of a store gets its name only when all of it is durable.
 /// - E11. A sweep reaches every key of a range, in batches of limited size. Neither memory nor an
 ///   entry grows with the range.
 /// - E12. A watch reports every change that can be seen once, in whole revisions and in order, and
@@ -68,8 +66,7 @@
 ///   ChangeTally, Authors, StoreHealth, EntryDump.
 /// - Reading: ScanCursor, FetchingCursor, KnownKeys, HistoryCursor, Leap, ValueReader,
 ///   ValueStream, TimeIndex, LargeChanges, ActivityReader, RangeFigures, HistorySample, RowPlaces,
-///   RevisionScan, StoredValue,
-///   Cancellation.
+///   RevisionScan, StoredValue, Cancellation.
 /// - Memtables and tables: Memtable, MemtableCursor, MemtableLimit, MemoryBudget, TableSet,
 ///   SortedRun, RunCursor, LiveTable, ReleasedTables, TableFiles, TableOutput, TablePreload,
 ///   Compressor.
@@ -80,9 +77,7 @@
 /// - Times to live: Leases, LeaseEvaluation, Lessor, LessorDriver, Revocations.
 /// - Watches: Watch, WatchReader, ChangeFeed, RecentChanges, ChangedKeys, QuietFollowers,
 ///   Follower, CatchUp.
-/// - Copies: StoreImage, ImageFile, Checkpoint, CheckpointWriter, StagedDirectory,
-///   StoreRestore, Restored, BackupDirectory, BackupCatalogue, BackupCheck, BackupPart,
-///   BackupSource, HeldFile, IncomingFile, StoredFile.
+/// - Copies: StoreImage, StoreRestore.
 /// - Damage: Scrub, ScrubDriver, ScrubPass, ReadingDisk, ValueCheck, DamagedFiles,
 ///   StoreVerifier, StoreDoctor, StoreExamination, JournalExamination, StoreDump, Failures,
 ///   UnreadableException.

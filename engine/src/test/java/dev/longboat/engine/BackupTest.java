@@ -11,6 +11,13 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.api.StoreFormatException;
 import dev.longboat.api.View;
+import dev.longboat.backup.BackupCatalogue;
+import dev.longboat.backup.BackupDirectory;
+import dev.longboat.backup.BackupPart;
+import dev.longboat.backup.BackupSource;
+import dev.longboat.backup.FinishedBackup;
+import dev.longboat.backup.HeldFile;
+import dev.longboat.backup.Restored;
 import dev.longboat.disk.DataDirectory;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.Subtree;
@@ -66,8 +73,7 @@ final class BackupTest {
 
     private static Restored restore(Disk backup, Disk target) throws IOException {
         return StoreRestore.restore(
-                backup,
-                StoreRestore.catalogue(backup),
+                FinishedBackup.on(backup),
                 new StorePorts(target, new SimClock(5), new SimRandomness(5), false),
                 "restored",
                 BUMP,
@@ -201,7 +207,7 @@ final class BackupTest {
     }
 
     /// Cuts the power of the backup's disk at every call of a second backup. What is left must be
-    /// the first or the second backup, complete (E10), and it must be possible to repeat the
+    /// the first or the second backup, complete (BK1), and it must be possible to repeat the
     /// backup.
     @Test
     void cutAnywhere_leavesTheOldBackupOrTheNew() throws IOException {

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /// Cuts the power before, during and after every call that a checkpoint makes to its disk, and
 /// every call of the store for a while after it. There must be a complete checkpoint under its name
-/// or none, a checkpoint that was answered must stay (E10), and the store must lose nothing.
+/// or none, a checkpoint that was answered must stay (BK1), and the store must lose nothing.
 final class CheckpointCrashTest {
     /// Mistakes in how a checkpoint uses its disk. Each must be found.
     enum Bug {

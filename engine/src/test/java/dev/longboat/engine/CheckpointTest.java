@@ -10,6 +10,7 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.Order;
 import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.api.View;
+import dev.longboat.backup.Checkpoint;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;
 import dev.longboat.disk.Subtree;
@@ -108,8 +109,7 @@ final class CheckpointTest {
             CopiedStore.checkpoint(store, disk);
         }
         try (Store copy = CopiedStore.open(disk, CopiedStore.COPY)) {
-            CheckpointWriter.write(
-                    copy, disk, "second", (file, link) -> disk.link(CopiedStore.COPY + "/" + file, link));
+            CopiedStore.checkpoint(copy, disk, CopiedStore.COPY, "second");
             assertTold(disk, "second", CopiedStore.told(copy));
         }
     }

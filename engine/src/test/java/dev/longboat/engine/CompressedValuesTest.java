@@ -19,6 +19,10 @@ import dev.longboat.api.Retention;
 import dev.longboat.api.StoreSettings;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.Value;
+import dev.longboat.backup.BackupDirectory;
+import dev.longboat.backup.BackupPart;
+import dev.longboat.backup.BackupSource;
+import dev.longboat.backup.FinishedBackup;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;
 import dev.longboat.disk.Subtree;
@@ -403,7 +407,7 @@ final class CompressedValuesTest {
             }
         }
         StorePorts ports = new StorePorts(target, new SimClock(5), new SimRandomness(5), false);
-        StoreRestore.restore(backup, StoreRestore.catalogue(backup), ports, "restored", 10, PLAIN);
+        StoreRestore.restore(FinishedBackup.on(backup), ports, "restored", 10, PLAIN);
         for (Subtree copy : List.of(new Subtree(disk, CopiedStore.COPY), new Subtree(target, "restored"))) {
             assertThat(features(copy)).isEqualTo(ManifestState.COMPRESSED_VALUES);
             try (Store store = open(copy, PLAIN)) {

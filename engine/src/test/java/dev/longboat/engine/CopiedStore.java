@@ -4,7 +4,11 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
+import dev.longboat.backup.Checkpoint;
+import dev.longboat.backup.CheckpointWriter;
+import dev.longboat.backup.Image;
 import dev.longboat.disk.Disk;
+import dev.longboat.disk.Identity;
 import dev.longboat.disk.Subtree;
 import dev.longboat.testkit.SimDisk;
 import java.io.IOException;
@@ -51,7 +55,16 @@ final class CopiedStore {
     }
 
     static Checkpoint checkpoint(Store store, Disk disk, String name) {
-        return CheckpointWriter.write(store, disk, name, (existing, link) -> disk.link(STORE + "/" + existing, link));
+        return checkpoint(store, disk, STORE, name);
+    }
+
+    /// Makes a checkpoint of the store that lies in the directory `from`.
+    static Checkpoint checkpoint(Store store, Disk disk, String from, String name) {
+        try (Image image = store.image()) {
+            Identity identity = store.ports.renewed(store.parts.directory().identity());
+            return CheckpointWriter.write(
+                    image, identity, disk, name, (file, link) -> disk.link(from + "/" + file, link));
+        }
     }
 
     /// Describes a store: its revision, its number of keys, and everything that a scan shows.

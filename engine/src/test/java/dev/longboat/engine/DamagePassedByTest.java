@@ -12,6 +12,12 @@ import dev.longboat.api.Retention;
 import dev.longboat.api.StoreFormatException;
 import dev.longboat.api.Sweep;
 import dev.longboat.api.Transaction;
+import dev.longboat.backup.BackupCatalogue;
+import dev.longboat.backup.BackupDirectory;
+import dev.longboat.backup.BackupPart;
+import dev.longboat.backup.BackupSource;
+import dev.longboat.backup.FinishedBackup;
+import dev.longboat.backup.Image;
 import dev.longboat.disk.Clock;
 import dev.longboat.journal.JournalFiles;
 import dev.longboat.journal.Pointer;
@@ -352,8 +358,7 @@ final class DamagePassedByTest {
     private static SimDisk restored(SimDisk backup, long revisionBump) throws IOException {
         SimDisk target = new SimDisk();
         StoreRestore.restore(
-                backup,
-                StoreRestore.catalogue(backup),
+                FinishedBackup.on(backup),
                 new StorePorts(target, new SimClock(5), new SimRandomness(5), false),
                 CopiedStore.STORE,
                 revisionBump,
@@ -391,7 +396,7 @@ final class DamagePassedByTest {
             byte[] value = samples.bytes(5000);
             threaded.put(ROTTEN, value);
             flip(running, value);
-            try (StoreImage image = threaded.image()) {
+            try (Image image = threaded.image()) {
                 assertThat(image.revision()).isEqualTo(threaded.revision());
             }
         }

@@ -1,5 +1,6 @@
 package dev.longboat.engine;
 
+import dev.longboat.backup.BackupCatalogue;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.DataDirectory;
 import dev.longboat.disk.ForeignFormatException;

@@ -3,6 +3,8 @@ package dev.longboat.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.api.Key;
+import dev.longboat.backup.BackupSource;
+import dev.longboat.backup.Image;
 import dev.longboat.disk.DiskFile;
 import dev.longboat.disk.SyncKind;
 import dev.longboat.testkit.DelegatingDisk;
@@ -24,7 +26,7 @@ import org.junit.jupiter.api.Test;
 final class ImageWhileWritingTest {
     private static final int KEYS = 60;
 
-    private final AtomicReference<@Nullable CompletableFuture<StoreImage>> taken = new AtomicReference<>();
+    private final AtomicReference<@Nullable CompletableFuture<Image>> taken = new AtomicReference<>();
     private final CompletableFuture<Store> store = new CompletableFuture<>();
 
     private final DelegatingDisk disk = new DelegatingDisk(new SimDisk()) {
@@ -53,7 +55,7 @@ final class ImageWhileWritingTest {
     /// Another thread asks for an image just now. It gets one at once, or, as it should, when the
     /// edit is on the disk.
     private void takeImage() throws IOException {
-        CompletableFuture<StoreImage> image =
+        CompletableFuture<Image> image =
                 CompletableFuture.supplyAsync(() -> store.join().image());
         taken.set(image);
         try {

@@ -143,7 +143,7 @@ final class ModelledStore implements AutoCloseable {
         }
         Reverted foreseen = store.foreseeRevert(range, then);
         StoreModel.Outcome expected = model.revert(range, then, author, List.of(), clock.wallMillis());
-        Reverted done = store.revert(range, then, author);
+        Reverted done = store.revert(Revert.to(range, then), author);
         assertThat(Told.reverted(done)).isEqualTo(expected.told());
         assertThat(foreseen.at(done.revision())).isEqualTo(done);
         answers.update(expected.told().getBytes(StandardCharsets.UTF_8));

@@ -1,6 +1,7 @@
 package dev.longboat.engine;
 
 /// Mistakes in the code of the store, each with the proof that must find it. Immutable.
+
 enum Mutant {
     ENTRY_IS_APPLIED_BEFORE_ITS_SYNC(
             StoreProof.CRASHES, Mutation.dropped("engine.SoloReplicator", "commit", "EntryLog.sync")),
@@ -133,9 +134,9 @@ enum Mutant {
     RESTORED_BYTES_ARE_NOT_SYNCED(
             StoreProof.RESTORES, Mutation.dropped("engine.StoreRestore", "copy", "DiskFile.sync")),
     CHECKPOINT_IS_NAMED_BEFORE_IT_IS_SYNCED(
-            StoreProof.CHECKPOINTS, Mutation.dropped("engine.StagedDirectory", "finish", "Disk.syncDirectory")),
+            StoreProof.CHECKPOINTS, Mutation.dropped("backup.StagedDirectory", "finish", "Disk.syncDirectory")),
     CHECKPOINT_LINKS_A_SEGMENT_THAT_GROWS(
-            StoreProof.CHECKPOINTS, Mutation.replaced("engine.CheckpointWriter", "write", "ImageFile.isShared"));
+            StoreProof.CHECKPOINTS, Mutation.replaced("backup.CheckpointWriter", "write", "ImageFile.isShared"));
 
     private final StoreProof proof;
     private final Mutation mutation;

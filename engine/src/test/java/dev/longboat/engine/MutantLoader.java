@@ -16,6 +16,7 @@ final class MutantLoader extends ClassLoader {
             "dev.longboat.api.",
             "dev.longboat.rows.",
             "dev.longboat.manifest.",
+            "dev.longboat.backup.",
             "dev.longboat.engine.");
 
     private final List<Mutation> mutations;

@@ -1,5 +1,6 @@
 package dev.longboat.engine;
 
+import dev.longboat.backup.ImageFile;
 import dev.longboat.disk.Disk;
 import dev.longboat.journal.Position;
 import dev.longboat.manifest.ManifestState;

@@ -8,6 +8,7 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.LargeChange;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Retention;
+import dev.longboat.api.Revert;
 import dev.longboat.api.Reverted;
 import dev.longboat.api.Transaction;
 import dev.longboat.testkit.Samples;
@@ -72,7 +73,7 @@ final class StoreActivityTest {
             assertThat(large(store)).containsExactly(deleted);
 
             clock.advance(Duration.ofMinutes(1));
-            Reverted back = store.revert(KeyRange.prefix("config/"), commit.revision() - 1, "bob");
+            Reverted back = store.revert(Revert.to(KeyRange.prefix("config/"), commit.revision() - 1), "bob");
             reverted = new LargeChange(back.revision(), clock.wallMillis(), "bob", FOLDER, 26, 0);
             clock.advance(Duration.ofMinutes(1));
             assertThat(large(store)).containsExactly(reverted, deleted);

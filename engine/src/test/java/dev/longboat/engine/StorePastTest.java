@@ -18,6 +18,9 @@ import dev.longboat.api.View;
 import dev.longboat.api.WatchBatch;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.backup.BackupDirectory;
+import dev.longboat.backup.BackupSource;
+import dev.longboat.backup.FinishedBackup;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.DataDirectory;
 import dev.longboat.disk.Disk;
@@ -374,8 +377,7 @@ final class StorePastTest {
     private Disk restoredDisk(SimDisk backup, long bump) throws IOException {
         SimDisk target = new SimDisk();
         StoreRestore.restore(
-                backup,
-                StoreRestore.catalogue(backup),
+                FinishedBackup.on(backup),
                 new StorePorts(target, clock, new SimRandomness(5), false),
                 "restored",
                 bump,
@@ -488,7 +490,8 @@ final class StorePastTest {
 
     private long beyondAll(SimDisk backup) throws IOException {
         SimClock today = new SimClock(1_800_000_000_000L + clock.wallMillis());
-        return StoreRestore.bumpBeyondAll(StoreRestore.catalogue(backup).revision(), today, new SimRandomness(7));
+        return StoreRestore.bumpBeyondAll(
+                FinishedBackup.on(backup).catalogue().revision(), today, new SimRandomness(7));
     }
 
     /// JavaScript and `jq` cannot represent larger integers than 2^53 exactly.

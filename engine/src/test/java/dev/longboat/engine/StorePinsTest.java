@@ -8,6 +8,10 @@ import dev.longboat.api.Operation;
 import dev.longboat.api.Retention;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
+import dev.longboat.backup.BackupDirectory;
+import dev.longboat.backup.BackupPart;
+import dev.longboat.backup.BackupSource;
+import dev.longboat.backup.FinishedBackup;
 import dev.longboat.testkit.Samples;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
@@ -133,8 +137,7 @@ final class StorePinsTest {
             }
         }
         StoreRestore.restore(
-                backup,
-                StoreRestore.catalogue(backup),
+                FinishedBackup.on(backup),
                 new StorePorts(target, new SimClock(5), new SimRandomness(5), false),
                 CopiedStore.STORE,
                 1000,

@@ -180,7 +180,7 @@ final class StoreRevertTest {
             fill(store, 0, 1, "good");
             long then = store.revision();
             fill(store, 0, 2, "bad");
-            store.revert(FOLDER, then, "deploy");
+            store.revert(Revert.to(FOLDER, then), "deploy");
             assertThat(lastAuthors(store)).containsExactly("deploy", "deploy");
         }
         try (Store store = open(StoreOptions.tiny())) {

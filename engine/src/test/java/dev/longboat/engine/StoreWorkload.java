@@ -11,6 +11,7 @@ import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.api.Retention;
+import dev.longboat.api.Revert;
 import dev.longboat.api.Reverted;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.StoreFailedException;
@@ -185,7 +186,7 @@ final class StoreWorkload {
         StoreModel model = promises.model();
         StoreModel.Outcome expected = model.revert(range, then, author, List.of(), clock.wallMillis());
         attempt(expected, () -> {
-            Reverted done = store.revert(range, then, author);
+            Reverted done = store.revert(Revert.to(range, then), author);
             String told = Told.reverted(done);
             if (!told.equals(expected.told())) {
                 promises.fail();

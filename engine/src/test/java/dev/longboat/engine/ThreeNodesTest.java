@@ -6,6 +6,7 @@ import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.NotLeadingException;
+import dev.longboat.api.Revert;
 import dev.longboat.api.StoreSettings;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
@@ -77,7 +78,8 @@ final class ThreeNodesTest {
         String author = RandomHistory.authorOf(then);
         Store store = nodes.leading();
         if (isCommitted(
-                nodes, CompletableFuture.completedFuture(then).thenApply(at -> store.revert(range, at, author)))) {
+                nodes,
+                CompletableFuture.completedFuture(then).thenApply(at -> store.revert(Revert.to(range, at), author)))) {
             model.revert(range, then, author, List.of(), clock.wallMillis());
         }
     }

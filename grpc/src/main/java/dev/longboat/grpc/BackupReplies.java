@@ -2,9 +2,9 @@ package dev.longboat.grpc;
 
 import dev.longboat.access.GuardedStore;
 import dev.longboat.api.ScrubFinding;
-import dev.longboat.engine.BackupPart;
-import dev.longboat.engine.BackupSource;
-import dev.longboat.engine.HeldFile;
+import dev.longboat.backup.BackupPart;
+import dev.longboat.backup.BackupSource;
+import dev.longboat.backup.HeldFile;
 import dev.longboat.proto.v1.BackupBegin;
 import dev.longboat.proto.v1.BackupChunk;
 import dev.longboat.proto.v1.BackupEnd;

@@ -16,7 +16,8 @@ import java.util.regex.Pattern;
 /// This repository: its root directory, and its rooms in the order of the root pom. Immutable.
 record House(Path root, List<String> rooms) {
     /// The rooms that an embedded store consists of. They need nothing but the JDK when they run.
-    static final Set<String> ENGINE_ROOMS = Set.of("disk", "journal", "table", "api", "rows", "manifest", "engine");
+    static final Set<String> ENGINE_ROOMS =
+            Set.of("disk", "journal", "table", "api", "rows", "manifest", "backup", "engine");
 
     /// The rooms that assemble a program. They may write to the terminal, and read configuration,
     /// clocks and files.

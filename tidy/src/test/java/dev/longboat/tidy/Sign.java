@@ -20,7 +20,7 @@ record Sign(Source source) {
 
     private static final List<String> PARTS = List.of("Nouns", "Files", "Threads", "Invariants");
     private static final Pattern FIRST = Pattern.compile("\\A/// \\p{Lu}[^:]*: \\S");
-    private static final Pattern INVARIANT = Pattern.compile("^/// - ([A-Z]\\d+)\\. ", Pattern.MULTILINE);
+    private static final Pattern INVARIANT = Pattern.compile("^/// - ([A-Z]+\\d+)\\. ", Pattern.MULTILINE);
 
     /// Returns a message for everything that is missing or too long.
     List<String> faults() {

@@ -1,6 +1,6 @@
-package dev.longboat.engine;
+package dev.longboat.backup;
 
-/// One file of a [StoreImage]. Immutable.
+/// One file of an [Image]. Immutable.
 ///
 /// @param name the name relative to the root of a data directory, such as `tables/00000042.tbl`
 /// @param bytes how many of its first bytes belong to the image
@@ -20,7 +20,7 @@ public record ImageFile(String name, long bytes, Kind kind) {
     }
 
     /// Whether another directory may share the file.
-    boolean isShared() {
+    public boolean isShared() {
         return kind == Kind.SEGMENT || kind == Kind.TABLE;
     }
 }

@@ -1,4 +1,4 @@
-package dev.longboat.engine;
+package dev.longboat.backup;
 
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;
@@ -62,7 +62,7 @@ record StoredFile(String place, HeldFile held) {
     private static byte[] mark(Disk disk, String place, HeldFile file) throws IOException {
         ByteBuffer mark = ByteBuffer.allocate(Disk.BLOCK_BYTES);
         try (DiskFile open = disk.openToRead(place)) {
-            boolean isTable = file.name().startsWith(TableFiles.DIRECTORY + "/");
+            boolean isTable = file.name().startsWith("tables/");
             open.readFully(mark, isTable ? file.bytes() - Disk.BLOCK_BYTES : 0);
         }
         return mark.array();

@@ -1,4 +1,4 @@
-package dev.longboat.engine;
+package dev.longboat.backup;
 
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.ForeignFormatException;
@@ -37,7 +37,7 @@ import java.util.zip.CRC32C;
 /// @param files the files of the backup, in the order of the image
 /// @param damaged the names of those that were damaged in the store already
 public record BackupCatalogue(UUID store, long revision, long takenMillis, List<HeldFile> files, List<String> damaged) {
-    static final String NAME = "CATALOGUE";
+    public static final String NAME = "CATALOGUE";
 
     /// The format version that this build writes, and the only one that it reads.
     static final int FORMAT_VERSION = 1;
@@ -61,7 +61,8 @@ public record BackupCatalogue(UUID store, long revision, long takenMillis, List<
         return files.stream().mapToLong(HeldFile::bytes).sum();
     }
 
-    byte[] encode() {
+    /// Returns the bytes of the file that holds the catalogue.
+    public byte[] encode() {
         StringBuilder text = new StringBuilder(TITLE);
         text.append("format ").append(FORMAT_VERSION).append('\n');
         text.append("store ").append(store).append('\n');
@@ -80,7 +81,7 @@ public record BackupCatalogue(UUID store, long revision, long takenMillis, List<
     /// @param place the name of the catalogue, for error messages
     /// @throws DamagedFileException when the catalogue is damaged
     /// @throws ForeignFormatException when the bytes are not a catalogue, or have a newer format
-    static BackupCatalogue decode(String place, byte[] bytes) throws IOException {
+    public static BackupCatalogue decode(String place, byte[] bytes) throws IOException {
         String text = new String(bytes, StandardCharsets.ISO_8859_1);
         String body = text.substring(0, Math.max(0, text.length() - SUM_LINE_CHARS));
         if (!text.substring(body.length()).equals(sumLine(body))) {

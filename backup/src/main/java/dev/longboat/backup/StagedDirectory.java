@@ -1,4 +1,4 @@
-package dev.longboat.engine;
+package dev.longboat.backup;
 
 import dev.longboat.api.BackupException;
 import dev.longboat.disk.DataDirectory;
@@ -33,7 +33,7 @@ import java.util.Set;
 ///
 /// If an attempt was cut short, the next one removes what it left under the temporary name.
 /// Confined to one thread. Lifetime: if the directory was not finished, closing removes it.
-final class StagedDirectory implements Closeable {
+public final class StagedDirectory implements Closeable {
     /// The temporary name inside a directory that already exists.
     static final String WITHIN = ".making";
 
@@ -73,7 +73,7 @@ final class StagedDirectory implements Closeable {
     ///
     /// @param parent the disk in whose root the directory will be; this root must exist
     /// @throws BackupException when something other than an empty directory has this name
-    static StagedDirectory begin(Disk parent, String name) throws IOException {
+    public static StagedDirectory begin(Disk parent, String name) throws IOException {
         StagedDirectory staged = new StagedDirectory(parent, name, parent.exists(name));
         if (staged.within) {
             staged.clearPlace();
@@ -124,7 +124,7 @@ final class StagedDirectory implements Closeable {
     }
 
     /// The disk whose root is the temporary directory.
-    Disk disk() {
+    public Disk disk() {
         return disk;
     }
 
@@ -156,7 +156,7 @@ final class StagedDirectory implements Closeable {
     }
 
     /// Makes all names in the directory durable, and then gives it its final name.
-    void finish() throws IOException {
+    public void finish() throws IOException {
         for (String directory : directories) {
             disk.syncDirectory(directory);
         }

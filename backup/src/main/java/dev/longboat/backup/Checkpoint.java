@@ -1,4 +1,4 @@
-package dev.longboat.engine;
+package dev.longboat.backup;
 
 import java.io.IOException;
 import java.util.List;
@@ -21,7 +21,7 @@ public record Checkpoint(
 
     /// Gives a file of the store a second name.
     @FunctionalInterface
-    interface Linking {
+    public interface Linking {
         /// Gives a file a second name, which is not durable yet.
         ///
         /// @param existing the name of the file in the store

@@ -1,4 +1,4 @@
-package dev.longboat.engine;
+package dev.longboat.backup;
 
 import dev.longboat.api.BackupException;
 import dev.longboat.disk.DamagedFileException;

@@ -1,4 +1,4 @@
-package dev.longboat.engine;
+package dev.longboat.backup;
 
 import dev.longboat.api.ScrubFinding;
 import dev.longboat.disk.DataDirectory;
@@ -32,7 +32,7 @@ public final class BackupSource implements AutoCloseable {
     /// The polynomial of CRC32C, its lowest power first.
     private static final int CRC32C_POLYNOMIAL = 0x82f63b78;
 
-    private final StoreImage image;
+    private final Image image;
 
     /// What the receiver has of a finished backup, by the names of the files.
     private final Map<String, HeldFile> held = new HashMap<>();
@@ -65,7 +65,7 @@ public final class BackupSource implements AutoCloseable {
     /// @param image the image to send, which is handed over
     /// @param held what the receiver has; a name may occur twice, once in a finished backup and
     ///     once as what an attempt has left
-    public BackupSource(StoreImage image, List<HeldFile> held) {
+    public BackupSource(Image image, List<HeldFile> held) {
         this.image = image;
         this.files = image.files().iterator();
         held.forEach(each -> (each.listed() ? this.held : left).put(each.name(), each));
@@ -75,7 +75,7 @@ public final class BackupSource implements AutoCloseable {
     }
 
     /// Describes a small file as a finished backup of this store has it.
-    private static HeldFile whole(StoreImage image, ImageFile file) {
+    private static HeldFile whole(Image image, ImageFile file) {
         ByteBuffer bytes = ByteBuffer.allocate((int) file.bytes());
         image.read(file, 0, bytes);
         return new HeldFile(file.name(), file.bytes(), sumOf(bytes.flip()));

@@ -1,4 +1,4 @@
-package dev.longboat.engine;
+package dev.longboat.backup;
 
 import dev.longboat.api.BackupException;
 import dev.longboat.api.CorruptionException;
@@ -97,7 +97,7 @@ public final class BackupDirectory implements Closeable {
     }
 
     /// Opens the root of a disk to receive a backup.
-    static BackupDirectory open(Disk disk, Clock clock) throws IOException {
+    public static BackupDirectory open(Disk disk, Clock clock) throws IOException {
         for (String name : disk.list("")) {
             if (!NAMES.contains(name)) {
                 throw new BackupException(disk + " holds \"" + name
@@ -303,7 +303,7 @@ public final class BackupDirectory implements Closeable {
     }
 
     /// Adds all parts of a backup, and returns its catalogue.
-    BackupCatalogue acceptAll(BackupSource source) {
+    public BackupCatalogue acceptAll(BackupSource source) {
         for (Optional<BackupPart> part = source.next(); part.isPresent(); part = source.next()) {
             accept(part.get());
         }

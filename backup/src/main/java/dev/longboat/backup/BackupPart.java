@@ -1,4 +1,4 @@
-package dev.longboat.engine;
+package dev.longboat.backup;
 
 import dev.longboat.api.ScrubFinding;
 import java.nio.ByteBuffer;

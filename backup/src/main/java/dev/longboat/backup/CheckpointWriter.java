@@ -1,4 +1,4 @@
-package dev.longboat.engine;
+package dev.longboat.backup;
 
 import dev.longboat.api.BackupException;
 import dev.longboat.api.ResourceExhaustedException;
@@ -25,10 +25,10 @@ import java.util.List;
 /// writes to a file that has two names.
 ///
 /// Confined to the thread that calls it.
-final class CheckpointWriter {
+public final class CheckpointWriter {
     private static final int COPY_BYTES = 1 << 20;
 
-    private final StoreImage image;
+    private final Image image;
     private final Identity identity;
     private final StagedDirectory staged;
     private final Checkpoint.Linking linking;
@@ -36,18 +36,21 @@ final class CheckpointWriter {
     private long sharedBytes;
     private long copiedBytes;
 
-    private CheckpointWriter(StoreImage image, Identity identity, StagedDirectory staged, Checkpoint.Linking linking) {
+    private CheckpointWriter(Image image, Identity identity, StagedDirectory staged, Checkpoint.Linking linking) {
         this.image = image;
         this.identity = identity;
         this.staged = staged;
         this.linking = linking;
     }
 
-    /// Writes a checkpoint of a store into a directory on the same file system.
-    static Checkpoint write(Store store, Path directory) {
+    /// Writes a checkpoint into a directory on the file system of the store.
+    ///
+    /// @param identity the identity that the checkpoint gets
+    /// @param source the disk of the store
+    public static Checkpoint write(Image image, Identity identity, Disk source, Path directory) {
         Path place = LinuxDisk.at(directory).root();
         Path parent = place.getParent();
-        if (parent == null || !(store.parts.directory().disk() instanceof LinuxDisk own)) {
+        if (parent == null || !(source instanceof LinuxDisk own)) {
             throw new BackupException("no checkpoint can be made at " + place);
         }
         LinuxDisk target = LinuxDisk.at(parent);
@@ -57,22 +60,15 @@ final class CheckpointWriter {
             throw new BackupException(parent + " cannot be made: " + e.getMessage(), e);
         }
         String name = place.getFileName().toString();
-        return write(store, target, name, (existing, link) -> own.link(existing, target, link));
+        return write(image, identity, target, name, (existing, link) -> own.link(existing, target, link));
     }
 
-    /// Writes a checkpoint of a store.
+    /// Writes a checkpoint on any disk.
     ///
     /// @param parent the disk on which the directory of the checkpoint is made
     /// @param name the name of that directory
-    static Checkpoint write(Store store, Disk parent, String name, Checkpoint.Linking linking) {
-        try (StoreImage image = store.image()) {
-            Identity identity = store.ports.renewed(store.parts.directory().identity()); // It is a node of its own.
-            return write(image, identity, parent, name, linking);
-        }
-    }
-
-    private static Checkpoint write(
-            StoreImage image, Identity identity, Disk parent, String name, Checkpoint.Linking linking) {
+    public static Checkpoint write(
+            Image image, Identity identity, Disk parent, String name, Checkpoint.Linking linking) {
         try (StagedDirectory staged = StagedDirectory.begin(parent, name)) {
             return new CheckpointWriter(image, identity, staged, linking).write();
         } catch (DiskFullException e) {

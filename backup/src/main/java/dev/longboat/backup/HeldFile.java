@@ -1,4 +1,4 @@
-package dev.longboat.engine;
+package dev.longboat.backup;
 
 /// Says how much of a file a backup directory already has, with the checksum of these bytes. When
 /// the sender's file begins with the same bytes, only the rest is sent. Immutable.

@@ -1,0 +1,136 @@
+package dev.longboat.backup;
+
+import dev.longboat.api.BackupException;
+import dev.longboat.api.CorruptionException;
+import dev.longboat.api.ResourceExhaustedException;
+import dev.longboat.api.StoreException;
+import dev.longboat.api.StoreFormatException;
+import dev.longboat.disk.DamagedFileException;
+import dev.longboat.disk.Disk;
+import dev.longboat.disk.DiskFile;
+import dev.longboat.disk.DiskFullException;
+import dev.longboat.disk.ForeignFormatException;
+import dev.longboat.disk.LinuxDisk;
+import dev.longboat.disk.SyncKind;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.zip.CRC32C;
+
+/// A backup that has its catalogue, and can be verified or copied. Neither changes it. Immutable.
+public final class FinishedBackup {
+    private static final int READ_BYTES = 1 << 20;
+
+    /// Takes the bytes of a file as they are read.
+    private interface Taker {
+        void take(ByteBuffer bytes, long offset) throws IOException;
+    }
+
+    private final Disk disk;
+    private final BackupCatalogue catalogue;
+
+    private FinishedBackup(Disk disk, BackupCatalogue catalogue) {
+        this.disk = disk;
+        this.catalogue = catalogue;
+    }
+
+    /// Returns the backup in a directory.
+    ///
+    /// @throws BackupException when the directory holds no backup
+    /// @throws StoreFormatException when the backup has a newer format
+    /// @throws CorruptionException when its catalogue is damaged
+    public static FinishedBackup at(Path directory) {
+        return on(LinuxDisk.at(directory));
+    }
+
+    /// Returns the backup in the root of a disk, or throws what [#at] throws.
+    public static FinishedBackup on(Disk disk) {
+        try {
+            return BackupDirectory.catalogueOn(disk)
+                    .map(catalogue -> new FinishedBackup(disk, catalogue))
+                    .orElseThrow(() -> new BackupException(
+                            disk + " is no backup, or one that never was finished: it has no CATALOGUE"));
+        } catch (ForeignFormatException e) {
+            throw new StoreFormatException(String.valueOf(e.getMessage()), e);
+        } catch (IOException e) {
+            throw failure(e);
+        }
+    }
+
+    /// The list of the backup's files.
+    public BackupCatalogue catalogue() {
+        return catalogue;
+    }
+
+    /// Compares every file with the catalogue, and returns the catalogue.
+    ///
+    /// @throws CorruptionException when a file is missing or damaged
+    public BackupCatalogue verify() {
+        try {
+            for (HeldFile file : catalogue.files()) {
+                read(file, (_, _) -> {});
+            }
+            return catalogue;
+        } catch (IOException e) {
+            throw failure(e);
+        }
+    }
+
+    /// Copies every file durably, under the name that it has in a store.
+    ///
+    /// @throws DamagedFileException when a file is missing or damaged
+    public void copyTo(StagedDirectory staged) throws IOException {
+        for (HeldFile file : catalogue.files()) {
+            try (DiskFile target = staged.create(file.name())) {
+                read(file, target::writeFully);
+                target.sync(SyncKind.FULL);
+            }
+        }
+    }
+
+    private void read(HeldFile file, Taker taker) throws IOException {
+        String place = BackupDirectory.storedName(file);
+        if (!disk.exists(place)) {
+            throw new DamagedFileException(place, 0, "the file is missing");
+        }
+        CRC32C crc = new CRC32C();
+        try (DiskFile source = disk.openToRead(place)) {
+            if (source.size() != file.bytes()) {
+                throw new DamagedFileException(place, source.size(), "it should have " + file.bytes() + " bytes");
+            }
+            ByteBuffer buffer = ByteBuffer.allocate((int) Math.min(READ_BYTES, file.bytes()));
+            for (long at = 0; at < file.bytes(); at += buffer.limit()) {
+                buffer.clear().limit((int) Math.min(buffer.capacity(), file.bytes() - at));
+                source.readFully(buffer, at);
+                crc.update(buffer.flip());
+                taker.take(buffer.rewind(), at);
+            }
+        }
+        if ((int) crc.getValue() != file.crc32c()) {
+            throw new DamagedFileException(
+                    place,
+                    0,
+                    "it sums to " + BackupCatalogue.hex((int) crc.getValue()) + ", the catalogue says "
+                            + BackupCatalogue.hex(file.crc32c()));
+        }
+    }
+
+    /// Translates a failure to read or to copy a backup into the exception for callers.
+    public static StoreException failure(IOException e) {
+        return switch (e) {
+            case DiskFullException full ->
+                new ResourceExhaustedException(
+                        ResourceExhaustedException.Reason.DISK_FULL,
+                        "no room for the restored store: " + full.getMessage(),
+                        full);
+            case DamagedFileException damaged ->
+                new CorruptionException("the backup is damaged: " + damaged.getMessage(), damaged);
+            case ForeignFormatException foreign ->
+                new StoreFormatException("the backup cannot be read: " + foreign.getMessage(), foreign);
+            case NoSuchFileException missing ->
+                new BackupException("there is no backup: " + missing.getMessage() + " does not exist", missing);
+            default -> new BackupException("the backup could not be read or restored: " + e.getMessage(), e);
+        };
+    }
+}
