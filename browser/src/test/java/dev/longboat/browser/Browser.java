@@ -86,7 +86,13 @@ final class Browser implements AutoCloseable {
         driver.executeCdpCommand("Emulation.setEmulatedMedia", Map.of("features", List.of(colours)));
     }
 
-    /// Makes each answer wait so long, as on a slow line.
+    /// Leaves the page, and forgets every file that was fetched.
+    void forget() {
+        driver.get("about:blank");
+        driver.executeCdpCommand("Network.clearBrowserCache", Map.of());
+    }
+
+    /// Delays each answer, as on a slow line.
     void delayAnswers(Duration delay) {
         setLine(delay, false);
     }
