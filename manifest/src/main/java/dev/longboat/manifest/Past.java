@@ -2,7 +2,6 @@ package dev.longboat.manifest;
 
 import dev.longboat.api.RevisionException;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -54,10 +53,10 @@ public record Past(List<Restoration> restorations) {
     }
 
     private void refuse(long revision, Predicate<Restoration> lost) {
-        Optional<Restoration> restoration = restorations.stream().filter(lost).findFirst();
-        if (restoration.isPresent()) {
-            throw RevisionException.lost(
-                    revision, restoration.get().resumed(), restoration.get().toString());
+        for (Restoration restoration : restorations) {
+            if (lost.test(restoration)) {
+                throw RevisionException.lost(revision, restoration.resumed(), restoration.toString());
+            }
         }
     }
 }

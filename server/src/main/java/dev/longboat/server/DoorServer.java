@@ -70,7 +70,9 @@ final class DoorServer {
     /// too.
     record Loops(EventLoopGroup accepting, EventLoopGroup serving) {
         private static Loops start() {
-            return new Loops(SocketTransport.loops(1, "lb-accept"), SocketTransport.loops(0, "lb-loop"));
+            // They never block, so more loops than processors would only sleep and wake more often.
+            int processors = Runtime.getRuntime().availableProcessors();
+            return new Loops(SocketTransport.loops(1, "lb-accept"), SocketTransport.loops(processors, "lb-loop"));
         }
 
         private void end() {

@@ -73,6 +73,7 @@ final class Http2Streams implements StreamControl {
         if (context == null) {
             return NONE;
         }
+        NeededFlushes.addTo(connection);
         Http2Streams streams = new Http2Streams(context, (Http2ConnectionHandler) context.handler());
         streams.handler.decoder().frameListener(streams.grants);
         streams.handler.connection().addListener(streams.new Answered());

@@ -17,8 +17,6 @@ final class SocketTransport {
     private SocketTransport() {}
 
     /// Starts event loops.
-    ///
-    /// @param count 0 for a number that suits the processors
     static EventLoopGroup loops(int count, String name) {
         IoHandlerFactory waiting = Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
         return new MultiThreadIoEventLoopGroup(count, new DefaultThreadFactory(name, true), waiting);
