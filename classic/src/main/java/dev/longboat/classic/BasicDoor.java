@@ -1,6 +1,6 @@
 package dev.longboat.classic;
 
-import com.google.protobuf.MessageLite;
+import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyValue;
@@ -169,7 +169,7 @@ public final class BasicDoor implements BindableService {
         return new UnaryMethod<>(resources, handler);
     }
 
-    private static <M extends MessageLite> ReceivedMarshaller<M> received(Parser<M> parser) {
+    private static <M extends Message> ReceivedMarshaller<M> received(Parser<M> parser) {
         return new ReceivedMarshaller<>(ReceivedMarshaller.Decoder.of(parser), Limits.INBOUND_BYTES_MAX);
     }
 }

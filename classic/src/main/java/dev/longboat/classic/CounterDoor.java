@@ -1,7 +1,7 @@
 package dev.longboat.classic;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.MessageLite;
+import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import dev.longboat.access.GuardedStore;
 import dev.longboat.api.Key;
@@ -212,7 +212,7 @@ public final class CounterDoor implements BindableService {
         return version <= 0 ? View.NEWEST : View.NEWEST.ordinalMax(version);
     }
 
-    private static <M extends MessageLite> ReceivedMarshaller<M> received(Parser<M> parser) {
+    private static <M extends Message> ReceivedMarshaller<M> received(Parser<M> parser) {
         return new ReceivedMarshaller<>(ReceivedMarshaller.Decoder.of(parser), Limits.INBOUND_BYTES_MAX);
     }
 }

@@ -1,5 +1,6 @@
 package dev.longboat.grpc;
 
+import com.google.protobuf.Message;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import dev.longboat.access.Access;
@@ -211,7 +212,7 @@ public final class AccessDoor implements BindableService {
                 .build();
     }
 
-    private static <M extends MessageLite> ReceivedMarshaller<M> received(Parser<M> parser) {
+    private static <M extends Message> ReceivedMarshaller<M> received(Parser<M> parser) {
         return new ReceivedMarshaller<>(ReceivedMarshaller.Decoder.of(parser), Limits.REQUEST_BYTES_MAX);
     }
 }

@@ -1,6 +1,6 @@
 package dev.longboat.grpc;
 
-import com.google.protobuf.MessageLite;
+import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import dev.longboat.access.GuardedStore;
 import dev.longboat.api.ScrubStatus;
@@ -108,7 +108,7 @@ public final class AdminDoor implements BindableService {
                 .build();
     }
 
-    private static <M extends MessageLite> ReceivedMarshaller<M> received(Parser<M> parser) {
+    private static <M extends Message> ReceivedMarshaller<M> received(Parser<M> parser) {
         return new ReceivedMarshaller<>(ReceivedMarshaller.Decoder.of(parser), Limits.REQUEST_BYTES_MAX);
     }
 }

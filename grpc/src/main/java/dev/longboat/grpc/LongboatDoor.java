@@ -1,6 +1,6 @@
 package dev.longboat.grpc;
 
-import com.google.protobuf.MessageLite;
+import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import dev.longboat.access.GuardedStore;
 import dev.longboat.proto.v1.DeleteRequest;
@@ -151,7 +151,7 @@ public final class LongboatDoor implements BindableService {
         return new UnaryMethod<>(resources, handler);
     }
 
-    private static <M extends MessageLite> ReceivedMarshaller<M> received(Parser<M> parser) {
+    private static <M extends Message> ReceivedMarshaller<M> received(Parser<M> parser) {
         return received(ReceivedMarshaller.Decoder.of(parser));
     }
 

@@ -1,16 +1,20 @@
 package dev.longboat.grpc;
 
 import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.DiscardUnknownFieldsParser;
+import com.google.protobuf.Empty;
 import com.google.protobuf.ExtensionRegistryLite;
 import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.MessageLite;
+import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import dev.longboat.proto.v1.ErrorReason;
 import io.grpc.KnownLength;
 import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Objects;
 import java.util.function.Function;
 
 /// Reads requests. Long byte fields are copied directly from the transport's buffers into their own
@@ -22,11 +26,28 @@ public final class ReceivedMarshaller<T> implements MethodDescriptor.Marshaller<
 
     private final Decoder<T> decoder;
     private final int bytesMax;
+    private final ListItems items;
 
     /// @param bytesMax the longest message that is read
     public ReceivedMarshaller(Decoder<T> decoder, int bytesMax) {
+        this(decoder, bytesMax, new ListItems(Empty.getDefaultInstance()));
+    }
+
+    private ReceivedMarshaller(Decoder<T> decoder, int bytesMax, ListItems items) {
         this.decoder = decoder;
         this.bytesMax = bytesMax;
+        this.items = items;
+    }
+
+    /// Returns this marshaller for a generated method, which tells what lists its requests have.
+    ReceivedMarshaller<T> of(MethodDescriptor<?, ?> generated) {
+        return new ReceivedMarshaller<>(decoder, bytesMax, new ListItems(prototype(generated)));
+    }
+
+    /// Returns an empty request of a generated method.
+    static Message prototype(MethodDescriptor<?, ?> generated) {
+        return (Message) Objects.requireNonNull(
+                ((MethodDescriptor.PrototypeMarshaller<?>) generated.getRequestMarshaller()).getMessagePrototype());
     }
 
     /// Reads messages of one type.
@@ -39,13 +60,15 @@ public final class ReceivedMarshaller<T> implements MethodDescriptor.Marshaller<
         /// @throws InvalidProtocolBufferException when the input is not such a message
         T decode(CodedInputStream in) throws IOException;
 
-        /// Returns a decoder of generated messages.
-        static <M extends MessageLite> Decoder<M> of(Parser<M> parser) {
-            return in -> parser.parseFrom(in, ExtensionRegistryLite.getEmptyRegistry());
+        /// Returns a decoder of generated messages. It passes over fields that it does not know,
+        /// because they can take a hundred times their length of the heap.
+        static <M extends Message> Decoder<M> of(Parser<M> parser) {
+            Parser<M> discarding = DiscardUnknownFieldsParser.wrap(parser);
+            return in -> discarding.parseFrom(in, ExtensionRegistryLite.getEmptyRegistry());
         }
 
         /// Returns a decoder that reads a generated message and translates it.
-        static <M extends MessageLite, T> Decoder<T> of(Parser<M> parser, Function<M, T> translation) {
+        static <M extends Message, T> Decoder<T> of(Parser<M> parser, Function<M, T> translation) {
             Decoder<M> message = of(parser);
             return in -> translation.apply(message.decode(in));
         }
@@ -54,14 +77,12 @@ public final class ReceivedMarshaller<T> implements MethodDescriptor.Marshaller<
     @Override
     public Received<T> parse(InputStream stream) {
         try {
-            if (stream instanceof KnownLength) {
+            if (stream instanceof KnownLength && stream.markSupported()) {
                 int bytes = stream.available();
-                return bytes > bytesMax
-                        ? tooLong(bytes)
-                        : decoded(CodedInputStream.newInstance(stream, Math.clamp(bytes, 16, BUFFER_BYTES_MAX)), bytes);
+                return bytes > bytesMax ? tooLong(bytes) : decoded(stream, bytes);
             }
             byte[] all = stream.readNBytes(bytesMax + 1);
-            return all.length > bytesMax ? tooLong(all.length) : decoded(CodedInputStream.newInstance(all), all.length);
+            return all.length > bytesMax ? tooLong(all.length) : decoded(new ByteArrayInputStream(all), all.length);
         } catch (RefusedException e) {
             return unreadable(e.failure());
         } catch (StatusRuntimeException _) {
@@ -73,10 +94,12 @@ public final class ReceivedMarshaller<T> implements MethodDescriptor.Marshaller<
         }
     }
 
-    private Received<T> decoded(CodedInputStream in, int bytes) throws IOException {
+    private Received<T> decoded(InputStream stream, int bytes) throws IOException {
+        int itemBytes = items.heapBytes(stream, bytes);
+        CodedInputStream in = CodedInputStream.newInstance(stream, Math.clamp(bytes, 16, BUFFER_BYTES_MAX));
         T message = decoder.decode(in);
         in.checkLastTagWas(0);
-        return new Received.Message<>(message, bytes);
+        return new Received.Message<>(message, bytes + itemBytes);
     }
 
     private Received<T> tooLong(int bytes) {

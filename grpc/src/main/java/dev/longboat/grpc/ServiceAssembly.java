@@ -27,8 +27,9 @@ public final class ServiceAssembly {
             MethodDescriptor<?, ?> generated,
             ReceivedMarshaller<Q> requests,
             ServerCallHandler<Received<Q>, Reply> handler) {
-        MethodDescriptor<Received<Q>, Reply> method =
-                generated.toBuilder(requests, ReplyMarshaller.INSTANCE).build();
+        MethodDescriptor<Received<Q>, Reply> method = generated.toBuilder(
+                        requests.of(generated), ReplyMarshaller.INSTANCE)
+                .build();
         descriptor.addMethod(method);
         methods.add(service -> service.addMethod(method, handler));
         return this;

@@ -1,8 +1,9 @@
 package dev.longboat.grpc;
 
 import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.DiscardUnknownFieldsParser;
 import com.google.protobuf.ExtensionRegistryLite;
-import com.google.protobuf.MessageLite;
+import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import com.google.protobuf.WireFormat;
 import dev.longboat.proto.v1.DeleteRequest;
@@ -52,7 +53,7 @@ record SessionItem(long id, Request request) {
         long id = 0;
         Request request = new Request.Missing();
         for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
-            switch (WireFormat.getTagFieldNumber(tag)) {
+            switch (field(tag)) {
                 case SessionRequest.ID_FIELD_NUMBER -> id = in.readUInt64();
                 case SessionRequest.SET_FIELD_NUMBER -> request = new Request.Set(set(in));
                 case SessionRequest.GET_FIELD_NUMBER -> request = new Request.Get(message(in, GetRequest.parser()));
@@ -74,6 +75,16 @@ record SessionItem(long id, Request request) {
         return new SessionItem(id, request);
     }
 
+    /// Returns the number of a field; 0 if it has the wrong type. Protobuf takes such a field for
+    /// an unknown one, and so [ListItems] has not looked into it.
+    private static int field(int tag) {
+        int field = WireFormat.getTagFieldNumber(tag);
+        int type = field == SessionRequest.ID_FIELD_NUMBER
+                ? WireFormat.WIRETYPE_VARINT
+                : WireFormat.WIRETYPE_LENGTH_DELIMITED;
+        return WireFormat.getTagWireType(tag) == type ? field : 0;
+    }
+
     private static SetCommand set(CodedInputStream in) throws IOException {
         int outer = in.pushLimit(in.readRawVarint32());
         SetCommand command = SetCommand.decode(in);
@@ -82,7 +93,7 @@ record SessionItem(long id, Request request) {
         return command;
     }
 
-    private static <M extends MessageLite> M message(CodedInputStream in, Parser<M> parser) throws IOException {
-        return in.readMessage(parser, ExtensionRegistryLite.getEmptyRegistry());
+    private static <M extends Message> M message(CodedInputStream in, Parser<M> parser) throws IOException {
+        return in.readMessage(DiscardUnknownFieldsParser.wrap(parser), ExtensionRegistryLite.getEmptyRegistry());
     }
 }

@@ -1,6 +1,7 @@
 package dev.longboat.grpc;
 
 import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.DiscardUnknownFieldsParser;
 import com.google.protobuf.ExtensionRegistryLite;
 import com.google.protobuf.WireFormat;
 import dev.longboat.proto.v1.SetStreamHead;
@@ -25,7 +26,9 @@ sealed interface UploadPart {
             if (tag == tag(SetStreamRequest.CHUNK_FIELD_NUMBER)) {
                 part = new Chunk(in.readByteArray());
             } else if (tag == tag(SetStreamRequest.HEAD_FIELD_NUMBER)) {
-                part = new Head(in.readMessage(SetStreamHead.parser(), ExtensionRegistryLite.getEmptyRegistry()));
+                part = new Head(in.readMessage(
+                        DiscardUnknownFieldsParser.wrap(SetStreamHead.parser()),
+                        ExtensionRegistryLite.getEmptyRegistry()));
             } else if (!in.skipField(tag)) {
                 break;
             }

@@ -9,11 +9,13 @@ import static org.awaitility.Awaitility.await;
 import com.google.protobuf.ByteString;
 import dev.longboat.proto.v1.GetRequest;
 import dev.longboat.proto.v1.LongboatGrpc;
+import dev.longboat.proto.v1.Operation;
 import dev.longboat.proto.v1.RangeRequest;
 import dev.longboat.proto.v1.SessionRequest;
 import dev.longboat.proto.v1.SetStreamHead;
 import dev.longboat.proto.v1.SetStreamRequest;
 import dev.longboat.proto.v1.StatRequest;
+import dev.longboat.proto.v1.Transaction;
 import dev.longboat.proto.v1.WatchRequest;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
@@ -24,6 +26,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -266,5 +269,15 @@ final class SilentCallersTest {
         door.set("job/1", "x");
         await().until(() -> watch.answers.get() == 2);
         assertThat(session.half().read()).isEqualTo("OK");
+    }
+
+    /// An empty item has two bytes on the wire, and is an object on the heap.
+    @Test
+    void itemsOfAList_countAsTheObjectsThatTheyAre() {
+        new Unread<>(hog, LongboatGrpc.getTransactMethod())
+                .send(Transaction.newBuilder()
+                        .addAllThen(Collections.nCopies(10_000, Operation.getDefaultInstance()))
+                        .build());
+        await().until(() -> door.held() > 400_000);
     }
 }

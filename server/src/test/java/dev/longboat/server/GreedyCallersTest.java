@@ -1,0 +1,93 @@
+package dev.longboat.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.Empty;
+import com.google.protobuf.Message;
+import com.google.protobuf.UnknownFieldSet;
+import dev.longboat.proto.v1.AccessGrpc;
+import dev.longboat.proto.v1.Grant;
+import dev.longboat.proto.v1.PutRoleRequest;
+import dev.longboat.proto.v1.Role;
+import io.grpc.CallOptions;
+import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.protobuf.ProtoUtils;
+import io.grpc.stub.ClientCalls;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Goal: what takes far more memory in the server than bytes on the wire does not end it (G3).
+/// Method: a server with a small heap in a process of its own, which ends when the heap is full.
+final class GreedyCallersTest {
+    private static final int MIB = 1 << 20;
+
+    private ServerChild server;
+    private ManagedChannel channel;
+
+    @BeforeEach
+    void start(@TempDir Path directory) throws IOException {
+        server = ServerChild.start(
+                ServerChild.Machine.of("128m", "256m", "unlimited"),
+                directory.resolve("data"),
+                "--readers=1",
+                "--ballast=0");
+        channel = NettyChannelBuilder.forAddress("127.0.0.1", server.port())
+                .usePlaintext()
+                .maxInboundMessageSize(64 * MIB)
+                .build();
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        channel.shutdownNow();
+        server.close();
+    }
+
+    /// Sends a request as it is, and returns how the call ends.
+    private Status.Code call(MethodDescriptor<?, ?> method, Message request) {
+        MethodDescriptor.Marshaller<Message> any = ProtoUtils.marshaller(Empty.getDefaultInstance());
+        try {
+            ClientCalls.blockingUnaryCall(channel, method.toBuilder(any, any).build(), CallOptions.DEFAULT, request);
+            return Status.Code.OK;
+        } catch (StatusRuntimeException e) {
+            return e.getStatus().getCode();
+        }
+    }
+
+    /// Returns a message of 6 MB with three million empty groups that no interface knows.
+    private static Empty unknownFields() {
+        UnknownFieldSet groups = UnknownFieldSet.getDefaultInstance();
+        for (int count : List.of(1, 1, 1, 1, 1, 500, 1000)) {
+            UnknownFieldSet.Field.Builder field = UnknownFieldSet.Field.newBuilder();
+            Collections.nCopies(count, groups).forEach(field::addGroup);
+            groups = UnknownFieldSet.newBuilder().addField(15, field.build()).build();
+        }
+        return Empty.newBuilder().setUnknownFields(groups).build();
+    }
+
+    /// Everybody may call this method, also without credentials.
+    @Test
+    void millionsOfUnknownFields_arePassedOver() {
+        assertThat(call(AccessGrpc.getWhoAmIMethod(), unknownFields())).isEqualTo(Status.Code.OK);
+    }
+
+    /// This request is read before anybody asks who sends it.
+    @Test
+    void listWithMillionsOfItems_isRefusedUnread() {
+        Role.Builder role = Role.newBuilder().addAllGrants(Collections.nCopies(4_000_000, Grant.getDefaultInstance()));
+        assertThat(call(
+                        AccessGrpc.getPutRoleMethod(),
+                        PutRoleRequest.newBuilder().setRole(role).build()))
+                .isEqualTo(Status.Code.INVALID_ARGUMENT);
+    }
+}
