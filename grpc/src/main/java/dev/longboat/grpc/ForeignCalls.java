@@ -1,12 +1,15 @@
 package dev.longboat.grpc;
 
 import dev.longboat.access.GuardedStore;
-import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
+import io.grpc.BindableService;
 import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
-import io.grpc.ServerCallHandler;
-import io.grpc.ServerInterceptor;
+import io.grpc.ServerMethodDefinition;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.ServiceDescriptor;
 import io.grpc.Status;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -14,7 +17,11 @@ import java.util.function.Consumer;
 /// Wraps services that we did not write, such as health and reflection. Like our own calls, theirs
 /// are refused when there is no room and cut off when their callers are silent (G3, G8). Callers
 /// who may do nothing to the store are refused as well. Immutable.
-public final class ForeignCalls implements ServerInterceptor {
+public final class ForeignCalls {
+    /// The longest request. These services are asked for names, and what they keep of a request is
+    /// in no account.
+    private static final int REQUEST_BYTES_MAX = 1 << 10;
+
     private final DoorResources resources;
     private final Consumer<GuardedStore> check;
 
@@ -24,46 +31,130 @@ public final class ForeignCalls implements ServerInterceptor {
         this.check = check;
     }
 
-    @Override
-    public <Q, A> ServerCall.Listener<Q> interceptCall(
-            ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-        return Admission.begin(resources, call, headers, admission -> {
-            check.accept(admission.store());
-            ForeignCall<Q, A> guarded = new ForeignCall<>(call, admission);
-            CallMeter.begun(call, guarded);
-            return next.startCall(guarded, headers);
-        });
+    /// Returns a generated service with all its methods wrapped.
+    public ServerServiceDefinition around(BindableService foreign) {
+        ServerServiceDefinition service = foreign.bindService();
+        List<ServerMethodDefinition<?, ?>> methods = service.getMethods().stream()
+                .<ServerMethodDefinition<?, ?>>map(this::around)
+                .toList();
+        ServiceDescriptor generated = service.getServiceDescriptor();
+        ServiceDescriptor.Builder descriptor =
+                ServiceDescriptor.newBuilder(generated.getName()).setSchemaDescriptor(generated.getSchemaDescriptor());
+        methods.forEach(method -> descriptor.addMethod(method.getMethodDescriptor()));
+        ServerServiceDefinition.Builder wrapped = ServerServiceDefinition.builder(descriptor.build());
+        methods.forEach(wrapped::addMethod);
+        return wrapped.build();
+    }
+
+    private <Q, A> ServerMethodDefinition<Received<Q>, A> around(ServerMethodDefinition<Q, A> method) {
+        MethodDescriptor<Q, A> generated = method.getMethodDescriptor();
+        Class<Q> type = ((MethodDescriptor.PrototypeMarshaller<Q>) generated.getRequestMarshaller()).getMessageClass();
+        ReceivedMarshaller<Q> requests = new ReceivedMarshaller<>(
+                ReceivedMarshaller.Decoder.of(
+                        ReceivedMarshaller.prototype(generated).getParserForType(), type::cast),
+                REQUEST_BYTES_MAX);
+        return ServerMethodDefinition.create(
+                generated.toBuilder(requests, generated.getResponseMarshaller()).build(),
+                (call, headers) -> Admission.begin(resources, call, headers, admission -> {
+                    check.accept(admission.store());
+                    ForeignCall<Q, A> guarded = new ForeignCall<>(call, generated, admission);
+                    CallMeter.begun(call, guarded);
+                    return new Requests<>(method.getServerCallHandler().startCall(guarded, headers), guarded);
+                }));
+    }
+
+    /// Passes on the requests that could be read, and ends the call at any other. Confined to the
+    /// call's event loop.
+    private static final class Requests<Q> extends ServerCall.Listener<Received<Q>> {
+        private final ServerCall.Listener<Q> service;
+        private final UnderWay call;
+
+        Requests(ServerCall.Listener<Q> service, UnderWay call) {
+            this.service = service;
+            this.call = call;
+        }
+
+        @Override
+        public void onMessage(Received<Q> received) {
+            switch (received) {
+                case Received.Message<Q>(Q message, int _) -> service.onMessage(message);
+                case Received.Unreadable<Q>(Failure failure) -> call.cutOff(failure);
+            }
+        }
+
+        @Override
+        public void onHalfClose() {
+            service.onHalfClose();
+        }
+
+        @Override
+        public void onReady() {
+            service.onReady();
+        }
+
+        @Override
+        public void onCancel() {
+            service.onCancel();
+        }
+
+        @Override
+        public void onComplete() {
+            service.onComplete();
+        }
     }
 
     /// A call that can be closed from outside its service. The service is not told, and what it
     /// sends afterwards is dropped. Safe for concurrent use.
-    private static final class ForeignCall<Q, A> extends SimpleForwardingServerCall<Q, A> implements UnderWay {
+    private static final class ForeignCall<Q, A> extends ServerCall<Q, A> implements UnderWay {
+        private final ServerCall<?, A> call;
+        private final MethodDescriptor<Q, A> method;
         private final Admission admission;
         private final AtomicBoolean closed = new AtomicBoolean();
 
-        ForeignCall(ServerCall<Q, A> call, Admission admission) {
-            super(call);
+        ForeignCall(ServerCall<?, A> call, MethodDescriptor<Q, A> method, Admission admission) {
+            this.call = call;
+            this.method = method;
             this.admission = admission;
+        }
+
+        @Override
+        public MethodDescriptor<Q, A> getMethodDescriptor() {
+            return method;
+        }
+
+        @Override
+        public void request(int count) {
+            call.request(count);
+        }
+
+        @Override
+        public boolean isReady() {
+            return call.isReady();
+        }
+
+        @Override
+        public boolean isCancelled() {
+            return call.isCancelled();
         }
 
         @Override
         public void sendHeaders(Metadata headers) {
             if (!closed.get()) {
-                super.sendHeaders(headers);
+                call.sendHeaders(headers);
             }
         }
 
         @Override
         public void sendMessage(A message) {
             if (!closed.get()) {
-                super.sendMessage(message);
+                call.sendMessage(message);
             }
         }
 
         @Override
         public void close(Status status, Metadata trailers) {
             if (closed.compareAndSet(false, true)) {
-                super.close(status, trailers);
+                call.close(status, trailers);
             }
         }
 

@@ -20,7 +20,6 @@ import io.grpc.BindableService;
 import io.grpc.Grpc;
 import io.grpc.Server;
 import io.grpc.ServerInterceptor;
-import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServerTransportFilter;
 import io.grpc.ServiceDescriptor;
@@ -151,7 +150,7 @@ final class DoorServer {
 
         private static ServerServiceDefinition foreign(
                 BindableService service, DoorResources resources, Consumer<GuardedStore> check) {
-            return ServerInterceptors.intercept(service, new ForeignCalls(resources, check));
+            return new ForeignCalls(resources, check).around(service);
         }
     }
 

@@ -78,9 +78,12 @@ final class DoorServerTest {
         store.put(Key.of("long"), new byte[7 * MIB]);
         store.put(Key.of("short"), new byte[1]);
         Map<Setting, Given> given = Map.of(
-                Setting.PORT, new Given("0", "test"),
-                Setting.CONNECTIONS_MAX, new Given("2", "test"),
-                Setting.LISTEN, new Given("127.0.0.1", "test"));
+                Setting.PORT,
+                new Given("0", "test"),
+                Setting.CONNECTIONS_MAX,
+                new Given("2", "test"),
+                Setting.LISTEN,
+                new Given("127.0.0.1", "test"));
         ServerConfig config = ConfigReading.config(new Settings(given, List.of(), List.of()), Machine.here());
         Listening listening = Listening.of(config);
         port = listening.port();
@@ -255,7 +258,7 @@ final class DoorServerTest {
                                         .build())
                         .build())
                 .build();
-        assertThat(health.check(tooLong).getStatus()).isEqualTo(ServingStatus.SERVING);
+        assertThatThrownBy(() -> health.check(tooLong)).hasMessageStartingWith("INVALID_ARGUMENT");
         budget.open().take(budget.bytesMax());
         StatusRuntimeException refused =
                 catchThrowableOfType(StatusRuntimeException.class, () -> health.check(tooLong));

@@ -14,6 +14,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.grpc.health.v1.HealthGrpc;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.protobuf.ProtoUtils;
 import io.grpc.stub.ClientCalls;
@@ -89,5 +90,12 @@ final class GreedyCallersTest {
                         AccessGrpc.getPutRoleMethod(),
                         PutRoleRequest.newBuilder().setRole(role).build()))
                 .isEqualTo(Status.Code.INVALID_ARGUMENT);
+    }
+
+    @Test
+    void longRequestOfAForeignService_isRefusedUnread() {
+        assertThat(call(HealthGrpc.getCheckMethod(), unknownFields())).isEqualTo(Status.Code.INVALID_ARGUMENT);
+        assertThat(call(HealthGrpc.getCheckMethod(), Empty.getDefaultInstance()))
+                .isEqualTo(Status.Code.OK);
     }
 }
