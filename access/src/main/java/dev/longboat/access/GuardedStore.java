@@ -128,7 +128,8 @@ public final class GuardedStore {
                 }
             });
         }
-        return principal.name().isEmpty() ? transaction : transaction.by(principal.name());
+        // Leases may change while the transaction waits, so the store asks about them again.
+        return principal.name().isEmpty() ? transaction : transaction.by(principal.name(), principal);
     }
 
     /// Notes a refusal, unless it is that of a caller without credentials. Otherwise anybody could
@@ -171,7 +172,7 @@ public final class GuardedStore {
         }
         requireSomewhere(Right.READ);
         Optional<LeaseStatus> found = store.lease(id);
-        if (found.isPresent() && !mayUse(found.get().lease())) {
+        if (found.isPresent() && !principal.mayUse(found.get().lease())) {
             throw refused(DeniedException.to(principal, "use the lease " + id + " of somebody else"));
         }
     }
@@ -193,11 +194,6 @@ public final class GuardedStore {
             after = page.more() ? page.keys().getLast().bytes() : after;
             left = page.more() ? left - page.keys().size() : 0;
         }
-    }
-
-    private boolean mayUse(Lease lease) {
-        boolean isOwn = !principal.name().isEmpty() && lease.author().equals(principal.name());
-        return isOwn || principal.rights().allowOnAll(Right.ADMIN);
     }
 
     /// See [Store#get(Key)].
@@ -342,7 +338,7 @@ public final class GuardedStore {
         List<LeaseStatus> page = store.leases(after, LEASES_AT_ONCE);
         while (!page.isEmpty() && usable.size() < limit) {
             page.stream()
-                    .filter(each -> mayUse(each.lease()))
+                    .filter(each -> principal.mayUse(each.lease()))
                     .limit(limit - usable.size())
                     .forEach(usable::add);
             page = store.leases(page.getLast().lease().id(), LEASES_AT_ONCE);

@@ -1,11 +1,15 @@
 package dev.longboat.access;
 
+import dev.longboat.api.Key;
+import dev.longboat.api.Lease;
+import dev.longboat.api.LeaseRights;
+
 /// Who makes a request, and what he may do. Immutable.
 ///
 /// @param name the name of a user; empty when nobody is known
 /// @param isProgram whether he shows a token that was made for a program. It does not let him deal
 ///     with the password and the tokens of its user, so whoever finds it cannot keep the access
-public record Principal(String name, Rights rights, boolean isProgram) {
+public record Principal(String name, Rights rights, boolean isProgram) implements LeaseRights {
     /// Anybody who comes to a store without users.
     public static final Principal EVERYBODY = new Principal("", Rights.ALL);
 
@@ -24,5 +28,16 @@ public record Principal(String name, Rights rights, boolean isProgram) {
     /// Whether this is the user himself. A guest never is, because everybody is a guest.
     boolean is(String user) {
         return !isProgram && !user.isEmpty() && user.equals(name) && !user.equals(StoredUser.GUEST);
+    }
+
+    /// Whether the lease is his own, or he is an administrator.
+    @Override
+    public boolean mayUse(Lease lease) {
+        return (!name.isEmpty() && lease.author().equals(name)) || rights.allowOnAll(Right.ADMIN);
+    }
+
+    @Override
+    public boolean mayDelete(Key key) {
+        return rights.allow(Right.WRITE, key);
     }
 }

@@ -20,12 +20,14 @@ import java.util.List;
 /// @param author who commits the transaction; empty when it is not said. Every version that it
 ///     makes names him. A nested transaction has the author of the outermost one. Half a surrogate
 ///     pair, which UTF-8 cannot express, becomes a question mark
+/// @param leaseRights what it may do to leases. A nested transaction has those of the outermost one
 public record Transaction(
         List<Condition> conditions,
         List<Operation> then,
         List<Operation> otherwise,
         boolean keepsPrevious,
-        String author) {
+        String author,
+        LeaseRights leaseRights) {
     /// The highest number of levels to which transactions may be nested.
     public static final int DEPTH_MAX = 4;
 
@@ -47,6 +49,16 @@ public record Transaction(
         author = new String(name, StandardCharsets.UTF_8);
     }
 
+    /// Creates a transaction that may do everything to leases.
+    public Transaction(
+            List<Condition> conditions,
+            List<Operation> then,
+            List<Operation> otherwise,
+            boolean keepsPrevious,
+            String author) {
+        this(conditions, then, otherwise, keepsPrevious, author, LeaseRights.ALL);
+    }
+
     /// Creates a transaction that does not keep previous values, and names no author.
     public Transaction(List<Condition> conditions, List<Operation> then, List<Operation> otherwise) {
         this(conditions, then, otherwise, false, "");
@@ -54,18 +66,23 @@ public record Transaction(
 
     /// Returns this transaction with an author.
     public Transaction by(String name) {
-        return new Transaction(conditions, then, otherwise, keepsPrevious, name);
+        return new Transaction(conditions, then, otherwise, keepsPrevious, name, leaseRights);
+    }
+
+    /// Returns this transaction with an author, who may do only certain things to leases.
+    public Transaction by(String name, LeaseRights rights) {
+        return new Transaction(conditions, then, otherwise, keepsPrevious, name, rights);
     }
 
     /// Returns this transaction with other operations.
     public Transaction doing(List<Operation> wanted, List<Operation> instead) {
-        return new Transaction(conditions, wanted, instead, keepsPrevious, author);
+        return new Transaction(conditions, wanted, instead, keepsPrevious, author, leaseRights);
     }
 
     /// Returns this transaction for a caller who will read the values that it replaces or removes.
     /// These values take space until the results are garbage.
     public Transaction keepingPrevious() {
-        return new Transaction(conditions, then, otherwise, true, author);
+        return new Transaction(conditions, then, otherwise, true, author, leaseRights);
     }
 
     /// Returns a transaction of these operations, without conditions.

@@ -7,6 +7,7 @@ import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
+import dev.longboat.api.LeaseRights;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
@@ -46,13 +47,13 @@ final class Evaluation {
     /// @param author who commits the transaction
     /// @param leasesMax the most leases that the store may have
     /// @param effectBytesMax the most bytes that the transaction may take in an entry
-    Evaluation(ProposalView view, Author author, int leasesMax, long effectBytesMax) {
+    Evaluation(ProposalView view, Author author, LeaseRights rights, int leasesMax, long effectBytesMax) {
         this.view = view;
         this.author = author;
         this.revokedBytesMax = effectBytesMax / 2;
         this.revision = view.inFlight().revision() + 1;
         this.effects = new Effects(EntryCodec.headBytesMax(author), effectBytesMax);
-        this.leases = new LeaseEvaluation(view, effects, author, revision, leasesMax);
+        this.leases = new LeaseEvaluation(view, effects, author, rights, revision, leasesMax);
     }
 
     /// Returns who commits the transaction.
@@ -129,6 +130,7 @@ final class Evaluation {
         if (put.ttlMillis() != 0) {
             leases.grant(put.lease(), put.ttlMillis());
         }
+        leases.checkUsable(put.lease());
         leases.attach(put.lease(), key);
         KeyState before = claim(key);
         Optional<KeyVersion> live = before.live().map(KeyValue::version);

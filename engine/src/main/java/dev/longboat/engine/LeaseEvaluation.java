@@ -6,6 +6,7 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.api.Keyspace;
 import dev.longboat.api.Lease;
+import dev.longboat.api.LeaseRights;
 import dev.longboat.api.Operation;
 import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.rows.Author;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -26,6 +28,7 @@ final class LeaseEvaluation {
     private final Moment at;
     private final Effects effects;
     private final Author author;
+    private final LeaseRights rights;
 
     /// The leases that the transaction has granted, by id. An empty value stands for a lease that
     /// it has ended.
@@ -38,10 +41,12 @@ final class LeaseEvaluation {
     /// How many more leases there are after the transaction than before. It may be negative.
     private int added;
 
-    LeaseEvaluation(ProposalView view, Effects effects, Author author, long revision, int leasesMax) {
+    LeaseEvaluation(
+            ProposalView view, Effects effects, Author author, LeaseRights rights, long revision, int leasesMax) {
         this.view = view;
         this.effects = effects;
         this.author = author;
+        this.rights = rights;
         this.leasesMax = leasesMax;
         this.at = new Moment(revision, 0, 0, view.inFlight().commitTime(), 0, 0).by(author.number());
     }
@@ -116,7 +121,18 @@ final class LeaseEvaluation {
         if (view.inFlight().touches(revoke.lease())) {
             return Optional.empty();
         }
-        return Optional.of(view.heldKeys(require(revoke.lease()), revoke.keysMax(), bytesMax));
+        checkUsable(revoke.lease());
+        HeldKeys held = view.heldKeys(require(revoke.lease()), revoke.keysMax(), bytesMax);
+        List<Key> allowed = held.keys().stream().takeWhile(rights::mayDelete).toList();
+        return Optional.of(new HeldKeys(
+                allowed, held.more() || allowed.size() < held.keys().size()));
+    }
+
+    /// Refuses a lease that the transaction may not use. Does nothing when `lease` is 0.
+    void checkUsable(long lease) {
+        if (lease != 0 && !rights.mayUse(require(lease))) {
+            throw notFound(lease);
+        }
     }
 
     void end(long lease) {
@@ -127,9 +143,12 @@ final class LeaseEvaluation {
     }
 
     private Lease require(long lease) {
-        return find(lease)
-                .orElseThrow(() -> new InvalidRequestException(
-                        InvalidRequestException.Reason.LEASE_NOT_FOUND, "there is no lease " + lease));
+        return find(lease).orElseThrow(() -> notFound(lease));
+    }
+
+    private static InvalidRequestException notFound(long lease) {
+        return new InvalidRequestException(
+                InvalidRequestException.Reason.LEASE_NOT_FOUND, "there is no lease " + lease);
     }
 
     private Optional<Lease> find(long lease) {

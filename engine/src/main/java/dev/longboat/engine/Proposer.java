@@ -78,7 +78,8 @@ final class Proposer {
     private Outcome evaluate(Transaction transaction) throws IOException {
         Chosen chosen = choose(transaction, 1);
         InFlight inFlight = view.inFlight();
-        Evaluation evaluation = new Evaluation(view, view.author(transaction.author()), leasesMax, effectBytesMax);
+        Evaluation evaluation = new Evaluation(
+                view, view.author(transaction.author()), transaction.leaseRights(), leasesMax, effectBytesMax);
         List<OperationResult> results = evaluation.run(chosen.operations());
         Effects effects = evaluation.effects();
         if (evaluation.isDeferred()) {
