@@ -117,7 +117,11 @@ final class Admission {
     ///
     /// @return why he may not go on, if he has lost any right
     Optional<Failure> renewWhole() {
-        GuardedStore before = store;
+        return renewWhole(store);
+    }
+
+    /// Like [#renewWhole()], for an answer that began with this store.
+    Optional<Failure> renewWhole(GuardedStore before) {
         return renew().or(() -> lost(before, store));
     }
 

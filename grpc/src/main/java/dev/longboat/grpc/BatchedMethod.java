@@ -99,6 +99,10 @@ public final class BatchedMethod<Q> implements ServerCallHandler<Received<Q>, Re
         @GuardedBy("this")
         private boolean busy;
 
+        /// The store with which the batch under way began, and from which its answers are read.
+        @GuardedBy("this")
+        private @Nullable GuardedStore batchStore;
+
         /// Where the time of the batch under way goes.
         @GuardedBy("this")
         private SlowCalls.@Nullable Course course;
@@ -272,11 +276,13 @@ public final class BatchedMethod<Q> implements ServerCallHandler<Received<Q>, Re
         private void begin(List<Q> batch) {
             SlowCalls.Course begun = resources.slowCalls().course();
             begun.begin(batch.size());
+            GuardedStore store = admission.store();
             synchronized (this) {
                 course = begun;
+                batchStore = store;
             }
             try {
-                var _ = batches.begin(batch, admission.store(), account).whenComplete((source, thrown) -> {
+                var _ = batches.begin(batch, store, account).whenComplete((source, thrown) -> {
                     if (thrown != null) {
                         batchFailed(Failures.ofWrite(thrown));
                     } else {
@@ -303,6 +309,7 @@ public final class BatchedMethod<Q> implements ServerCallHandler<Received<Q>, Re
             boolean failed;
             synchronized (this) {
                 busy = false;
+                batchStore = null;
                 account.give(batchBytes);
                 batchBytes = 0;
                 ended = course;
@@ -338,7 +345,11 @@ public final class BatchedMethod<Q> implements ServerCallHandler<Received<Q>, Re
 
         @Override
         public Optional<Failure> forbidden() {
-            return admission.renew();
+            GuardedStore begun;
+            synchronized (this) {
+                begun = batchStore;
+            }
+            return begun == null ? admission.renew() : admission.renewWhole(begun);
         }
 
         /// Ends the call. If a batch is being carried out, the caller gets its answers first,

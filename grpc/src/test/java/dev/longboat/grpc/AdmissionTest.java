@@ -3,6 +3,7 @@ package dev.longboat.grpc;
 import static dev.longboat.grpc.OpenDoor.bytes;
 import static dev.longboat.grpc.OpenDoor.refused;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.longboat.access.CertifiedUser;
 import dev.longboat.access.CreatedToken;
@@ -23,6 +24,7 @@ import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -185,5 +187,33 @@ final class AdmissionTest {
         listener.onMessage(new Received.Message<>("a request", 1));
         listener.onHalfClose();
         assertThat(call.events).containsExactly("handled for root");
+    }
+
+    /// The answers of a batch are read from the store when the caller takes them, however late.
+    @Test
+    void batchThatIsReadSlowly_ends_whenItsCallerLosesARight() {
+        Principal root = makeRoot();
+        user(root, "ann");
+        CreatedToken token = door.access.createToken(root, Optional.of("ann"), "", 0);
+        RecordedCall<String> call = new RecordedCall<>(door.resources.budget().open());
+        call.ready = false;
+        Iterator<Reply> answers = List.of(Reply.of(get("b/1"))).iterator();
+        ServerCall.Listener<Received<String>> listener = new BatchedMethod<String>(
+                        door.resources,
+                        Gathering.asTheyCome(1),
+                        (_, _, _) -> CompletableFuture.completedFuture(ReplySource.of(answers, () -> {})),
+                        FailureReply.NONE)
+                .startCall(call, headers("Bearer " + token.token()));
+        UnderWay underWay = (UnderWay) listener;
+        listener.onMessage(new Received.Message<>("b/1", 3));
+        await().until(() -> underWay.position() == UnderWay.UNREAD);
+
+        door.access.putRole(root, new Role("writer", List.of(new Grant(Right.WRITE, KeyRange.prefix("a/")))));
+        underWay.forbidden().ifPresent(underWay::cutOff);
+        call.ready = true;
+        listener.onReady();
+
+        await().until(() -> !call.events.isEmpty());
+        assertThat(call.events).containsExactly("PERMISSION_DENIED PERMISSION_DENIED {}");
     }
 }
