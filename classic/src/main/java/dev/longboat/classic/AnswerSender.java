@@ -33,17 +33,34 @@ final class AnswerSender {
     ///
     /// @param bytes the approximate length of the answer
     /// @param reply makes the answer when it can leave
-    void send(Responder responder, long bytes, Supplier<Reply> reply) {
-        if (bytes > bytesMax) {
-            responder.fail(tooLarge(bytes, bytesMax));
-        } else if (bytes <= BasicDoor.COMMON_ANSWER_BYTES_MAX) {
-            responder.answer(reply.get());
-        } else if (!gate.enter(
-                responder.account(),
-                bytes,
-                left -> resources.readers().execute(responder.account(), () -> pass(responder, reply, left)))) {
-            responder.fail(gate.refusal());
+    /// @param sent runs when the transport has the answer, or the request has failed
+    void send(Responder responder, long bytes, Supplier<Reply> reply, Runnable sent) {
+        boolean waits = false;
+        try {
+            if (bytes > bytesMax) {
+                responder.fail(tooLarge(bytes, bytesMax));
+            } else if (bytes <= BasicDoor.COMMON_ANSWER_BYTES_MAX) {
+                responder.answer(reply.get());
+            } else if (gate.enter(responder.account(), bytes, left -> passSoon(responder, reply, left, sent))) {
+                waits = true;
+            } else {
+                responder.fail(gate.refusal());
+            }
+        } finally {
+            if (!waits) {
+                sent.run();
+            }
         }
+    }
+
+    private void passSoon(Responder responder, Supplier<Reply> reply, Runnable left, Runnable sent) {
+        resources.readers().execute(responder.account(), () -> {
+            try {
+                pass(responder, reply, left);
+            } finally {
+                sent.run();
+            }
+        });
     }
 
     private void pass(Responder responder, Supplier<Reply> reply, Runnable left) {

@@ -118,7 +118,8 @@ public final class BasicDoor implements BindableService {
                     () -> Reply.of(
                             isFound(),
                             new Reply.Read(
-                                    GetResponse.VALUE_FIELD_NUMBER, found.get().value())));
+                                    GetResponse.VALUE_FIELD_NUMBER, found.get().value())),
+                    () -> {});
         }
     }
 
@@ -140,7 +141,7 @@ public final class BasicDoor implements BindableService {
                     request.getPrefix().getBytes(StandardCharsets.UTF_8),
                     request.getMaxResults(),
                     sender.bytesMax());
-            sender.send(responder, answer.bytes(), answer::reply);
+            sender.send(responder, answer.bytes(), answer::reply, answer::close);
         });
     }
 

@@ -1,5 +1,6 @@
 package dev.longboat.classic;
 
+import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.longboat.access.GuardedSnapshot;
 import dev.longboat.access.GuardedStore;
@@ -13,19 +14,24 @@ import dev.longboat.grpc.Reply;
 import dev.longboat.proto.keyvalue.GetPrefixResponse;
 import dev.longboat.proto.keyvalue.KeyValuePair;
 import dev.longboat.proto.v1.ErrorReason;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 
-/// The pairs that a prefix selects. Their values are read only when the answer is sent. Immutable.
+/// The pairs that a prefix selects. If they are many or long, they are only measured at first, and
+/// read again while the answer is sent. So an answer that waits holds none of them. Immutable.
+/// Lifetime: must be closed when it has been sent.
 ///
-/// @param bytes the approximate length of the answer, never less than its real length
-record PrefixAnswer(List<KeyValue> pairs, long bytes) {
+/// @param count how many pairs there are
+/// @param held all pairs, or none if they are to be read again
+/// @param bytes the length of the answer
+record PrefixAnswer(GuardedSnapshot moment, KeyRange keys, long count, List<KeyValue> held, int bytes)
+        implements AutoCloseable {
     private static final long RESULTS_DEFAULT = 50;
 
-    /// The most bytes that a pair needs besides its key and value: two tags with lengths, and those
-    /// around the pair.
-    private static final int PAIR_OVERHEAD_BYTES = 20;
+    /// The most pairs that are held. Each takes some hundred bytes of the heap, however short.
+    private static final int HELD_MAX = 10_000;
 
     /// Reads the pairs with a prefix, all at one revision. May wait for the disk.
     ///
@@ -33,22 +39,38 @@ record PrefixAnswer(List<KeyValue> pairs, long bytes) {
     /// @throws RefusedException when the answer would be longer than `bytesMax`, or a key is not
     ///     text
     static PrefixAnswer read(GuardedStore store, byte[] prefix, long maxResults, int bytesMax) {
-        long limit = maxResults <= 0 ? RESULTS_DEFAULT : maxResults;
-        List<KeyValue> pairs = new ArrayList<>();
+        GuardedSnapshot now = store.snapshot();
+        try {
+            return measure(now, KeyRange.prefix(prefix), maxResults <= 0 ? RESULTS_DEFAULT : maxResults, bytesMax);
+        } catch (RuntimeException e) {
+            now.close();
+            throw e;
+        }
+    }
+
+    private static PrefixAnswer measure(GuardedSnapshot now, KeyRange keys, long limit, int bytesMax) {
+        List<KeyValue> held = new ArrayList<>();
+        long count = 0;
         long bytes = 0;
-        try (GuardedSnapshot now = store.snapshot();
-                KeyCursor cursor = now.range(KeyRange.prefix(prefix), Order.ASCENDING)) {
-            while (pairs.size() < limit && cursor.next()) {
+        try (KeyCursor cursor = now.range(keys, Order.ASCENDING)) {
+            while (count < limit && cursor.next()) {
                 KeyValue pair = cursor.current();
                 requireText(pair.key().bytes());
-                bytes += pair.key().size() + pair.value().size() + PAIR_OVERHEAD_BYTES;
+                count++;
+                bytes += pair.value().size() > bytesMax
+                        ? pair.value().size()
+                        : part(pair, false).bytes();
                 if (bytes > bytesMax) {
                     throw new RefusedException(AnswerSender.tooLarge(bytes, bytesMax));
                 }
-                pairs.add(pair);
+                if (count <= HELD_MAX && bytes <= BasicDoor.COMMON_ANSWER_BYTES_MAX) {
+                    held.add(pair);
+                } else {
+                    held.clear();
+                }
             }
         }
-        return new PrefixAnswer(List.copyOf(pairs), bytes);
+        return new PrefixAnswer(now, keys, count, List.copyOf(held), (int) bytes);
     }
 
     /// Refuses a key that is not text. Another door may have written it, but this interface cannot
@@ -67,19 +89,36 @@ record PrefixAnswer(List<KeyValue> pairs, long bytes) {
     /// Makes the answer. One of common length contains its values, so that damage is noticed before
     /// anything is sent. The values of a very large answer are read while it is sent.
     Reply reply() {
-        boolean prefetched = bytes <= BasicDoor.COMMON_ANSWER_BYTES_MAX;
-        List<Reply.Part> parts = new ArrayList<>(pairs.size());
-        for (KeyValue pair : pairs) {
-            Reply message = Reply.of(
-                    new Reply.Bytes(KeyValuePair.KEY_FIELD_NUMBER, pair.key().bytes()), value(pair, prefetched));
-            parts.add(new Reply.Nested(GetPrefixResponse.PAIRS_FIELD_NUMBER, message));
+        return held.size() == count
+                ? Reply.of(held.stream().map(pair -> part(pair, true)).toList())
+                : Reply.of(new Reply.Later(bytes, this::writeTo));
+    }
+
+    private void writeTo(CodedOutputStream out) throws IOException {
+        try (KeyCursor cursor = moment.range(keys, Order.ASCENDING)) {
+            for (long i = 0; i < count && cursor.next(); i++) {
+                part(cursor.current(), false).writeTo(out);
+            }
         }
-        return Reply.of(parts);
+    }
+
+    private static Reply.Part part(KeyValue pair, boolean prefetched) {
+        return new Reply.Nested(
+                GetPrefixResponse.PAIRS_FIELD_NUMBER,
+                Reply.of(
+                        new Reply.Bytes(
+                                KeyValuePair.KEY_FIELD_NUMBER, pair.key().bytes()),
+                        value(pair, prefetched)));
     }
 
     private static Reply.Part value(KeyValue pair, boolean prefetched) {
         return prefetched
                 ? new Reply.Bytes(KeyValuePair.VALUE_FIELD_NUMBER, pair.value().bytes())
                 : new Reply.Read(KeyValuePair.VALUE_FIELD_NUMBER, pair.value());
+    }
+
+    @Override
+    public void close() {
+        moment.close();
     }
 }

@@ -139,6 +139,24 @@ public final class Reply {
         }
     }
 
+    /// Parts that are made one by one while the message is written, because they are too many to
+    /// be held. The reply must be sent from a thread that may wait for the disk.
+    ///
+    /// @param bytes the exact length of all of them
+    public record Later(int bytes, Writer writer) implements Part {
+        /// Makes the parts and writes them.
+        @FunctionalInterface
+        public interface Writer {
+            /// Writes all parts.
+            void writeTo(CodedOutputStream out) throws IOException;
+        }
+
+        @Override
+        public void writeTo(CodedOutputStream out) throws IOException {
+            writer.writeTo(out);
+        }
+    }
+
     /// A field that holds another message.
     public record Nested(int field, Reply message) implements Part {
         @Override

@@ -2,9 +2,13 @@ package dev.longboat.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
+import dev.longboat.proto.keyvalue.GetPrefixRequest;
+import dev.longboat.proto.keyvalue.KeyValueGrpc;
+import dev.longboat.proto.keyvalue.SetRequest;
 import dev.longboat.proto.v1.AccessGrpc;
 import dev.longboat.proto.v1.Grant;
 import dev.longboat.proto.v1.PutRoleRequest;
@@ -97,5 +101,27 @@ final class GreedyCallersTest {
         assertThat(call(HealthGrpc.getCheckMethod(), unknownFields())).isEqualTo(Status.Code.INVALID_ARGUMENT);
         assertThat(call(HealthGrpc.getCheckMethod(), Empty.getDefaultInstance()))
                 .isEqualTo(Status.Code.OK);
+    }
+
+    /// C4. Only the first of these answers is sent, and the others wait for it.
+    @Test
+    void largeAnswersThatWait_holdNoValues() throws IOException {
+        KeyValueGrpc.KeyValueBlockingStub basic = KeyValueGrpc.newBlockingStub(channel);
+        ByteString value = ByteString.copyFromUtf8("v".repeat(100_000));
+        for (int i = 0; i < 200; i++) {
+            basic.set(SetRequest.newBuilder().setKey("k" + i).setValue(value).build());
+        }
+        GetPrefixRequest most = GetPrefixRequest.newBuilder().setMaxResults(190).build();
+        try (SlowReader silent = new SlowReader(server.port(), 0)) {
+            for (int i = 0; i < 12; i++) {
+                silent.ask(2 * i + 1, KeyValueGrpc.getGetPrefixMethod(), most.toByteArray());
+                // There is one reader, and the two connections take turns at it.
+                assertThat(call(KeyValueGrpc.getStatMethod(), Empty.getDefaultInstance()))
+                        .isEqualTo(Status.Code.OK);
+            }
+            assertThat(basic.getPrefix(most).getPairsList())
+                    .hasSize(190)
+                    .allMatch(pair -> pair.getValue().equals(value));
+        }
     }
 }
