@@ -60,9 +60,11 @@ final class Outbox {
     ///
     /// @return whether everything, but for a small remainder, has left already
     boolean signalWhenEmpty() {
-        if (bytesLeaving.get() <= BYTES_LEFT) {
-            return true;
-        }
+        return bytesLeaving.get() <= BYTES_LEFT || isEmpty();
+    }
+
+    /// Returns whether everything has left. If not, the transport will signal when it has.
+    boolean isEmpty() {
         emptying = true;
         call.setOnReadyThreshold(1);
         if (!call.isReady()) {

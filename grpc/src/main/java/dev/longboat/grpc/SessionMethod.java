@@ -127,6 +127,12 @@ final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Re
             }
         }
 
+        /// Whether the connection has used up its share. Refusals take memory too, so the session
+        /// then makes the next one only when the last has left.
+        private boolean isOutOfRoom() {
+            return account.bytesHeld() >= Account.OWN_BYTES && account.room() == 0;
+        }
+
         /// Reads one more request if the last one was taken and there is room.
         private void askForMore() {
             synchronized (ids) {
@@ -134,7 +140,8 @@ final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Re
                         || ended
                         || resources.draining().begun()
                         || ids.size() >= IN_FLIGHT_MAX
-                        || bytesInFlight >= IN_FLIGHT_BYTES_MAX) {
+                        || bytesInFlight >= IN_FLIGHT_BYTES_MAX
+                        || (!answers.isEmpty() && isOutOfRoom())) {
                     return;
                 }
                 pausing = false;
@@ -189,7 +196,7 @@ final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Re
                 synchronized (ids) {
                     over = ended;
                 }
-                if (!over && !outbox.isReady()) {
+                if (!over && !(isOutOfRoom() ? outbox.isEmpty() : outbox.isReady())) {
                     break;
                 }
                 Answer answer = answers.poll();

@@ -24,6 +24,7 @@ import dev.longboat.proto.v1.GetResponse;
 import dev.longboat.proto.v1.GetStreamResponse;
 import dev.longboat.proto.v1.LongboatGrpc;
 import dev.longboat.proto.v1.RangeRequest;
+import dev.longboat.proto.v1.SessionRequest;
 import dev.longboat.proto.v1.WatchRequest;
 import dev.longboat.proto.v1.WatchResponse;
 import io.grpc.CallOptions;
@@ -52,6 +53,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -331,5 +333,30 @@ final class DoorServerTest {
                 in.skipNBytes(5L + length);
             } while (type != 3); // RST_STREAM
         }
+    }
+
+    /// Tests invariant G3. A refusal is an answer too, and is longer than its request.
+    @Test
+    void refusalsThatNobodyReads_leaveRoomForOthers() throws IOException {
+        budget.open().take(budget.bytesMax() - 4 * MIB);
+        try (SlowReader silent = new SlowReader(port, 0)) {
+            for (int i = 0; i < 20; i++) {
+                silent.begin(2 * i + 1, LongboatGrpc.getSessionMethod());
+            }
+            silent.catchUp();
+            for (int i = 0; i < 20; i++) {
+                silent.send(2 * i + 1, withoutOperations(1));
+            }
+            silent.catchUp();
+
+            assertThat(budget.open().room()).isGreaterThan(MIB / 2);
+        }
+    }
+
+    /// Returns 1,500 requests of a session, each of which is refused.
+    private static List<SessionRequest> withoutOperations(int firstId) {
+        return IntStream.range(firstId, firstId + 1500)
+                .mapToObj(id -> SessionRequest.newBuilder().setId(id).build())
+                .toList();
     }
 }

@@ -1,5 +1,6 @@
 package dev.longboat.server;
 
+import com.google.protobuf.MessageLite;
 import io.grpc.MethodDescriptor;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -7,7 +8,9 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /// A client that speaks just enough HTTP/2 to send requests and to decide, byte by byte, how much
 /// of the answers may come. The clients of gRPC do not let a test do that. Confined to one thread.
@@ -22,12 +25,14 @@ final class SlowReader implements AutoCloseable {
     private static final int HEADERS = 1;
     private static final int RESET = 3;
     private static final int SETTINGS = 4;
+    private static final int PING = 6;
     private static final int GO_AWAY = 7;
     private static final int WINDOW_UPDATE = 8;
     private static final int END_STREAM = 1;
+    private static final int ACK = 1;
     private static final int END_HEADERS = 4;
     private static final int INITIAL_WINDOW_SIZE = 4;
-    private static final int TIMEOUT_MS = 10_000;
+    private static final int TIMEOUT_MS = 30_000;
 
     private final Socket socket;
     private final DataInputStream in;
@@ -56,6 +61,15 @@ final class SlowReader implements AutoCloseable {
 
     /// @param stream the number of the new stream, which must be odd and higher than all before
     void ask(int stream, MethodDescriptor<?, ?> method, byte[] request) throws IOException {
+        begin(stream, method);
+        head(5 + request.length, DATA, END_STREAM, stream);
+        out.writeByte(0);
+        out.writeInt(request.length);
+        out.write(request);
+    }
+
+    /// Begins a call, and sends no request yet.
+    void begin(int stream, MethodDescriptor<?, ?> method) throws IOException {
         ByteArrayOutputStream headers = new ByteArrayOutputStream();
         headers.write(0x83); // :method POST
         headers.write(0x86); // :scheme http
@@ -71,10 +85,37 @@ final class SlowReader implements AutoCloseable {
         text(headers, "trailers");
         head(headers.size(), HEADERS, END_HEADERS, stream);
         headers.writeTo(out);
-        head(5 + request.length, DATA, END_STREAM, stream);
-        out.writeByte(0);
-        out.writeInt(request.length);
-        out.write(request);
+    }
+
+    /// Sends requests in one frame, so they must have less than 16 KiB together.
+    void send(int stream, List<? extends MessageLite> requests) throws IOException {
+        ByteBuffer frame = ByteBuffer.allocate(16 << 10);
+        requests.forEach(request ->
+                frame.put((byte) 0).putInt(request.getSerializedSize()).put(request.toByteArray()));
+        head(frame.position(), DATA, 0, stream);
+        out.write(frame.array(), 0, frame.position());
+    }
+
+    /// Waits until the server has seen everything that was sent, and agrees to its settings.
+    ///
+    /// @return how many streams it has reset meanwhile
+    int catchUp() throws IOException {
+        head(Long.BYTES, PING, 0, CONNECTION);
+        out.writeLong(0);
+        int resets = 0;
+        while (true) {
+            int length = in.readUnsignedByte() << 16 | in.readUnsignedShort();
+            int type = in.readUnsignedByte();
+            int flags = in.readUnsignedByte();
+            in.skipNBytes(4L + length);
+            if (type == PING && flags == ACK) {
+                return resets;
+            }
+            if (type == SETTINGS && flags != ACK) {
+                head(0, SETTINGS, ACK, CONNECTION);
+            }
+            resets += type == RESET ? 1 : 0;
+        }
     }
 
     private static void text(ByteArrayOutputStream headers, String text) {
