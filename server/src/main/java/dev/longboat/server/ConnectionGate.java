@@ -28,6 +28,7 @@ final class ConnectionGate extends ChannelInboundHandlerAdapter {
     private static final int FAREWELL_MS = 5_000;
 
     private final ConnectionPlaces places;
+    private final Backlogs backlogs;
     private final boolean encrypted;
     private final SparseLog log = new SparseLog();
     private final AtomicInteger turnedAway = new AtomicInteger();
@@ -38,8 +39,9 @@ final class ConnectionGate extends ChannelInboundHandlerAdapter {
             @Nullable SocketAddress remote, @Nullable SocketAddress local) {}
 
     /// @param encrypted whether the ports speak TLS
-    ConnectionGate(ConnectionPlaces places, boolean encrypted) {
+    ConnectionGate(ConnectionPlaces places, Backlogs backlogs, boolean encrypted) {
         this.places = places;
+        this.backlogs = backlogs;
         this.encrypted = encrypted;
     }
 
@@ -78,6 +80,6 @@ final class ConnectionGate extends ChannelInboundHandlerAdapter {
     StreamControl streams(Attributes transport) {
         Channel connection = connections.get(new Ends(
                 transport.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR), transport.get(Grpc.TRANSPORT_ATTR_LOCAL_ADDR)));
-        return connection == null ? StreamControl.NONE : Http2Streams.of(connection);
+        return connection == null ? StreamControl.NONE : Http2Streams.of(connection, backlogs);
     }
 }

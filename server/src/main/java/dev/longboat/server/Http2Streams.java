@@ -1,6 +1,7 @@
 package dev.longboat.server;
 
 import dev.longboat.grpc.StreamControl;
+import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http2.Http2CodecUtil;
@@ -13,15 +14,25 @@ import io.netty.handler.codec.http2.Http2FrameListener;
 import io.netty.handler.codec.http2.Http2FrameListenerDecorator;
 import io.netty.handler.codec.http2.Http2RemoteFlowController;
 import io.netty.handler.codec.http2.Http2Stream;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.LongConsumer;
 
 /// The streams of one HTTP/2 connection in Netty. Safe for concurrent use.
 final class Http2Streams implements StreamControl {
+    /// How many bytes may arrive before those that wait are counted again.
+    private static final int UNCOUNTED_BYTES_MAX = 64 << 10;
+
     private final ChannelHandlerContext context;
     private final Http2ConnectionHandler handler;
     private final Grants grants;
+    private final Backlogs backlogs;
 
-    private Http2Streams(ChannelHandlerContext context, Http2ConnectionHandler handler) {
+    private Http2Streams(ChannelHandlerContext context, Http2ConnectionHandler handler, Backlogs backlogs) {
+        this.backlogs = backlogs;
         this.context = context;
         this.handler = handler;
         this.grants = new Grants(handler.connection(), handler.decoder().frameListener());
@@ -55,6 +66,27 @@ final class Http2Streams implements StreamControl {
         }
     }
 
+    /// Tells the [Backlogs] now and then how many bytes wait. Confined to the connection's event
+    /// loop.
+    private final class Arrivals extends Http2FrameListenerDecorator {
+        private int uncounted;
+
+        Arrivals() {
+            super(grants);
+        }
+
+        @Override
+        public int onDataRead(ChannelHandlerContext from, int id, ByteBuf data, int padding, boolean isLast)
+                throws Http2Exception {
+            uncounted += data.readableBytes();
+            if (uncounted > UNCOUNTED_BYTES_MAX) {
+                uncounted = 0;
+                countBacklog().ifPresent(Http2Streams::makeRoom);
+            }
+            return super.onDataRead(from, id, data, padding, isLast);
+        }
+    }
+
     /// Ends a stream as soon as it has been answered, even if the client has not finished its
     /// request. Otherwise Netty would keep the stream for as long as the client likes.
     private final class Answered extends Http2ConnectionAdapter {
@@ -68,14 +100,15 @@ final class Http2Streams implements StreamControl {
 
     /// Returns the streams of a connection on which gRPC has begun to speak. Call it once for each
     /// connection, on its event loop.
-    static StreamControl of(Channel connection) {
+    static StreamControl of(Channel connection, Backlogs backlogs) {
         ChannelHandlerContext context = connection.pipeline().context(Http2ConnectionHandler.class);
         if (context == null) {
             return NONE;
         }
         NeededFlushes.addTo(connection);
-        Http2Streams streams = new Http2Streams(context, (Http2ConnectionHandler) context.handler());
-        streams.handler.decoder().frameListener(streams.grants);
+        Http2Streams streams = new Http2Streams(context, (Http2ConnectionHandler) context.handler(), backlogs);
+        streams.handler.decoder().frameListener(streams.new Arrivals());
+        var _ = connection.closeFuture().addListener(_ -> backlogs.note(streams, 0));
         streams.handler.connection().addListener(streams.new Answered());
         return streams;
     }
@@ -117,5 +150,39 @@ final class Http2Streams implements StreamControl {
                 context.flush();
             }
         });
+    }
+
+    /// @return the connection that must make room; empty if there is enough
+    private Optional<Http2Streams> countBacklog() {
+        return backlogs.note(this, open().stream().mapToLong(this::bytesWaiting).sum());
+    }
+
+    /// Ends the call for which most bytes wait, unless they have been taken since they were
+    /// counted. It ends by an error, because gRPC would not notice a plain reset.
+    private void makeRoom() {
+        context.executor().execute(() -> {
+            if (countBacklog().equals(Optional.of(this))) {
+                int longest = Collections.max(open(), Comparator.comparingInt(this::bytesWaiting))
+                        .id();
+                handler.onError(
+                        context,
+                        false,
+                        Http2Exception.streamError(longest, Http2Error.CANCEL, "too many requests wait"));
+            }
+        });
+    }
+
+    private int bytesWaiting(Http2Stream stream) {
+        return handler.connection().local().flowController().unconsumedBytes(stream);
+    }
+
+    private List<Http2Stream> open() {
+        List<Http2Stream> open = new ArrayList<>();
+        try {
+            handler.connection().forEachActiveStream(open::add);
+        } catch (Http2Exception e) {
+            throw new IllegalStateException("the streams cannot be listed", e);
+        }
+        return open;
     }
 }

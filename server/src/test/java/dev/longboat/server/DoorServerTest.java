@@ -84,6 +84,8 @@ final class DoorServerTest {
                 new Given("0", "test"),
                 Setting.CONNECTIONS_MAX,
                 new Given("2", "test"),
+                Setting.CALL_BUDGET,
+                new Given("16MiB", "test"),
                 Setting.LISTEN,
                 new Given("127.0.0.1", "test"));
         ServerConfig config = ConfigReading.config(new Settings(given, List.of(), List.of()), Machine.here());
@@ -358,5 +360,29 @@ final class DoorServerTest {
         return IntStream.range(firstId, firstId + 1500)
                 .mapToObj(id -> SessionRequest.newBuilder().setId(id).build())
                 .toList();
+    }
+
+    /// Tests invariant G3. These sessions take no more requests, since nobody reads answers.
+    /// HTTP/2 still lets 4 MiB come in for each, and a connection may have a thousand.
+    @Test
+    void requestsThatNoCallHasTakenYet_areLimited() throws IOException {
+        List<SessionRequest> more = List.of(
+                SessionRequest.newBuilder().setGet(request("k".repeat(16_000))).build());
+        try (SlowReader silent = new SlowReader(port, 0)) {
+            int resets = silent.catchUp();
+            for (int stream = 1; stream < 20; stream += 2) {
+                silent.begin(stream, LongboatGrpc.getSessionMethod());
+                silent.send(stream, withoutOperations(1));
+                silent.send(stream, withoutOperations(2001));
+                for (int i = 0; i < 200; i++) {
+                    silent.send(stream, more);
+                }
+                resets += silent.catchUp();
+            }
+
+            assertThat(resets).isGreaterThanOrEqualTo(4);
+            assertThat(get(connect()).getValue().size()).isEqualTo(1);
+        }
+        await().until(() -> budget.bytesHeld() == 0);
     }
 }
