@@ -118,6 +118,7 @@ final class TextConnection extends ChannelInboundHandlerAdapter {
             if (!closing) {
                 framing.append(came);
                 takeLines();
+                count();
                 awaitQuiet();
             }
         } finally {
@@ -125,11 +126,15 @@ final class TextConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
+    /// Cuts out commands until enough of them wait. The others stay bytes, which take less memory.
     private void takeLines() {
-        for (Optional<TextFrame> line = framing.nextLine(); line.isPresent(); line = framing.nextLine()) {
-            take(line.get());
+        while (!closing && waiting.size() < COMMANDS_WAITING_MAX) {
+            Optional<TextFrame> next = framing.nextLine().or(() -> inputEnded ? framing.rest() : Optional.empty());
+            if (next.isEmpty()) {
+                return;
+            }
+            take(next.get());
         }
-        count();
     }
 
     private void take(TextFrame frame) {
@@ -143,8 +148,11 @@ final class TextConnection extends ChannelInboundHandlerAdapter {
     private void count() {
         int held = Math.max(0, framing.bytesHeld() + bytesWaiting - BYTES_UNCOUNTED);
         if (held > bytesCounted && !account.tryTake(held - bytesCounted)) {
-            framing.drop(account.refusal());
-            return;
+            if (waiting.size() < COMMANDS_WAITING_MAX) {
+                framing.drop(account.refusal());
+                return;
+            }
+            account.take(held - bytesCounted); // Whole commands are among them, and no more is read.
         }
         if (held < bytesCounted) {
             account.give(bytesCounted - held);
@@ -190,7 +198,7 @@ final class TextConnection extends ChannelInboundHandlerAdapter {
             case ChannelInputShutdownEvent _, SslCloseCompletionEvent _ -> {
                 inputEnded = true;
                 stopQuiet();
-                framing.rest().ifPresent(this::take);
+                takeLines();
                 advance();
             }
             case IdleStateEvent _ -> close(ctx);
@@ -226,9 +234,10 @@ final class TextConnection extends ChannelInboundHandlerAdapter {
         if (ctx == null || ended || !ctx.channel().isActive()) {
             return;
         }
-        while (!closing && mayStart()) {
+        while (!closing && ctx.channel().isWritable() && mayStart()) {
             Waiting next = waiting.remove();
             bytesWaiting -= next.bytes();
+            takeLines();
             start(next.command());
         }
         count();

@@ -7,6 +7,13 @@ import static org.awaitility.Awaitility.await;
 import dev.longboat.access.Principal;
 import dev.longboat.api.Key;
 import dev.longboat.testkit.Seeds;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -276,5 +283,28 @@ final class TextDoorTest {
         });
         sender.start();
         return new String(socket.getInputStream().readNBytes(bytes), UTF_8);
+    }
+
+    /// N3: one packet can hold thousands of commands, and whoever sends it needs no rights.
+    @Test
+    void shortCommandsWhoseAnswersNobodyReads_areNotAnsweredAhead() {
+        ChannelHandler unread = new ChannelOutboundHandlerAdapter() {
+            @Override
+            public void flush(ChannelHandlerContext context) {}
+        };
+        try (ClassicServer server = new ClassicServer()) {
+            EmbeddedChannel channel = new EmbeddedChannel(unread, server.text);
+            channel.writeInbound(Unpooled.copiedBuffer("x\n".repeat(30_000), UTF_8));
+            channel.pipeline().fireUserEventTriggered(ChannelInputShutdownEvent.INSTANCE);
+            assertThat(channel.bytesBeforeWritable()).isLessThan(100_000);
+
+            channel.pipeline().remove(unread);
+            channel.flushOutbound();
+            assertThat(channel.outboundMessages())
+                    .filteredOn(answer -> ((ByteBuf) answer).isReadable())
+                    .hasSize(30_000);
+            assertThat(channel.isOpen()).isFalse();
+            channel.finishAndReleaseAll();
+        }
     }
 }
