@@ -9,16 +9,17 @@ import dev.longboat.grpc.ByteBudget;
 import dev.longboat.grpc.DoorResources;
 import dev.longboat.grpc.DoorStatistics;
 import dev.longboat.grpc.Draining;
+import dev.longboat.grpc.Failure;
 import dev.longboat.grpc.LongboatDoor;
 import dev.longboat.grpc.ReaderPool;
 import dev.longboat.grpc.StreamControl;
+import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.proto.v1.LongboatGrpc;
 import io.grpc.Metadata;
 import io.grpc.Server;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
-import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -107,7 +108,9 @@ final class ServedStore {
                     .getFullMethodName()
                     .equals(LongboatGrpc.getSweepMethod().getFullMethodName());
             if (sweeps && batchesLeft.getAndDecrement() <= 0) {
-                call.close(Status.RESOURCE_EXHAUSTED.withDescription("the disk is full"), new Metadata());
+                Failure full =
+                        Failure.of(ErrorReason.DISK_FULL, "the disk is full").notApplied();
+                call.close(full.status(), full.trailers());
                 return new ServerCall.Listener<>() {};
             }
             return next.startCall(call, headers);

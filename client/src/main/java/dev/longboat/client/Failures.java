@@ -39,12 +39,13 @@ final class Failures {
         private static boolean mayComeLate(Code code) {
             return switch (code) {
                 case UNAVAILABLE, DEADLINE_EXCEEDED, CANCELLED, INTERNAL, UNKNOWN, DATA_LOSS, OK -> true;
+                case RESOURCE_EXHAUSTED -> true; // The transport says so of an answer that is too long.
+
                 case INVALID_ARGUMENT,
                         OUT_OF_RANGE,
                         NOT_FOUND,
                         FAILED_PRECONDITION,
                         ALREADY_EXISTS,
-                        RESOURCE_EXHAUSTED,
                         ABORTED,
                         PERMISSION_DENIED,
                         UNAUTHENTICATED,

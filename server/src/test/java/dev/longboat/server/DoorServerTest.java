@@ -3,6 +3,7 @@ package dev.longboat.server;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
@@ -10,6 +11,11 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
 import dev.longboat.access.Access;
 import dev.longboat.api.Key;
+import dev.longboat.client.ClientOptions;
+import dev.longboat.client.LongboatClient;
+import dev.longboat.client.LongboatException;
+import dev.longboat.client.Operation;
+import dev.longboat.client.Transaction;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
@@ -54,6 +60,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -384,5 +391,23 @@ final class DoorServerTest {
             assertThat(get(connect()).getValue().size()).isEqualTo(1);
         }
         await().until(() -> budget.bytesHeld() == 0);
+    }
+
+    /// Tests invariant K2. The answer names each key twice, and is longer than the client takes.
+    @Test
+    void writeWhoseAnswerTheTransportRefuses_isNotToldAsUndone() {
+        List<String> keys =
+                IntStream.range(0, 90).mapToObj(i -> i + "k".repeat(65_000)).toList();
+        keys.forEach(key -> store.put(key, "old"));
+        Transaction puts = Transaction.of(Stream.concat(Stream.of("long"), keys.stream())
+                .map(key -> Operation.put(key, "new").returningPrevious())
+                .toArray(Operation[]::new));
+        try (LongboatClient client =
+                LongboatClient.connect("127.0.0.1:" + port, ClientOptions.DEFAULTS.deadline(Duration.ofMinutes(1)))) {
+            Throwable told = catchThrowable(() -> client.commit(puts));
+
+            assertThat(store.get("long").orElseThrow().value().size()).isEqualTo(3);
+            assertThat(told).isInstanceOf(LongboatException.OutcomeUnknown.class);
+        }
     }
 }
