@@ -95,14 +95,15 @@ public final class Access implements AutoCloseable {
 
     /// Returns the store for a user whose certificate has been verified. Never blocks.
     ///
-    /// @throws UnauthenticatedException when there is no such user, or his certificates were ended
-    ///     after this one was made
+    /// @throws UnauthenticatedException when there is no such user, the certificate has expired, or
+    ///     his certificates were ended after this one was made
     public GuardedStore by(CertifiedUser shown) {
         UserStores known = register.known();
         if (!known.people().isAny()) {
             return withoutCredentials();
         }
-        if (!known.people().accepts(shown)) {
+        if (clock.wallMillis() > shown.endMillis()) { throw new UnauthenticatedException("the certificate of the user " + shown.name() + " has expired: connect with a new one"); }
+if (!known.people().accepts(shown)) {
             throw new UnauthenticatedException("the certificates of the user " + shown.name()
                     + " were ended after this one was made: use a new one");
         }

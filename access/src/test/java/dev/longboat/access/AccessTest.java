@@ -523,4 +523,18 @@ final class AccessTest extends AccessGround {
         clock.advance(Duration.ofMinutes(1));
         access.createToken(eva, Optional.empty(), "", 0);
     }
+
+    /// The handshake looks at a certificate once, and a connection can stay open for years.
+    @Test
+    void aCertificate_endsWhenItExpires_alsoOnAnOpenConnection() {
+        root();
+        CertifiedUser shown = new CertifiedUser("root", clock.wallMillis(), clock.wallMillis() + HOUR);
+        assertThat(access.by(shown).principal().name()).isEqualTo("root");
+
+        clock.advance(Duration.ofMillis(HOUR + 1));
+
+        assertThatThrownBy(() -> access.by(shown))
+                .isInstanceOf(UnauthenticatedException.class)
+                .hasMessageContaining("has expired");
+    }
 }

@@ -165,8 +165,10 @@ final class Tls {
             }
             Optional<String> user = Certificates.user(shown);
             return user.or(() -> files.commonNameCounts() ? Certificates.commonName(shown) : Optional.empty())
-                    .map(name ->
-                            new CertifiedUser(name, Certificates.made(shown).toEpochMilli()));
+                    .map(name -> new CertifiedUser(
+                            name,
+                            Certificates.made(shown).toEpochMilli(),
+                            shown.getNotAfter().toInstant().toEpochMilli()));
         } catch (SSLPeerUnverifiedException _) {
             return Optional.empty();
         }
