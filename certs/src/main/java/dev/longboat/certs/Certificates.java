@@ -17,12 +17,12 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.bouncycastle.asn1.x500.RDN;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.style.BCStyle;
 import org.bouncycastle.asn1.x500.style.IETFUtils;
@@ -230,10 +230,12 @@ public final class Certificates {
     }
 
     private static Optional<String> name(X500Name name) {
-        RDN[] found = name.getRDNs(BCStyle.CN);
-        return found.length == 1
-                ? Optional.of(IETFUtils.valueToString(found[0].getFirst().getValue()))
-                : Optional.empty();
+        List<String> found = Arrays.stream(name.getRDNs(BCStyle.CN))
+                .flatMap(part -> Arrays.stream(part.getTypesAndValues()))
+                .filter(attribute -> attribute.getType().equals(BCStyle.CN))
+                .map(attribute -> IETFUtils.valueToString(attribute.getValue()))
+                .toList();
+        return found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty();
     }
 
     private static List<String> names(X509Certificate certificate, int kind) {
