@@ -72,7 +72,7 @@ final class OwnCertificates {
     }
 
     /// Makes a new certificate for the server if there is none, or if the one that there is ends
-    /// soon, lacks a host or is of another authority.
+    /// soon, has not begun, lacks a host or is of another authority.
     ///
     /// @throws IOException when the files cannot be written
     void renew() throws IOException {
@@ -90,6 +90,7 @@ final class OwnCertificates {
                     KeyedCertificate.read(files().certificate(), files().key()).certificate();
             found.verify(authority.own().certificate().getPublicKey());
             return found.getNotAfter().toInstant().isAfter(now.plus(AHEAD))
+                    && !found.getNotBefore().toInstant().isAfter(now)
                     && hosts.stream().allMatch(host -> Certificates.isFor(found, host));
         } catch (CertificateFileException | GeneralSecurityException _) {
             return false;

@@ -465,4 +465,17 @@ final class TlsTest {
     private static KeyedCertificate server(Authority authority) {
         return authority.server(List.of("127.0.0.1"), Instant.now());
     }
+
+    @Test
+    void certificateFromAClockThatWasAhead_isRenewed() throws Exception {
+        List<String> hosts = List.of("localhost");
+        OwnCertificates own = OwnCertificates.open(Files.createDirectory(folder.resolve("data")), hosts);
+        TlsFiles files = own.files();
+        authority().server(hosts, Instant.now().plus(Duration.ofDays(1000))).write(files.certificate(), files.key());
+
+        own.renew();
+
+        assertThat(Certificates.fault(Tls.open(files).certificate(), "localhost", Instant.now()))
+                .isEmpty();
+    }
 }
