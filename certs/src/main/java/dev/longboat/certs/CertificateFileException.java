@@ -7,7 +7,7 @@ import java.io.IOException;
 public final class CertificateFileException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    CertificateFileException(String message) {
+    public CertificateFileException(String message) {
         super(message);
     }
 

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -47,7 +48,7 @@ final class Tls {
         this.files = files;
         this.seen = contents;
         this.taken = contents;
-        this.key = new ServerKey(KeyedCertificate.read(files.certificate(), files.key()));
+        this.key = new ServerKey(own(files));
         this.trust = new ClientTrust(authorities(files), new SparseLog());
     }
 
@@ -56,6 +57,20 @@ final class Tls {
     /// @throws CertificateFileException when one cannot be used, with a sentence that says why
     static Tls open(TlsFiles files) throws CertificateFileException {
         return new Tls(files, contents(files));
+    }
+
+    /// Reads the certificate of the server. One that has expired is refused. One that has not begun
+    /// is taken with a warning, because it may be the clock that is behind.
+    private static KeyedCertificate own(TlsFiles files) throws CertificateFileException {
+        KeyedCertificate own = KeyedCertificate.read(files.certificate(), files.key());
+        Instant now = Instant.now();
+        Optional<String> fault =
+                Certificates.fault(own.certificate(), "", now).map(why -> files.certificate() + ": " + why);
+        if (now.isAfter(own.certificate().getNotAfter().toInstant())) {
+            throw new CertificateFileException(fault.orElseThrow());
+        }
+        fault.ifPresent(why -> LOGGER.log(System.Logger.Level.WARNING, why));
+        return own;
     }
 
     private static List<X509Certificate> authorities(TlsFiles files) throws CertificateFileException {
@@ -90,7 +105,7 @@ final class Tls {
         }
         taken = now;
         try {
-            KeyedCertificate next = KeyedCertificate.read(files.certificate(), files.key());
+            KeyedCertificate next = own(files);
             List<X509Certificate> authorities = authorities(files);
             key.replace(next);
             trust.replace(authorities);

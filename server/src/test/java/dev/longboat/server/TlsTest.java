@@ -478,4 +478,22 @@ final class TlsTest {
         assertThat(Certificates.fault(Tls.open(files).certificate(), "localhost", Instant.now()))
                 .isEmpty();
     }
+
+    @Test
+    void expiredCertificate_replacesNoGoodOne_andRefusesTheStart() throws Exception {
+        Authority authority = Authority.create("Operator", Instant.now());
+        TlsFiles files = new TlsFiles(folder.resolve("a.crt"), folder.resolve("a.key"), Optional.empty(), false, true);
+        KeyedCertificate good = server(authority);
+        good.write(files.certificate(), files.key());
+        Tls tls = Tls.open(files);
+
+        authority
+                .server(List.of("127.0.0.1"), Instant.now().minus(Duration.ofDays(400)))
+                .write(files.certificate(), files.key());
+        tls.look();
+        tls.look();
+
+        assertThat(Certificates.fingerprint(tls.certificate())).isEqualTo(Certificates.fingerprint(good.certificate()));
+        assertThatThrownBy(() -> Tls.open(files)).hasMessageContaining("has expired");
+    }
 }
