@@ -496,4 +496,15 @@ final class TlsTest {
         assertThat(Certificates.fingerprint(tls.certificate())).isEqualTo(Certificates.fingerprint(good.certificate()));
         assertThatThrownBy(() -> Tls.open(files)).hasMessageContaining("has expired");
     }
+
+    @Test
+    void halfAHandshake_isExplainedInTheLog() throws Exception {
+        try (ServerChild server = ServerChild.start(folder.resolve("data"), "--secure", "--ballast=0")) {
+            try (Socket socket = new Socket(InetAddress.ofLiteral("127.0.0.1"), server.port())) {
+                socket.getOutputStream().write(new byte[] {0x16, 3, 1, 0, 100, 1});
+            }
+            await().atMost(Duration.ofSeconds(20))
+                    .until(server::log, log -> log.contains("did not finish the handshake"));
+        }
+    }
 }
