@@ -102,14 +102,30 @@ public final class Access implements AutoCloseable {
         if (!known.people().isAny()) {
             return withoutCredentials();
         }
-        if (clock.wallMillis() > shown.endMillis()) { throw new UnauthenticatedException("the certificate of the user " + shown.name() + " has expired: connect with a new one"); }
-if (!known.people().accepts(shown)) {
-            throw new UnauthenticatedException("the certificates of the user " + shown.name()
-                    + " were ended after this one was made: use a new one");
+        if (clock.wallMillis() > shown.endMillis()) {
+            throw refused(
+                    shown, "the certificate of the user " + shown.name() + " has expired: connect with a new one");
+        }
+        if (!known.people().accepts(shown)) {
+            throw refused(
+                    shown,
+                    "the certificates of the user " + shown.name()
+                            + " were ended after this one was made: use a new one");
         }
         return known.store(shown.name())
-                .orElseThrow(() ->
-                        new UnauthenticatedException("the certificate is good, but there is no user " + shown.name()));
+                .orElseThrow(() -> refused(shown, "the certificate is good, but there is no user " + shown.name()));
+    }
+
+    private UnauthenticatedException refused(CertifiedUser shown, String why) {
+        trail.noteRefusedCertificate(shown.name(), why);
+        return new UnauthenticatedException(why);
+    }
+
+    /// Notes in the audit trail that the store was given settings, if there are users.
+    public void noteSettings(String detail) {
+        if (isOn()) {
+            trail.note(Principal.EVERYBODY, "settings", detail);
+        }
     }
 
     /// Tells a caller who he is and what he may do. Never blocks.
@@ -242,7 +258,10 @@ if (!known.people().accepts(shown)) {
             }
         }
         boolean created = change(by, people -> PeopleChange.putRole(people, role));
-        trail.note(by, "role", (created ? "made " : "changed ") + role.name());
+        List<String> grants = role.grants().stream()
+                .map(grant -> grant.right().verb() + " " + grant.keys())
+                .toList();
+        trail.note(by, "role", (created ? "made " : "changed ") + role.name() + ", which may " + grants);
         return created;
     }
 
@@ -283,7 +302,7 @@ if (!known.people().accepts(shown)) {
     public boolean revokeToken(Principal by, String id) {
         boolean isAdmin = by.rights().allowOnAll(Right.ADMIN);
         if (!isAdmin && !by.is(by.name())) {
-            throw DeniedException.to(by, "revoke tokens");
+            throw denied(by, "revoke tokens");
         }
         return noted(by, "token", "revoked " + id, tokens.revoke(by.name(), id, user -> isAdmin || by.is(user)));
     }
@@ -295,7 +314,7 @@ if (!known.people().accepts(shown)) {
         boolean isAdmin = by.rights().allowOnAll(Right.ADMIN);
         String name = user.orElse(by.name());
         if (!isAdmin && !by.is(name)) {
-            throw DeniedException.to(by, "see these tokens");
+            throw denied(by, "see these tokens");
         }
         return tokens.list(isAdmin ? user : Optional.of(name));
     }
@@ -324,9 +343,18 @@ if (!known.people().accepts(shown)) {
         }
     }
 
-    private static void requireAdmin(Principal by, String what) {
+    /// Notes a refusal, and returns it.
+    private DeniedException denied(Principal by, String what) {
+        DeniedException refusal = DeniedException.to(by, what);
+        if (by.hasCredentials()) {
+            trail.note(by, "refused", String.valueOf(refusal.getMessage()));
+        }
+        return refusal;
+    }
+
+    private void requireAdmin(Principal by, String what) {
         if (!by.rights().allowOnAll(Right.ADMIN)) {
-            throw DeniedException.to(by, what);
+            throw denied(by, what);
         }
     }
 

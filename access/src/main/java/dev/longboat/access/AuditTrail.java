@@ -76,6 +76,11 @@ final class AuditTrail {
         note(ofOthers, what, user, from.address(), what, "the name or the password is wrong");
     }
 
+    /// Notes that somebody has shown a certificate that logs nobody in any more.
+    void noteRefusedCertificate(String user, String why) {
+        note(ofOthers, "certificate", user, "", "login-failed", why);
+    }
+
     /// @param cause who or what can bring this about without end
     private void note(AuditRing ring, String cause, String user, String address, String what, String detail) {
         Allowance limit = limits.get(what);

@@ -11,6 +11,7 @@ import dev.longboat.api.Lease;
 import dev.longboat.api.LeaseStatus;
 import dev.longboat.api.Lookup;
 import dev.longboat.api.Operation;
+import dev.longboat.api.OperationResult;
 import dev.longboat.api.Revert;
 import dev.longboat.api.Reverted;
 import dev.longboat.api.ScrubStatus;
@@ -87,7 +88,8 @@ public final class GuardedStore {
 
     /// See [Store#commit]. Blocks on disk also to find the keys of a lease that is revoked.
     public Commit commit(Transaction transaction) {
-        return store.commit(admitted(transaction));
+        Commit commit = store.commit(admitted(transaction));
+        return principal.name().isEmpty() ? commit : noted(transaction, commit);
     }
 
     /// See [Store#commitAsync(Transaction, Caller)]. A [DeniedException] comes through the future
@@ -100,7 +102,19 @@ public final class GuardedStore {
         } catch (DeniedException e) {
             return CompletableFuture.failedFuture(e);
         }
-        return store.commitAsync(admitted, caller);
+        CompletableFuture<Commit> done = store.commitAsync(admitted, caller);
+        return principal.name().isEmpty() ? done : done.thenApply(commit -> noted(transaction, commit));
+    }
+
+    /// Notes if a transaction has removed versions, because no version is left to name its author.
+    private Commit noted(Transaction transaction, Commit commit) {
+        for (OperationResult result : commit.results()) {
+            if (result instanceof OperationResult.Removed removed && removed.keys() > 0) {
+                notes.accept("sweep", "versions in " + Needs.removals(transaction) + " were removed for good");
+                break;
+            }
+        }
+        return commit;
     }
 
     private Transaction admitted(Transaction transaction) {
@@ -135,7 +149,7 @@ public final class GuardedStore {
     /// Notes a refusal, unless it is that of a caller without credentials. Otherwise anybody could
     /// fill the audit trail.
     private DeniedException refused(DeniedException refusal) {
-        if (!principal.name().isEmpty() && !principal.name().equals(StoredUser.GUEST)) {
+        if (principal.hasCredentials()) {
             notes.accept("refused", String.valueOf(refusal.getMessage()));
         }
         return refusal;

@@ -4,12 +4,15 @@ import dev.longboat.api.Condition;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
+import java.util.ArrayList;
 import java.util.List;
 
 /// Goes through everything that a transaction may touch, whichever of its branches is taken. This
 /// is the one place that knows which rights the operations of a transaction need. Immutable; holds
 /// no state.
 final class Needs {
+    private static final int REMOVALS_MAX = 10;
+
     private Needs() {}
 
     /// Is told of each right that a transaction needs.
@@ -57,5 +60,28 @@ final class Needs {
                 case Operation.Nested nested -> of(nested.transaction(), sink);
             }
         }
+    }
+
+    /// Returns the first few ranges in which a transaction may remove versions for good.
+    static List<KeyRange> removals(Transaction transaction) {
+        List<KeyRange> ranges = new ArrayList<>();
+        of(transaction, new Sink() {
+            @Override
+            public void right(Right right, KeyRange keys) {
+                if (right == Right.ADMIN && ranges.size() < REMOVALS_MAX) {
+                    ranges.add(keys);
+                }
+            }
+
+            @Override
+            public void somewhere(Right right) {}
+
+            @Override
+            public void lease(long lease) {}
+
+            @Override
+            public void revocation(long lease) {}
+        });
+        return ranges;
     }
 }

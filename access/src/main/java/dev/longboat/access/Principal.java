@@ -25,6 +25,11 @@ public record Principal(String name, Rights rights, boolean isProgram) implement
         return rights.allowOnAll(Right.READ);
     }
 
+    /// Whether he has shown who he is.
+    boolean hasCredentials() {
+        return !name.isEmpty() && !name.equals(StoredUser.GUEST);
+    }
+
     /// Whether this is the user himself. A guest never is, because everybody is a guest.
     boolean is(String user) {
         return !isProgram && !user.isEmpty() && user.equals(name) && !user.equals(StoredUser.GUEST);

@@ -6,6 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
+import dev.longboat.api.Key;
+import dev.longboat.api.Operation;
+import dev.longboat.api.Transaction;
+import dev.longboat.engine.Caller;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.testkit.SimRandomness;
@@ -84,7 +88,7 @@ final class AuditTest extends AccessGround {
             store.put("key " + i, "value");
         }
         close();
-        assertThat(spoil("detail made role-7\n")).isPositive();
+        assertThat(spoil("detail made role-7,")).isPositive();
         open(IN_BLOCKS);
         assertThat(access.audit(root, 0, 1000)).hasSizeBetween(100, 300);
         access.deleteRole(root, "role-1");
@@ -177,5 +181,41 @@ final class AuditTest extends AccessGround {
             }
         }
         return found;
+    }
+
+    private void awaitEvent(Principal root, String event) {
+        await().untilAsserted(() -> assertThat(access.audit(root, 0, 100))
+                .extracting(each -> each.what() + " by " + each.user() + ": " + each.detail())
+                .anyMatch(each -> each.matches(event)));
+    }
+
+    @Test
+    void attemptToBecomeRoot_andAnEndedCertificate_areNoted() {
+        Principal root = root();
+        user(root, "eva");
+        Principal eva = certified("eva").principal();
+        assertThatThrownBy(() -> user(eva, "eva", Role.ROOT)).isInstanceOf(DeniedException.class);
+        awaitEvent(root, "refused by eva: the user eva may not change users");
+
+        access.revokeCertificates(root, "eva");
+        assertThatThrownBy(() -> certified("eva")).isInstanceOf(UnauthenticatedException.class);
+        awaitEvent(root, "login-failed by eva: .* were ended .*");
+    }
+
+    @Test
+    void versionsThatATransactionRemoves_andGrants_areNoted() {
+        Principal root = root();
+        store.put("trace", "of a deed");
+        certified("root")
+                .commitAsync(
+                        Transaction.of(new Operation.Erase(
+                                Key.of("trace"),
+                                store.get("trace").orElseThrow().version().revision())),
+                        new Caller())
+                .join();
+        awaitEvent(root, "sweep by root: .*trace.*");
+
+        access.putRole(root, reader("clerk", "wages/"));
+        awaitEvent(root, "role by root: made clerk.*read.*wages/.*");
     }
 }

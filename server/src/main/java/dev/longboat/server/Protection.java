@@ -14,6 +14,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// What protects a store on the network: its users, and TLS if there is any. It follows changes of
 /// the certificates. Safe for concurrent use.
@@ -77,7 +78,9 @@ final class Protection implements AutoCloseable {
     static Protection open(ServerConfig config, Listening listening, Store store) throws ConfigException {
         Access access = Access.open(store, Clock.system());
         try {
-            return open(config, listening, access);
+            Protection protection = open(config, listening, access);
+            noteSettings(config, access);
+            return protection;
         } catch (ConfigException | RuntimeException e) {
             access.close();
             throw e;
@@ -108,6 +111,17 @@ final class Protection implements AutoCloseable {
                 own.map(OwnCertificates::fingerprint),
                 password,
                 Optional.of(follow(tls, own)));
+    }
+
+    /// Notes those settings of a start that the store keeps.
+    private static void noteSettings(ServerConfig config, Access access) {
+        String given = Stream.of(Setting.RETENTION, Setting.COMPRESSION, Setting.LEASES)
+                .flatMap(setting -> Stream.ofNullable(config.given().get(setting))
+                        .map(value -> setting.option() + " " + value.text()))
+                .collect(Collectors.joining(" "));
+        if (!given.isEmpty()) {
+            access.noteSettings("the server was started with " + given);
+        }
     }
 
     private static OwnCertificates own(ServerConfig config, Listening listening) throws ConfigException {

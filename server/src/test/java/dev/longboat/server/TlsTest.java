@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import com.google.protobuf.ByteString;
 import dev.longboat.access.Access;
 import dev.longboat.access.CertifiedUser;
+import dev.longboat.access.Principal;
 import dev.longboat.api.Key;
 import dev.longboat.certs.Authority;
 import dev.longboat.certs.Certificates;
@@ -506,5 +507,15 @@ final class TlsTest {
             await().atMost(Duration.ofSeconds(20))
                     .until(server::log, log -> log.contains("did not finish the handshake"));
         }
+    }
+
+    @Test
+    void settingsThatAStartGivesTheStore_areInTheAuditTrail() throws Exception {
+        Access access = start(Map.of(Setting.SECURE, "true", Setting.RETENTION, "newest-1"))
+                .protection()
+                .access();
+        await().untilAsserted(() -> assertThat(access.audit(Principal.EVERYBODY, 0, 10))
+                .extracting(event -> event.what() + ": " + event.detail())
+                .contains("settings: the server was started with --retention newest-1"));
     }
 }

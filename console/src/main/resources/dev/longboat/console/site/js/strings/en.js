@@ -309,6 +309,7 @@ export default {
       sweep: 'Removed for good',
       trim: 'Forgot the past',
       backup: 'Made a backup',
+      settings: 'Chose settings',
     },
   },
   settings: {

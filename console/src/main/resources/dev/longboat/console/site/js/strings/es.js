@@ -320,6 +320,7 @@ export default {
       sweep: 'Eliminó para siempre',
       trim: 'Olvidó el pasado',
       backup: 'Hizo una copia de seguridad',
+      settings: 'Eligió ajustes',
     },
   },
   settings: {

@@ -318,6 +318,7 @@ export default {
       sweep: 'Removeu para sempre',
       trim: 'Esqueceu o passado',
       backup: 'Fez um backup',
+      settings: 'Escolheu configurações',
     },
   },
   settings: {
