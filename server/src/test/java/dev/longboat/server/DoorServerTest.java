@@ -43,6 +43,8 @@ import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.health.v1.HealthGrpc;
 import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.reflection.v1.ServerReflectionGrpc;
+import io.grpc.reflection.v1.ServerReflectionRequest;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -408,6 +410,18 @@ final class DoorServerTest {
 
             assertThat(store.get("long").orElseThrow().value().size()).isEqualTo(3);
             assertThat(told).isInstanceOf(LongboatException.OutcomeUnknown.class);
+        }
+    }
+
+    @Test
+    void reflection_describesTheServices() throws Exception {
+        var call = ServerReflectionGrpc.newBlockingV2Stub(connect()).serverReflectionInfo();
+        for (String service : List.of(LongboatGrpc.SERVICE_NAME, HealthGrpc.SERVICE_NAME)) {
+            call.write(ServerReflectionRequest.newBuilder()
+                    .setFileContainingSymbol(service)
+                    .build());
+            assertThat(call.read(1, TimeUnit.MINUTES).hasFileDescriptorResponse())
+                    .isTrue();
         }
     }
 }
