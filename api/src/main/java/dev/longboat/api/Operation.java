@@ -126,7 +126,9 @@ public sealed interface Operation {
     /// revocation deletes them.
     ///
     /// @param keysMax the most keys to delete, 1 to [#KEYS_MAX]
-    record Revoke(long lease, int keysMax) implements Operation {
+    /// @param grantedBy a revision: a lease that was granted after it only has the same id, and
+    ///     counts as not found
+    record Revoke(long lease, int keysMax, long grantedBy) implements Operation {
         /// The most keys that one revocation deletes.
         public static final int KEYS_MAX = 1024;
 
@@ -137,6 +139,10 @@ public sealed interface Operation {
                         InvalidRequestException.Reason.NUMBER_OUT_OF_RANGE,
                         "1 to " + KEYS_MAX + " keys end at once, not " + keysMax);
             }
+        }
+
+        public Revoke(long lease, int keysMax) {
+            this(lease, keysMax, Long.MAX_VALUE);
         }
 
         public Revoke(long lease) {

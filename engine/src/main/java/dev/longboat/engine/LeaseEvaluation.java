@@ -88,7 +88,7 @@ final class LeaseEvaluation {
         if (!key.isIn(Keyspace.DATA)) {
             throw new IllegalArgumentException("only the keys of programs can belong to a lease");
         }
-        require(lease);
+        require(lease, Long.MAX_VALUE);
         attached.add(lease);
         view.revocations().attached(lease, key);
         effects.add(LeaseRows.attached(lease, key, at));
@@ -116,7 +116,7 @@ final class LeaseEvaluation {
         if (view.inFlight().touches(revoke.lease())) {
             return Optional.empty();
         }
-        return Optional.of(view.heldKeys(require(revoke.lease()), revoke.keysMax(), bytesMax));
+        return Optional.of(view.heldKeys(require(revoke.lease(), revoke.grantedBy()), revoke.keysMax(), bytesMax));
     }
 
     void end(long lease) {
@@ -126,8 +126,9 @@ final class LeaseEvaluation {
         effects.add(LeaseRows.ended(lease, at));
     }
 
-    private Lease require(long lease) {
+    private Lease require(long lease, long grantedBy) {
         return find(lease)
+                .filter(found -> found.revision() <= grantedBy)
                 .orElseThrow(() -> new InvalidRequestException(
                         InvalidRequestException.Reason.LEASE_NOT_FOUND, "there is no lease " + lease));
     }

@@ -145,7 +145,8 @@ final class Lessor implements Leases.Listener {
         List<CompletableFuture<Commit>> revocations = new ArrayList<>(due.size());
         for (Term term : due) {
             CompletableFuture<Commit> done = new CompletableFuture<>();
-            Transaction revocation = Transaction.of(new Operation.Revoke(term.lease.id()));
+            Transaction revocation = Transaction.of(
+                    new Operation.Revoke(term.lease.id(), Operation.Revoke.KEYS_MAX, term.lease.revision()));
             writer.proposeOwn(new Proposal.Transact(revocation, new Caller(), 0, done));
             revocations.add(done);
         }

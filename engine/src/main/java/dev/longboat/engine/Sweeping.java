@@ -104,10 +104,12 @@ final class Sweeping {
     /// @return how many keys were deleted
     static long revokeAll(Store store, long lease) {
         long keys = 0;
+        long grantedBy = Long.MAX_VALUE;
         while (true) {
+            Operation revocation = new Operation.Revoke(lease, Operation.Revoke.KEYS_MAX, grantedBy);
             Commit commit;
             try {
-                commit = store.commit(Transaction.of(new Operation.Revoke(lease)));
+                commit = store.commit(Transaction.of(revocation));
             } catch (InvalidRequestException e) {
                 if (keys > 0 && e.reason() == InvalidRequestException.Reason.LEASE_NOT_FOUND) {
                     return keys; // Its time was up meanwhile, and the store has ended the rest.
@@ -117,6 +119,7 @@ final class Sweeping {
             OperationResult.Revoke revoked =
                     (OperationResult.Revoke) commit.results().getFirst();
             keys += revoked.previous().size();
+            grantedBy = commit.revision();
             if (revoked.ended()) {
                 return keys;
             }

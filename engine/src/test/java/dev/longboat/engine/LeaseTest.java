@@ -431,4 +431,30 @@ final class LeaseTest {
             watch.close();
         }
     }
+
+    /// While the revocation of a lease that is due waits for its turn, the holder gives the lease
+    /// up, and the next holder takes the same id (E13).
+    @Test
+    void leaseThatTakesTheIdOfADueOne_doesNotEndInItsPlace() {
+        Operation lock = new Operation.Put(A, NewValue.of(new byte[1]), 7, TTL.toMillis());
+        Lessor lessor = new Lessor(clock, new Writer() {
+            @Override
+            public void propose(Proposal revocation) {
+                store.revoke(7);
+                store.commit(Transaction.of(lock));
+                store.parts.writer().proposeOwn(revocation);
+            }
+
+            @Override
+            public void close() {}
+        });
+        store.parts.state().leases().attach(lessor);
+        store.commit(Transaction.of(lock));
+        clock.advance(TTL);
+
+        assertThat(lessor.step()).isTrue();
+
+        assertThat(store.get(A)).isPresent();
+        assertThat(lessor.renew(7)).hasValue(TTL.toMillis());
+    }
 }
