@@ -244,7 +244,7 @@ record OpenStore(
         Beginning read = begin(View.NEWEST);
         VersionReader reader = new VersionReader(read.set(), read.reach(), read.revision(), View.NEWEST);
         byte[] from = after.length == 0 ? after : Arrays.copyOf(after, after.length + 1);
-        try (LeaseRows.Keys keys = new LeaseRows.Keys(read.set().cursor(), read.revision(), lease.id(), from)) {
+        try (LeaseRows.Keys keys = new LeaseRows.Keys(read.set(), read.revision(), lease, from)) {
             return keys.held(
                     key -> reader.find(key.stored())
                             .filter(put -> lease.holds(put.of(key, "")))

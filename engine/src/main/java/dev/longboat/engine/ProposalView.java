@@ -142,7 +142,7 @@ final class ProposalView {
     /// longer are.
     HeldKeys heldKeys(Lease lease, int keysMax, long bytesMax) throws IOException {
         byte[] from = revocations.next(lease.id());
-        try (LeaseRows.Keys keys = new LeaseRows.Keys(set.cursor(), base.began(), lease.id(), from)) {
+        try (LeaseRows.Keys keys = new LeaseRows.Keys(set, base.began(), lease, from)) {
             HeldKeys held = keys.held(
                     key -> state(key)
                             .live()

@@ -4,6 +4,7 @@ import dev.longboat.api.HeldKeys;
 import dev.longboat.api.Key;
 import dev.longboat.api.Keyspace;
 import dev.longboat.api.Lease;
+import dev.longboat.table.Interest;
 import dev.longboat.table.RowCursor;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -121,15 +122,21 @@ public final class LeaseRows {
         private final byte[] end;
         private byte @Nullable [] last;
 
-        /// @param rows owned by this object from now on
+        /// @param set what is older than the lease is not read, so damage there does not keep the
+        ///     lease from ending
         /// @param began the revision of the read; rows of later revisions are skipped
         /// @param from the first key to look at; no bytes for all keys
-        public Keys(RowCursor rows, long began, long lease, byte[] from) throws IOException {
-            this.rows = rows;
+        public Keys(RowSource set, long began, Lease lease, byte[] from) throws IOException {
+            this.rows = set.cursor(Interest.changedFrom(lease.revision()));
             this.began = began;
-            this.end = ofLease(lease + 1);
+            this.end = ofLease(lease.id() + 1);
             this.end[1] = LEASED_KEY;
-            rows.seek(ofLeasedKey(lease, from), Long.MAX_VALUE);
+            try {
+                rows.seek(ofLeasedKey(lease.id(), from), Long.MAX_VALUE);
+            } catch (IOException | RuntimeException e) {
+                rows.close();
+                throw e;
+            }
         }
 
         /// Returns the next keys that the lease does hold: at least one, if there is any among the

@@ -1,0 +1,70 @@
+package dev.longboat.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longboat.api.Key;
+import dev.longboat.api.Lease;
+import dev.longboat.api.NewValue;
+import dev.longboat.api.Operation;
+import dev.longboat.api.Transaction;
+import dev.longboat.testkit.SimClock;
+import dev.longboat.testkit.SimDisk;
+import dev.longboat.testkit.SimRandomness;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/// Tests that what is whole goes on working, although it lies beside something damaged (E21).
+final class BesideDamageTest {
+    private static final Key LOCK = Key.of("lock");
+    private static final Duration TTL = Duration.ofSeconds(10);
+
+    private final SimDisk disk = new SimDisk();
+    private final SimClock clock = new SimClock();
+    private Store store = open();
+
+    private Store open() {
+        return Store.open(new StorePorts(disk, clock, new SimRandomness(7), false), StoreOptions.tiny());
+    }
+
+    @AfterEach
+    void close() {
+        store.close();
+    }
+
+    /// Flips a bit of a text in the files of a directory, and opens the store again.
+    private void rot(String directory, String text) throws IOException {
+        store.flush();
+        store.close();
+        for (String file : disk.atRest().files()) {
+            int at = new String(disk.atRest().bytes(file), StandardCharsets.ISO_8859_1).indexOf(text);
+            if (file.startsWith(directory) && at >= 0) {
+                disk.atRest().flipBit(file, 8L * at);
+            }
+        }
+        store = open();
+    }
+
+    private Lease lock() {
+        Lease lease = store.grant(TTL);
+        store.commit(Transaction.of(new Operation.Put(LOCK, NewValue.of(new byte[1]), lease.id())));
+        return lease;
+    }
+
+    /// The damaged block is the first of its table. It has no lease, but that is where one would
+    /// be.
+    @Test
+    void leaseThatIsNewerThanADamagedTable_endsInTime() throws IOException {
+        store.put("a", "rotten");
+        rot("tables/", "rotten");
+        Lease lease = lock();
+
+        clock.advance(TTL);
+        store.parts.lessor().step();
+
+        assertThat(store.get(LOCK)).isEmpty();
+        assertThat(store.heldKeys(lease, new byte[0], 10).keys()).isEmpty();
+    }
+}
