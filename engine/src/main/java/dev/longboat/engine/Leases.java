@@ -4,9 +4,12 @@ import dev.longboat.api.Lease;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.LeaseRows;
 import dev.longboat.rows.VersionReader;
+import dev.longboat.table.Interest;
+import dev.longboat.table.MergingCursor;
 import dev.longboat.table.RowCursor;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -47,8 +50,8 @@ final class Leases {
     }
 
     /// Reads the leases from the rows of a table set. If rows are damaged, the leases before and
-    /// after the damage are found, and those in between are lost. The keys that a lost lease held
-    /// stay until they are deleted.
+    /// after the damage are found, and those in between are lost, unless they are in newer runs.
+    /// The keys that a lost lease held stay until they are deleted.
     static Leases of(TableSet set, Authors authors) throws IOException {
         Leases leases = new Leases(authors);
         try (RowCursor rows = set.cursor()) {
@@ -60,6 +63,7 @@ final class Leases {
                         "some leases are lost, and the keys that hang on them do not end by themselves any more: "
                                 + e.getMessage());
                 leases.readDownwards(rows);
+                leases.readNewer(set.runs());
             }
         }
         return leases;
@@ -103,6 +107,25 @@ final class Leases {
             });
         } catch (UnreadableException _) {
             // This is the damage at which the first pass ended.
+        }
+    }
+
+    /// Reads the leases of the runs that are newer than the damage, whatever their ids. No older
+    /// run can have ended them.
+    ///
+    /// @param runs the runs, newest first
+    private void readNewer(List<SortedRun> runs) throws IOException {
+        for (int count = runs.size() - 1; count > 0; count--) {
+            List<RowCursor> newer = new ArrayList<>();
+            for (SortedRun run : runs.subList(0, count)) {
+                newer.add(run.cursor(Interest.ALL));
+            }
+            try (RowCursor rows = new MergingCursor(newer)) {
+                UnreadableException.unlessDamaged(() -> readUpwards(rows));
+                return;
+            } catch (UnreadableException _) {
+                // The damage is in one of these runs.
+            }
         }
     }
 

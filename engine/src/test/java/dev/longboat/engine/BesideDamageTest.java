@@ -67,4 +67,21 @@ final class BesideDamageTest {
         assertThat(store.get(LOCK)).isEmpty();
         assertThat(store.heldKeys(lease, new byte[0], 10).keys()).isEmpty();
     }
+
+    @Test
+    void leaseThatIsNewerThanADamagedTable_outlivesARestart() throws IOException {
+        store.commit(Transaction.of(Operation.put("a", "rotten")).by("ann"));
+        rot("tables/", "rotten");
+        Lease ended = store.grant(TTL);
+        Lease lease = lock();
+        store.flush();
+        store.revoke(ended.id());
+        store.flush();
+
+        store.close();
+        store = open();
+
+        assertThat(store.renew(lease.id())).contains(TTL);
+        assertThat(store.renew(ended.id())).isEmpty();
+    }
 }
