@@ -1,7 +1,9 @@
 package dev.longboat.engine;
 
+import dev.longboat.api.CorruptionException;
 import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyValue;
+import dev.longboat.api.StoreException;
 import dev.longboat.journal.Pointer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -28,6 +30,9 @@ final class FetchingCursor implements KeyCursor {
     private int aheadMax = AHEAD_MIN;
     private @Nullable KeyValue current;
 
+    /// Why there is no way past the keys that are ahead. The reader is told when he gets there.
+    private @Nullable StoreException failure;
+
     FetchingCursor(KeyCursor keys, ValueReader values) {
         this.keys = keys;
         this.values = values;
@@ -39,6 +44,9 @@ final class FetchingCursor implements KeyCursor {
             fetch();
         }
         current = ahead.pollFirst();
+        if (current == null && failure != null) {
+            throw failure;
+        }
         return current != null;
     }
 
@@ -60,7 +68,7 @@ final class FetchingCursor implements KeyCursor {
         List<Integer> places = new ArrayList<>();
         List<Pointer> pointers = new ArrayList<>();
         long bytes = 0;
-        while (found.size() < aheadMax && bytes < AHEAD_BYTES_MAX && keys.next()) {
+        while (found.size() < aheadMax && bytes < AHEAD_BYTES_MAX && advance()) {
             KeyValue pair = keys.current();
             bytes += pair.key().size();
             Optional<Pointer> pointer = StoredValue.of(pair).smallRead(VALUE_BYTES_MAX);
@@ -71,8 +79,8 @@ final class FetchingCursor implements KeyCursor {
             }
             found.add(pair);
         }
-        List<byte[]> read = values.readAll(pointers);
-        for (int i = 0; i < places.size(); i++) {
+        List<byte[]> read = readIfWhole(pointers);
+        for (int i = 0; i < read.size(); i++) {
             KeyValue pair = found.get(places.get(i));
             found.set(
                     places.get(i),
@@ -80,5 +88,24 @@ final class FetchingCursor implements KeyCursor {
         }
         ahead.addAll(found);
         aheadMax = Math.min(AHEAD_MAX, 2 * aheadMax);
+    }
+
+    private boolean advance() {
+        try {
+            return failure == null && keys.next();
+        } catch (StoreException e) {
+            failure = e;
+            return false;
+        }
+    }
+
+    /// Returns all of these values, or none if one is damaged. Each is then read when it is asked
+    /// for, so that only the damaged one is refused.
+    private List<byte[]> readIfWhole(List<Pointer> pointers) {
+        try {
+            return values.readAll(pointers);
+        } catch (CorruptionException _) {
+            return List.of();
+        }
     }
 }

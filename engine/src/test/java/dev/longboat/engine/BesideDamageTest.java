@@ -1,7 +1,9 @@
 package dev.longboat.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longboat.api.CorruptionException;
 import dev.longboat.api.Key;
 import dev.longboat.api.Lease;
 import dev.longboat.api.NewValue;
@@ -13,6 +15,7 @@ import dev.longboat.testkit.SimRandomness;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -83,5 +86,33 @@ final class BesideDamageTest {
 
         assertThat(store.renew(lease.id())).contains(TTL);
         assertThat(store.renew(ended.id())).isEmpty();
+    }
+
+    @Test
+    void rangeWithARottenValue_givesAllOtherValues() throws IOException {
+        store.put("a", "first".repeat(20));
+        store.put("b", "rotten".repeat(20));
+        store.put("c", "last".repeat(20));
+        rot("journal/", "rotten");
+
+        try (RangeCursor pairs = store.prefix("")) {
+            assertThat(pairs.next().value().text()).startsWith("first");
+            assertThatThrownBy(pairs.next().value()::text).isInstanceOf(CorruptionException.class);
+            assertThat(pairs.next().value().text()).startsWith("last");
+        }
+    }
+
+    @Test
+    void rangeOverARottenBlock_givesTheKeysBeforeIt_andNeverSeemsComplete() throws IOException {
+        for (String key : List.of("a", "b", "c", "d")) {
+            store.put(key.repeat(300), key.equals("d") ? "rotten" : "whole");
+        }
+        rot("tables/", "rotten");
+
+        try (RangeCursor pairs = store.prefix("")) {
+            assertThat(pairs.next().value().text()).isEqualTo("whole");
+            assertThatThrownBy(() -> pairs.forEachRemaining(_ -> {})).isInstanceOf(CorruptionException.class);
+            assertThatThrownBy(pairs::hasNext).isInstanceOf(CorruptionException.class);
+        }
     }
 }
