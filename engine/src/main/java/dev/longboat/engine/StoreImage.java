@@ -61,6 +61,7 @@ public final class StoreImage implements AutoCloseable {
     private final long revision;
 
     private @Nullable DiskFile open;
+    private boolean closed;
 
     private StoreImage(
             OpenStore store,
@@ -320,9 +321,13 @@ public final class StoreImage implements AutoCloseable {
                 .orElseThrow();
     }
 
-    /// Releases the store's files.
+    /// Releases the store's files. Further calls do nothing.
     @Override
     public void close() {
+        if (closed) {
+            return;
+        }
+        closed = true;
         try {
             letGo();
         } catch (IOException e) {

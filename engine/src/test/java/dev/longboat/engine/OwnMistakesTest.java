@@ -21,6 +21,7 @@ import dev.longboat.testkit.SimRandomness;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /// A caller's mistake is reported to that caller, and the store and its other users go on (E16).
 final class OwnMistakesTest {
@@ -123,6 +124,21 @@ final class OwnMistakesTest {
             throw new AssertionError(e);
         } finally {
             store.parts.state().release(set);
+        }
+    }
+
+    /// A source of a backup closes its image, and so does the statement that has opened both.
+    @Test
+    @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void imageThatIsClosedTwice_takesTheTablesFromNobody() {
+        try (Store store = open()) {
+            store.put(KEY, new byte[1]);
+            try (StoreImage image = store.image();
+                    BackupSource source = new BackupSource(image, List.of())) {
+                assertThat(source.next()).isPresent();
+            }
+
+            assertThat(store.get(KEY)).isPresent();
         }
     }
 }
