@@ -40,6 +40,11 @@ final class Sweeping {
             }
             return new Batch(keys, Optional.empty());
         }
+
+        Batch firstHalf(KeyRange range) {
+            List<Key> half = keys.subList(0, keys.size() / 2);
+            return new Batch(half, Optional.of(range.after(half.getLast())));
+        }
     }
 
     private Sweeping() {}
@@ -48,15 +53,16 @@ final class Sweeping {
     ///
     /// @return how many keys were changed
     static long sweepAll(Store store, KeyRange range, Sweep sweep) {
+        Function<Transaction, CompletableFuture<Commit>> committing = transaction -> {
+            try {
+                return CompletableFuture.completedFuture(store.commit(transaction));
+            } catch (InvalidRequestException e) {
+                return CompletableFuture.failedFuture(e);
+            }
+        };
         long keys = 0;
         for (Optional<KeyRange> rest = Optional.of(range); rest.isPresent(); ) {
-            SweptBatch batch = sweep(
-                            store,
-                            rest.get(),
-                            sweep,
-                            SweptBatch.KEYS_MAX,
-                            transaction -> CompletableFuture.completedFuture(store.commit(transaction)))
-                    .join();
+            SweptBatch batch = Threads.join(sweep(store, rest.get(), sweep, SweptBatch.KEYS_MAX, committing));
             keys += batch.keys();
             rest = batch.rest();
         }
@@ -79,11 +85,26 @@ final class Sweeping {
         if (batch.keys().isEmpty()) {
             return CompletableFuture.completedFuture(new SweptBatch(0, store.revision(), Optional.empty()));
         }
+        return commit(batch, range, sweep, committing);
+    }
+
+    /// Sweeps the keys of a batch, or its first half if they are too much for one transaction. What
+    /// a key costs depends on its past, and is not known beforehand.
+    private static CompletableFuture<SweptBatch> commit(
+            Batch batch, KeyRange range, Sweep sweep, Function<Transaction, CompletableFuture<Commit>> committing) {
         Operation[] steps =
                 batch.keys().stream().map(key -> sweep.on(KeyRange.only(key))).toArray(Operation[]::new);
         return committing
                 .apply(Transaction.of(steps))
-                .thenApply(commit -> new SweptBatch(changed(commit.results()), commit.revision(), batch.rest()));
+                .thenApply(commit -> new SweptBatch(changed(commit.results()), commit.revision(), batch.rest()))
+                .exceptionallyCompose(thrown -> steps.length > 1 && isTooLarge(thrown)
+                        ? commit(batch.firstHalf(range), range, sweep, committing)
+                        : CompletableFuture.failedFuture(thrown));
+    }
+
+    private static boolean isTooLarge(Throwable thrown) {
+        return thrown.getCause() instanceof InvalidRequestException refused
+                && refused.reason() == InvalidRequestException.Reason.TRANSACTION_TOO_LARGE;
     }
 
     /// Returns what [#sweep] would do now, without doing it.

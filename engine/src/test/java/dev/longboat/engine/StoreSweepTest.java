@@ -180,4 +180,19 @@ final class StoreSweepTest {
     private static Key key(int number) {
         return Key.of("key/%06d".formatted(number));
     }
+
+    /// Each key was taken and given back like a lock, so it has twice as many rows as versions.
+    @Test
+    void batchThatIsTooMuchForATransaction_isMadeSmaller() {
+        for (int round = 0; round < 125; round++) {
+            fill(1000);
+            store.sweep(KeyRange.all(), new Sweep.Delete());
+        }
+
+        SweptBatch first = store.sweepBatchAsync(KeyRange.all(), new Sweep.Keep(124), 1000, new Caller(), "")
+                .join();
+
+        assertThat(first.rest()).contains(KeyRange.all().after(key((int) first.keys() - 1)));
+        assertThat(store.sweep(KeyRange.all(), new Sweep.Keep(123))).isEqualTo(1000);
+    }
 }
