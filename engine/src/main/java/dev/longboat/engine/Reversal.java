@@ -170,11 +170,13 @@ final class Reversal {
 
     private void bringBack(byte[] storedKey, Moment last, Optional<Change.Put> live, Change.Put old)
             throws IOException {
-        if (live.isPresent() && live.get().value().equals(old.value())) {
+        // A key that had no lease must not end with one that it has got since.
+        boolean mayStay = live.isPresent() && (live.get().lease() == 0 || old.lease() != 0);
+        if (mayStay && live.get().value().equals(old.value())) {
             unchanged++;
         } else if (!isReadable(old.value())) {
             leave(storedKey);
-        } else if (live.isPresent() && isSame(storedKey, live.get(), old)) {
+        } else if (mayStay && isSame(storedKey, live.get(), old)) {
             unchanged++;
         } else {
             put(storedKey, last, live, old);

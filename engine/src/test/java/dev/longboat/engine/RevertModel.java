@@ -48,6 +48,7 @@ final class RevertModel {
                 unknown.add(key);
             } else if (old.isPresent()
                     && live.isPresent()
+                    && (live.get().version().lease() == 0 || old.get().version().lease() != 0)
                     && Arrays.equals(live.get().value(), old.get().value())) {
                 unchanged++;
             } else if (old.isPresent()) {

@@ -223,4 +223,17 @@ final class StoreUndoTest {
             }
         }
     }
+
+    /// The value has stayed the same, but the key would end with the lease.
+    @Test
+    void timeToLiveThatAKeyWasGiven_isTakenBack() {
+        store.commit(Transaction.of(put(A, 1)));
+        store.commit(Transaction.of(new Operation.Put(A, NewValue.of(new byte[] {1}), 7, 60_000)));
+
+        Undone done = store.undo(store.revision(), "", _ -> {});
+        store.revoke(7);
+
+        assertThat(store.get(A)).isPresent();
+        assertThat(done.keys()).isEqualTo(1);
+    }
 }
