@@ -1,6 +1,7 @@
 package dev.longboat.engine;
 
 import dev.longboat.api.Commit;
+import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.StoreException;
@@ -203,7 +204,7 @@ final class Committer {
                         return;
                     }
                     waiting.remove(lane);
-                    Optional<StoreException> refusal = ahead.refusal(space);
+                    Optional<StoreException> refusal = refusalOf(ahead);
                     if (refusal.isPresent()) {
                         ahead.fail(refusal.get());
                         continue;
@@ -225,6 +226,17 @@ final class Committer {
                 }
             }
         }
+    }
+
+    /// Returns why something cannot go ahead into the journal; empty when it can. A sheet may hold
+    /// a key that was written when frames were longer.
+    private Optional<StoreException> refusalOf(Proposal.Ahead ahead) {
+        if (ahead.length() > payloadBytesLimit) {
+            return Optional.of(new InvalidRequestException(
+                    InvalidRequestException.Reason.TRANSACTION_TOO_LARGE,
+                    "a change takes " + ahead.length() + " bytes, and frameBytesMax is " + payloadBytesLimit));
+        }
+        return ahead.refusal(space);
     }
 
     /// @return false when the transaction must wait for the next step

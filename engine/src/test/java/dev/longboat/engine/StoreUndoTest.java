@@ -236,4 +236,17 @@ final class StoreUndoTest {
         assertThat(store.get(A)).isPresent();
         assertThat(done.keys()).isEqualTo(1);
     }
+
+    @Test
+    void keyThatNoFrameHoldsAnyMore_isRefused_andTheStoreGoesOn() {
+        StorePorts ports = new StorePorts(new SimDisk(), new SimClock(1000), new SimRandomness(7), false);
+        try (Store roomy = Store.open(ports, StoreOptions.defaults())) {
+            roomy.put("k".repeat(60_000), "");
+        }
+        try (Store narrow = Store.open(ports, StoreOptions.tiny())) {
+            assertThatThrownBy(() -> narrow.undo(2, "", _ -> {})).isInstanceOf(InvalidRequestException.class);
+
+            assertThat(narrow.put("other", "").revision()).isEqualTo(3);
+        }
+    }
 }
