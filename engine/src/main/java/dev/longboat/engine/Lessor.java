@@ -51,7 +51,7 @@ final class Lessor implements Leases.Listener {
         }
 
         static int inOrder(Term one, Term other) {
-            int order = Long.compare(one.lookNanos, other.lookNanos);
+            int order = Long.signum(one.lookNanos - other.lookNanos); // The numbers may wrap around.
             return order != 0 ? order : Long.compare(one.lease.id(), other.lease.id());
         }
     }

@@ -457,4 +457,18 @@ final class LeaseTest {
         assertThat(store.get(A)).isPresent();
         assertThat(lessor.renew(7)).hasValue(TTL.toMillis());
     }
+
+    /// The monotonic clock may begin anywhere, and the end of this lease lies beyond its highest
+    /// number.
+    @Test
+    void longestLease_keepsNoOtherFromEnding() {
+        clock.advance(Duration.ofDays(8 * 365));
+        Lease longest = store.grant(Duration.ofMillis(Lease.TTL_MILLIS_MAX));
+        put(A, store.grant(TTL).id());
+
+        pass(TTL);
+
+        assertThat(store.get(A)).isEmpty();
+        assertThat(store.lease(longest.id())).isPresent();
+    }
 }
