@@ -48,11 +48,11 @@ final class KnownValues {
         }
 
         /// Returns what an earlier attempt has found out about a value; empty when it has not read
-        /// it.
+        /// it, or when keys that share the value had different answers.
         Optional<Boolean> answer(Stored value) {
             return placeOf(value).flatMap(place -> {
                 boolean isTrue = has(numberOf(place, true));
-                return isTrue || has(numberOf(place, false)) ? Optional.of(isTrue) : Optional.empty();
+                return isTrue != has(numberOf(place, false)) ? Optional.of(isTrue) : Optional.empty();
             });
         }
 

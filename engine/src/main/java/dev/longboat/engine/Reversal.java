@@ -176,7 +176,7 @@ final class Reversal {
             unchanged++;
         } else if (!isReadable(old.value())) {
             leave(storedKey);
-        } else if (mayStay && isSame(storedKey, live.get(), old)) {
+        } else if (mayStay && isSame(storedKey, last, live.get(), old)) {
             unchanged++;
         } else {
             put(storedKey, last, live, old);
@@ -235,7 +235,7 @@ final class Reversal {
 
     /// Whether two versions of a key have the same value. This seldom needs to read them. The old
     /// value is known to be readable, and a living one that is not counts as another value.
-    private boolean isSame(byte[] storedKey, Change.Put live, Change.Put old) throws IOException {
+    private boolean isSame(byte[] storedKey, Moment last, Change.Put live, Change.Put old) throws IOException {
         boolean differs = live.value().length() != old.value().length()
                 || (live.value() instanceof Stored.Framed one
                         && old.value() instanceof Stored.Framed other
@@ -244,7 +244,8 @@ final class Reversal {
             return false;
         }
         Optional<Boolean> answer = known.same().answer(live.value());
-        if (answer.isPresent()) {
+        // After a removal, the old version may be another one than in the attempt before.
+        if (answer.isPresent() && last.removalRevision() <= revision) {
             return answer.get();
         }
         try (InputStream here = open(storedKey, live);

@@ -10,12 +10,14 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.Keyspace;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
+import dev.longboat.api.Revert;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.Undone;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -247,6 +249,40 @@ final class StoreUndoTest {
             assertThatThrownBy(() -> narrow.undo(2, "", _ -> {})).isInstanceOf(InvalidRequestException.class);
 
             assertThat(narrow.put("other", "").revision()).isEqualTo(3);
+        }
+    }
+
+    /// The first attempt finds the living value the same as the old one. That is then erased, and
+    /// the one before it is to come back.
+    @Test
+    void oldValueThatIsAnotherInTheSecondAttempt_isComparedAgain() {
+        store.put("a", "1".repeat(5000));
+        long then = store.put("a", "2".repeat(5000)).revision();
+        store.put("a", "2".repeat(5000));
+        RevertAttempt.Plan plan = RevertAttempt.Plan.of(Revert.to(KeyRange.all(), then));
+        store.reverts.attempt(plan, "").close();
+        store.commit(Transaction.of(new Operation.Erase(A, then)));
+
+        try (RevertAttempt second = store.reverts.attempt(plan, "")) {
+            assertThat(second.found().puts()).isEqualTo(1);
+        }
+    }
+
+    /// Two keys have one uploaded value, which is the old value of only one of them.
+    @Test
+    void valueOfTwoKeys_isComparedForEach_inTheSecondAttempt() {
+        store.put(A, new byte[5000]);
+        long then = store.put("b", "2".repeat(5000)).revision();
+        try (Upload upload = store.upload()) {
+            upload.append(ByteBuffer.allocate(5000)).join();
+            NewValue value = upload.finish().join();
+            store.commit(Transaction.of(new Operation.Put(A, value), new Operation.Put(B, value)));
+        }
+        RevertAttempt.Plan plan = RevertAttempt.Plan.of(Revert.to(KeyRange.all(), then));
+        store.reverts.attempt(plan, "").close();
+
+        try (RevertAttempt second = store.reverts.attempt(plan, "")) {
+            assertThat(second.found().puts()).isEqualTo(1);
         }
     }
 }
