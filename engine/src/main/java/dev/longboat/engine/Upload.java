@@ -105,8 +105,10 @@ public final class Upload implements AutoCloseable {
 
     @GuardedBy("this")
     private void gather(ByteBuffer piece) {
-        if (gathered.capacity() == 0) {
-            gathered = ByteBuffer.allocate(gatheredBytesMax);
+        int needed = gathered.position() + piece.remaining();
+        if (gathered.capacity() == 0 || needed > gathered.capacity()) {
+            int capacity = Math.clamp(2L * gathered.capacity(), needed, gatheredBytesMax);
+            gathered = ByteBuffer.allocate(capacity).put(gathered.array(), 0, gathered.position());
         }
         gathered.put(piece);
     }

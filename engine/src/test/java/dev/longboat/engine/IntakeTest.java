@@ -1,0 +1,61 @@
+package dev.longboat.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longboat.rows.Compressions;
+import dev.longboat.testkit.SimClock;
+import dev.longboat.testkit.SimDisk;
+import dev.longboat.testkit.SimRandomness;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/// Tests that a write holds no more memory than is counted for it, and none once it is answered.
+final class IntakeTest {
+    private static final int MIB = 1 << 20;
+
+    private final Store store =
+            Store.open(new StorePorts(new SimDisk(), new SimClock(), new SimRandomness(7), false), StoreOptions.tiny());
+    private final Compressor compressor = new Compressor(store::settings, new Compressions(), MIB);
+
+    /// What waits for the thread that commits.
+    private final List<Proposal> proposals = new ArrayList<>();
+
+    /// What waits for the threads that read ahead.
+    private final List<Runnable> hints = new ArrayList<>();
+
+    private final Intake intake = new Intake(
+            new Writer() {
+                @Override
+                public void propose(Proposal proposal) {
+                    proposals.add(proposal);
+                }
+
+                @Override
+                public void close() {}
+            },
+            new Foresight(store.parts.state(), hints::add),
+            store.parts.room(),
+            ThreadLocal.withInitial(Caller::new),
+            store.parts.callers(),
+            new LargeValues(store::upload, MIB, MIB, compressor));
+
+    @AfterEach
+    void close() {
+        store.close();
+    }
+
+    /// A transaction with thousands of short values uploads each of them.
+    @Test
+    void shortUpload_holdsOnlyItsOwnBytes_whileItWaits() {
+        try (Upload upload = new Upload(intake, store.parts.pinUpload(), 1, MIB, compressor, new Caller())) {
+            upload.append(ByteBuffer.allocate(1100)).join();
+            assertThat(upload.finish()).isNotDone();
+
+            ByteBuffer waiting = ((Proposal.Extent) proposals.getFirst()).content();
+            assertThat(waiting.capacity()).isEqualTo(1100);
+        }
+    }
+}
