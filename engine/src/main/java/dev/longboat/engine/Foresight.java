@@ -8,6 +8,9 @@ import dev.longboat.table.NotCachedException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 
 /// Reads ahead what the proposer will look up, so that the thread that all writers share seldom
@@ -21,11 +24,16 @@ import java.util.concurrent.Executor;
 record Foresight(AppliedState state, Executor readers) {
     /// Starts to read what is not in memory, and does not wait for it. Never fails, because the
     /// transaction has already been proposed and the writer reports its outcome.
-    void look(Transaction transaction) {
+    ///
+    /// @param answer when it is there, keys that have not been read are dropped, because nobody
+    ///     counts their memory any more
+    void look(Transaction transaction, CompletableFuture<?> answer) {
         try {
             List<byte[]> missing = missing(transaction);
             if (!missing.isEmpty()) {
-                readers.execute(() -> read(missing));
+                Queue<byte[]> wanted = new ConcurrentLinkedQueue<>(missing);
+                var _ = answer.whenComplete((_, _) -> wanted.clear());
+                readers.execute(() -> read(wanted));
             }
         } catch (IOException | StoreException _) {
             // The store is damaged or was closed meanwhile. The proposer will notice it too.
@@ -52,7 +60,7 @@ record Foresight(AppliedState state, Executor readers) {
         }
     }
 
-    private void read(List<byte[]> storedKeys) {
+    private void read(Queue<byte[]> storedKeys) {
         try {
             TableSet set = state.hold();
             try {

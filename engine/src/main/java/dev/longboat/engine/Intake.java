@@ -101,7 +101,7 @@ record Intake(
     private CompletableFuture<Commit> propose(Transaction transaction, Caller caller, long bytes) {
         CompletableFuture<Commit> done = new CompletableFuture<>();
         writer.propose(new Proposal.Transact(transaction, caller, bytes, done));
-        foresight.look(transaction);
+        foresight.look(transaction, done);
         return done;
     }
 

@@ -2,13 +2,22 @@ package dev.longboat.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longboat.api.Commit;
+import dev.longboat.api.Condition;
+import dev.longboat.api.Key;
+import dev.longboat.api.Lookup;
+import dev.longboat.api.Operation;
+import dev.longboat.api.Transaction;
+import dev.longboat.api.View;
 import dev.longboat.rows.Compressions;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -57,5 +66,22 @@ final class IntakeTest {
             ByteBuffer waiting = ((Proposal.Extent) proposals.getFirst()).content();
             assertThat(waiting.capacity()).isEqualTo(1100);
         }
+    }
+
+    /// The condition does not hold, so the writer answers without the row. A caller can send such
+    /// transactions faster than their rows are read ahead.
+    @Test
+    void keysOfAnAnsweredTransaction_waitForNoReader() throws IOException {
+        store.put("cold", "");
+        store.flush();
+        Transaction transaction = Transaction.when(Condition.on(Key.of("other")).author(Condition.Is.EQUAL, "ann"))
+                .then(Operation.get("cold"));
+        CompletableFuture<Commit> answer = intake.commitAsync(transaction, new Caller());
+        proposals.forEach(store.parts.writer()::propose);
+        assertThat(answer.join().succeeded()).isFalse();
+
+        hints.getFirst().run();
+
+        assertThat(store.tryGet(Key.of("cold"), View.NEWEST)).isInstanceOf(Lookup.OnDisk.class);
     }
 }
