@@ -38,7 +38,7 @@ public interface Image extends AutoCloseable {
     /// Whether damage of a file is known without reading it. What is made for the image is whole.
     boolean isKnownAsDamaged(ImageFile file);
 
-    /// Releases the store's files.
+    /// Releases the store's files. Further calls do nothing.
     @Override
     void close();
 }

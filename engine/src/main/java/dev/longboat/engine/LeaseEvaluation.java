@@ -93,7 +93,7 @@ final class LeaseEvaluation {
         if (!key.isIn(Keyspace.DATA)) {
             throw new IllegalArgumentException("only the keys of programs can belong to a lease");
         }
-        require(lease);
+        require(lease, Long.MAX_VALUE);
         attached.add(lease);
         view.revocations().attached(lease, key);
         effects.add(LeaseRows.attached(lease, key, at));
@@ -122,7 +122,7 @@ final class LeaseEvaluation {
             return Optional.empty();
         }
         checkUsable(revoke.lease());
-        HeldKeys held = view.heldKeys(require(revoke.lease()), revoke.keysMax(), bytesMax);
+        HeldKeys held = view.heldKeys(require(revoke.lease(), revoke.grantedBy()), revoke.keysMax(), bytesMax);
         List<Key> allowed = held.keys().stream().takeWhile(rights::mayDelete).toList();
         return Optional.of(new HeldKeys(
                 allowed, held.more() || allowed.size() < held.keys().size()));
@@ -130,7 +130,7 @@ final class LeaseEvaluation {
 
     /// Refuses a lease that the transaction may not use. Does nothing when `lease` is 0.
     void checkUsable(long lease) {
-        if (lease != 0 && !rights.mayUse(require(lease))) {
+        if (lease != 0 && !rights.mayUse(require(lease, Long.MAX_VALUE))) {
             throw notFound(lease);
         }
     }
@@ -142,8 +142,8 @@ final class LeaseEvaluation {
         effects.add(LeaseRows.ended(lease, at));
     }
 
-    private Lease require(long lease) {
-        return find(lease).orElseThrow(() -> notFound(lease));
+    private Lease require(long lease, long grantedBy) {
+        return find(lease).filter(found -> found.revision() <= grantedBy).orElseThrow(() -> notFound(lease));
     }
 
     private static InvalidRequestException notFound(long lease) {

@@ -51,7 +51,7 @@ final class Lessor implements Leases.Listener {
         }
 
         static int inOrder(Term one, Term other) {
-            int order = Long.compare(one.lookNanos, other.lookNanos);
+            int order = Long.signum(one.lookNanos - other.lookNanos); // The numbers may wrap around.
             return order != 0 ? order : Long.compare(one.lease.id(), other.lease.id());
         }
     }
@@ -145,7 +145,8 @@ final class Lessor implements Leases.Listener {
         List<CompletableFuture<Commit>> revocations = new ArrayList<>(due.size());
         for (Term term : due) {
             CompletableFuture<Commit> done = new CompletableFuture<>();
-            Transaction revocation = Transaction.of(new Operation.Revoke(term.lease.id()));
+            Transaction revocation = Transaction.of(
+                    new Operation.Revoke(term.lease.id(), Operation.Revoke.KEYS_MAX, term.lease.revision()));
             writer.proposeOwn(new Proposal.Transact(revocation, new Caller(), 0, done));
             revocations.add(done);
         }

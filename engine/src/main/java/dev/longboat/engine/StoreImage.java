@@ -63,6 +63,7 @@ final class StoreImage implements Image {
     private final long revision;
 
     private @Nullable DiskFile open;
+    private boolean closed;
 
     private StoreImage(
             OpenStore store,
@@ -313,6 +314,10 @@ final class StoreImage implements Image {
 
     @Override
     public void close() {
+        if (closed) {
+            return;
+        }
+        closed = true;
         try {
             letGo();
         } catch (IOException e) {
