@@ -33,12 +33,13 @@ final class Body {
 
     /// Takes bytes that are needed until the request is over.
     ///
-    /// @throws RefusedException when the connection has no room for them
-    void hold(long more) {
+    /// @return false if the connection has no room for them
+    boolean tryHold(long more) {
         if (!account.tryTake(more)) {
-            throw new RefusedException(account.refusal());
+            return false;
         }
         held.addAndGet(more);
+        return true;
     }
 
     /// Sets how long the body may be. To be called before it arrives.

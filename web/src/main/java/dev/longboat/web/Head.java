@@ -18,11 +18,16 @@ import reactor.netty.http.server.HttpServerRequest;
 /// @param headers by their names in lower case
 record Head(String method, String path, Map<String, String> query, Map<String, String> headers) {
     private static final int PARAMETERS_MAX = 100;
+    private static final int HEADERS_MAX = 200;
 
     /// Reads the head of a request.
     ///
-    /// @throws RefusedException when its address cannot be decoded
+    /// @throws RefusedException when it has too many headers, or its address cannot be decoded
     static Head of(HttpServerRequest request) {
+        if (request.requestHeaders().size() > HEADERS_MAX) {
+            throw new RefusedException(
+                    Failure.of(ErrorReason.MESSAGE_MALFORMED, "the request has more than " + HEADERS_MAX + " headers"));
+        }
         Map<String, String> headers = new HashMap<>();
         for (Map.Entry<String, String> header : request.requestHeaders().entries()) {
             headers.merge(
@@ -49,17 +54,5 @@ record Head(String method, String path, Map<String, String> query, Map<String, S
 
     boolean isRead() {
         return method.equals("GET");
-    }
-
-    /// About how many bytes of memory it takes, with the form in which it came.
-    long heapBytes() {
-        return 2 * (path.length() + letters(query) + letters(headers));
-    }
-
-    private static long letters(Map<String, String> texts) {
-        return texts.entrySet().stream()
-                .mapToLong(
-                        text -> (long) text.getKey().length() + text.getValue().length())
-                .sum();
     }
 }

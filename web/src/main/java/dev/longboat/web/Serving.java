@@ -2,6 +2,7 @@ package dev.longboat.web;
 
 import dev.longboat.access.GuardedStore;
 import dev.longboat.disk.Clock;
+import dev.longboat.grpc.RefusedException;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandler;
@@ -114,15 +115,26 @@ final class Serving {
     private Publisher<Void> serve(HttpServerRequest request, HttpServerResponse response) {
         Channel channel = channel(request);
         WebConnection connection = WebConnection.of(channel);
-        connection.headCame();
+        long headBytes = Arrivals.heapBytes(request);
+        connection.headCame(channel, headBytes);
         Reply reply = new Reply(request, response, channel, connection.account(), times.unread());
         Body body = new Body(connection.account());
-        Mono<Void> answer = answer(request, connection, reply, body).doOnTerminate(() -> connection.answered(channel));
-        return request.receive().doOnNext(body::add).then(answer).onErrorResume(failure -> {
-            body.release();
-            response.status(failure instanceof RejectedExecutionException ? UNAVAILABLE : REQUEST_TIMEOUT);
+        boolean hasRoom = body.tryHold(headBytes);
+        if (!hasRoom && headBytes > Arrivals.USUAL_HEAD_BYTES) {
+            var _ = channel.close(); // A refusal would keep the head until the body has come.
             return Mono.empty();
-        });
+        }
+        Mono<Void> answer =
+                answer(request, connection, reply, body, hasRoom).doOnTerminate(() -> connection.answered(channel));
+        return request.receive()
+                .doOnNext(connection::partCame)
+                .doOnNext(body::add)
+                .then(answer)
+                .onErrorResume(failure -> {
+                    body.release();
+                    response.status(failure instanceof RejectedExecutionException ? UNAVAILABLE : REQUEST_TIMEOUT);
+                    return Mono.empty();
+                });
     }
 
     private static Channel channel(HttpServerRequest request) {
@@ -133,14 +145,19 @@ final class Serving {
 
     /// Decides how a request is answered when its body is complete. What can be refused by its head
     /// alone is refused, and its body is not kept.
-    private Mono<Void> answer(HttpServerRequest request, WebConnection connection, Reply reply, Body body) {
+    ///
+    /// @param hasRoom whether the connection had room for the head
+    private Mono<Void> answer(
+            HttpServerRequest request, WebConnection connection, Reply reply, Body body, boolean hasRoom) {
         try {
             Head head = Head.of(request);
             if (monitoring.isAboutHealth(head)) {
                 return atOnce(monitoring.health(head), reply, body);
             }
             originCheck.check(head);
-            body.hold(head.heapBytes());
+            if (!hasRoom) {
+                throw new RefusedException(connection.account().refusal());
+            }
             return onThread(work(head, connection, body), reply, body);
         } catch (RuntimeException e) {
             return atOnce(reply.refusal(e), reply, body);
@@ -151,8 +168,10 @@ final class Serving {
     /// has too much to do.
     private static Mono<Void> atOnce(Answer.Bytes answer, Reply reply, Body body) {
         body.drop();
-        body.release();
-        return Mono.fromRunnable(() -> reply.sendAtOnce(answer));
+        return Mono.fromRunnable(() -> {
+            body.release();
+            reply.sendAtOnce(answer);
+        });
     }
 
     /// Answers on a thread of its own.

@@ -3,6 +3,7 @@ package dev.longboat.web;
 import dev.longboat.access.GuardedStore;
 import dev.longboat.access.Origin;
 import dev.longboat.grpc.Account;
+import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -28,6 +29,7 @@ final class WebConnection extends ChannelInboundHandlerAdapter {
 
     private final Channel channel;
     private final Account account;
+    private final Arrivals arrivals;
     private final Turns reading;
     private final Turns longWork;
     private final Duration headMax;
@@ -41,6 +43,7 @@ final class WebConnection extends ChannelInboundHandlerAdapter {
     private WebConnection(Channel channel, Account account, WebThreads threads, Duration headMax) {
         this.channel = channel;
         this.account = account;
+        this.arrivals = new Arrivals(account);
         this.reading = new Turns(threads.reading(), account);
         this.longWork = new Turns(threads.longWork(), account);
         this.headMax = headMax;
@@ -53,7 +56,10 @@ final class WebConnection extends ChannelInboundHandlerAdapter {
     static void follow(Channel channel, Account account, WebThreads threads, Duration headMax) {
         WebConnection connection = new WebConnection(channel, account, threads, headMax);
         channel.attr(KEY).set(connection);
-        var _ = channel.closeFuture().addListener(_ -> account.close());
+        var _ = channel.closeFuture().addListener(_ -> {
+            connection.arrivals.end();
+            account.close();
+        });
         if (channel.pipeline().get(NettyPipeline.SslHandler) == null) {
             channel.pipeline().addFirst(connection);
         } else {
@@ -80,17 +86,31 @@ final class WebConnection extends ChannelInboundHandlerAdapter {
                             headMax.toMillis(),
                             TimeUnit.MILLISECONDS);
         }
-        ctx.fireChannelRead(bytes);
+        if (!arrivals.add((ByteBuf) bytes, () -> ctx.fireChannelRead(bytes))) {
+            var _ = channel.close();
+        }
     }
 
     /// Notes that the head of a request is complete.
-    void headCame() {
+    ///
+    /// @param heapBytes what it takes, which its request counts from now on
+    void headCame(Channel stream, long heapBytes) {
+        if (stream.equals(channel)) {
+            arrivals.passOn(heapBytes);
+        } else {
+            arrivals.end();
+        }
         isServed = true;
         Future<?> due = end;
         if (due != null) {
             due.cancel(false);
             end = null;
         }
+    }
+
+    /// Notes that a part of a body has reached its request.
+    void partCame(ByteBuf part) {
+        arrivals.passOn(Arrivals.heapBytes(part));
     }
 
     /// Notes that a request has been answered.

@@ -1,0 +1,79 @@
+package dev.longboat.web;
+
+import dev.longboat.grpc.Account;
+import io.netty.buffer.ByteBuf;
+import java.util.Map;
+import reactor.netty.http.server.HttpServerRequest;
+
+/// Counts what has arrived on a connection of HTTP/1.1 and has reached no request yet: a head that
+/// is not complete, and what was read behind a request that is not answered. Reactor Netty keeps
+/// all of that in memory (W6). Confined to the event loop of the connection.
+final class Arrivals {
+    /// What the head of a browser takes. So much is read even if there is no room, so that its
+    /// sender learns why he is refused.
+    static final int USUAL_HEAD_BYTES = 8 << 10;
+
+    /// About what the objects take that are made of a line, however short it is.
+    private static final int LINE_BYTES = 200;
+
+    private final Account account;
+    private long heldBytes;
+
+    /// What the bytes take that are being decoded; the highest number while none are.
+    private long newestBytes = Long.MAX_VALUE;
+
+    private boolean isOver;
+
+    Arrivals(Account account) {
+        this.account = account;
+    }
+
+    /// About how many bytes of memory a head takes, with the form in which it came.
+    static long heapBytes(HttpServerRequest head) {
+        long bytes = 2L * head.uri().length() + 2 * LINE_BYTES;
+        for (Map.Entry<String, String> header : head.requestHeaders()) {
+            bytes += 2L * (header.getKey().length() + header.getValue().length()) + LINE_BYTES;
+        }
+        return bytes;
+    }
+
+    /// The same for bytes that may turn out to be a head.
+    static long heapBytes(ByteBuf raw) {
+        long bytes = 2L * raw.readableBytes();
+        int end = raw.writerIndex();
+        int line = raw.indexOf(raw.readerIndex(), end, (byte) '\n');
+        while (line >= 0) {
+            bytes += LINE_BYTES;
+            line = raw.indexOf(line + 1, end, (byte) '\n');
+        }
+        return bytes;
+    }
+
+    /// Counts bytes, and has them decoded.
+    ///
+    /// @return false if there is no room for what is left over
+    boolean add(ByteBuf raw, Runnable decoding) {
+        if (!isOver) {
+            newestBytes = heapBytes(raw);
+            heldBytes += newestBytes;
+            account.take(newestBytes);
+        }
+        decoding.run();
+        newestBytes = Long.MAX_VALUE;
+        return heldBytes <= USUAL_HEAD_BYTES || account.room() > 0;
+    }
+
+    /// Notes that a head, or a part of a body, has reached its request. If it comes straight from
+    /// the newest bytes, no older ones wait, so errors of the estimate do not add up.
+    void passOn(long bytes) {
+        long left = Math.max(0, Math.min(heldBytes, newestBytes) - bytes);
+        account.give(heldBytes - left);
+        heldBytes = left;
+    }
+
+    /// Counts nothing any more, because the connection has ended or speaks HTTP/2.
+    void end() {
+        isOver = true;
+        passOn(heldBytes);
+    }
+}

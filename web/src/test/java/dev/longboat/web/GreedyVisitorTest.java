@@ -1,0 +1,59 @@
+package dev.longboat.web;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.SocketException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Visitors send what never becomes a request that is answered (W6). The server is patient here, so
+/// only its budget ends their connections.
+final class GreedyVisitorTest {
+    private static final int MIB = 1 << 20;
+    private static final Duration HOUR = Duration.ofHours(1);
+
+    private final OpenWeb web;
+
+    GreedyVisitorTest(@TempDir Path directory) throws IOException {
+        Site site =
+                request -> new Answer.Bytes(200, "text/plain", request.path().getBytes(UTF_8), Map.of());
+        web = new OpenWeb(directory, Map.of("/", site), 8 * MIB, new WebTimes(HOUR, HOUR, HOUR, HOUR, HOUR, HOUR));
+    }
+
+    @AfterEach
+    void stop() {
+        web.close();
+    }
+
+    /// Each of these lines takes thirty times its length of the heap.
+    @Test
+    void unfinishedHead_forWhichThereIsNoRoom_endsItsConnection() throws IOException {
+        assertCutOff("GET / HTTP/1.1\r\n" + "a:\r\n".repeat(60_000));
+    }
+
+    @Test
+    void longHead_isCounted_evenIfNoSiteGetsIt() throws IOException {
+        web.budget().open().take(web.budget().bytesMax());
+        assertCutOff("GET /health/live HTTP/1.1\r\nContent-Length: 1\r\n" + "a:\r\n".repeat(150) + "\r\n");
+    }
+
+    @Test
+    void requestWithVeryManyHeaders_isRefused() throws IOException {
+        assertThat(web.say("GET / HTTP/1.1\r\nConnection: close\r\n" + "a:\r\n".repeat(1000) + "\r\n"))
+                .contains("more than 200 headers");
+    }
+
+    private void assertCutOff(String bytes) throws IOException {
+        try {
+            assertThat(web.say(bytes)).isEmpty();
+        } catch (SocketException _) {
+            // The server has closed the connection before it had read everything.
+        }
+    }
+}
