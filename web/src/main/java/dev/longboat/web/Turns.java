@@ -8,6 +8,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
 /// The turns of one connection on a few threads that all connections share. It has one of them at a
@@ -36,18 +37,25 @@ public final class Turns {
 
     /// Does some work when its turn has come, and returns the result. If the calling thread is
     /// interrupted meanwhile, so is the work, and it ends as soon as it looks. The next turn begins
-    /// only then.
+    /// only then, and only then does this throw, so the caller may close what the work has used.
     ///
     /// Work must not take turns itself, because it would wait for its own end.
     public <T> T take(Supplier<T> work) throws InterruptedException {
         FutureTask<T> task = new FutureTask<>(() -> counted(work));
-        add(task);
+        Semaphore idle = new Semaphore(1);
+        add(() -> {
+            if (idle.tryAcquire()) {
+                task.run();
+                idle.release();
+            }
+        });
         try {
             return task.get();
         } catch (ExecutionException e) {
             throw e.getCause() instanceof RuntimeException failure ? failure : new IllegalStateException(e);
         } finally {
             task.cancel(true); // Does nothing once the work has ended.
+            idle.acquireUninterruptibly();
         }
     }
 

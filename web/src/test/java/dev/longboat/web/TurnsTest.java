@@ -1,6 +1,7 @@
 package dev.longboat.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.grpc.ByteBudget;
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -67,5 +69,27 @@ final class TurnsTest {
     void memoryForAnAnswer_isCountedForItsConnection_beforeTheAnswerIsMade() throws Exception {
         assertThat(connection().take(budget::bytesOfConnections)).isEqualTo(Turns.ANSWER_BYTES_MAX);
         assertThat(budget.bytesOfConnections()).isZero();
+    }
+
+    /// Otherwise he would close what the work still uses, such as a watch that it fills.
+    @Test
+    void whoeverIsInterrupted_goesOnOnlyWhenHisWorkHasEnded() throws Exception {
+        FutureTask<Long> heldAfterwards = new FutureTask<>(() -> {
+            Thread caller = Thread.currentThread();
+            assertThatThrownBy(() -> connection().take(() -> outlast(caller))).isInstanceOf(InterruptedException.class);
+            return budget.bytesOfConnections();
+        });
+        Thread.ofPlatform().start(heldAfterwards);
+        assertThat(heldAfterwards.get()).isZero();
+    }
+
+    /// Interrupts a caller, and works on until he waits again or has ended.
+    private static String outlast(Thread caller) {
+        caller.interrupt();
+        await(new CountDownLatch(1));
+        while (caller.isAlive() && caller.getState() != Thread.State.WAITING) {
+            Thread.onSpinWait();
+        }
+        return "late";
     }
 }
