@@ -102,10 +102,10 @@ final class ConsoleSite implements Site {
     private static Answer answer(String route, Call call, Question question) throws InterruptedException {
         Visitor visitor = question.request().visitor();
         if (LONG.contains(route) || question.takesLong()) {
-            return visitor.longWork().take(() -> answer(call, question));
+            return visitor.longWork().take(() -> answer(call, question.renewed()));
         }
         return question.request().method().equals("GET")
-                ? visitor.reading().take(() -> answer(call, question))
+                ? visitor.reading().take(() -> answer(call, question.renewed()))
                 : answer(call, question);
     }
 

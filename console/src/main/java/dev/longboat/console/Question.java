@@ -29,6 +29,11 @@ record Question(Request request, Map<String, String> parameters) {
         return new Question(request, request.method().equals("GET") ? request.query() : Json.fields(request.body()));
     }
 
+    /// Returns this question with the rights that its caller has now.
+    Question renewed() {
+        return new Question(request.renewed(), parameters);
+    }
+
     /// The store as the caller may use it.
     GuardedStore store() {
         return request.visitor().store();

@@ -92,11 +92,14 @@ record WatchCall(DoorResources resources) {
         resources.statistics().watches().increment();
         try (JoinedWatch watch = JoinedWatch.open(question.store(), ranges, begin.revision(), visitor.account())) {
             Lines lines = new Lines(watch, begin);
-            while (sink.pause(0) && question.mayStillRead(ranges)) {
+            while (sink.pause(0)) {
                 if (watch.isTold() && visitor.account().room() < LINES_BYTES_MAX) {
                     throw new RefusedException(visitor.account().refusal());
                 }
                 List<Line> next = visitor.reading().take(lines::next);
+                if (!question.mayStillRead(ranges)) {
+                    return;
+                }
                 for (Line line : next) {
                     if (!sink.send(line.id(), line.text())) {
                         return;

@@ -11,23 +11,48 @@ import dev.longboat.web.LoginCookie;
 import dev.longboat.web.Request;
 import dev.longboat.web.Turns;
 import dev.longboat.web.Visitor;
+import dev.longboat.web.WebThreads;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /// Somebody who uses the API of a console. Who he is, is found out as the room `web` does it. What
 /// he asks for is done on the thread of the test. Immutable.
 ///
 /// @param account that of his connection
 /// @param headers what he sends with every request
-record Caller(OpenConsole console, Account account, Map<String, String> headers) {
+/// @param threads on which he has his turns
+record Caller(OpenConsole console, Account account, Map<String, String> headers, WebThreads threads) {
     static final Origin ORIGIN = new Origin("10.0.7.22", "0a000716");
+
+    Caller(OpenConsole console, Account account, Map<String, String> headers) {
+        this(console, account, headers, all(Runnable::run));
+    }
+
+    private static WebThreads all(Executor thread) {
+        return new WebThreads(thread, thread, thread);
+    }
+
+    /// Returns the same caller, for whom something happens while he waits for a turn.
+    ///
+    /// @param turn which of his turns that is, from 1
+    Caller waitingFor(int turn, Runnable meanwhile) {
+        AtomicInteger turns = new AtomicInteger();
+        return new Caller(console, account, headers, all(work -> {
+            if (turns.incrementAndGet() == turn) {
+                meanwhile.run();
+            }
+            work.run();
+        }));
+    }
 
     Caller with(String header, String value) {
         Map<String, String> more = new HashMap<>(headers);
         more.put(header, value);
-        return new Caller(console, account, Map.copyOf(more));
+        return new Caller(console, account, Map.copyOf(more), threads);
     }
 
     private GuardedStore store() {
@@ -54,15 +79,14 @@ record Caller(OpenConsole console, Account account, Map<String, String> headers)
     }
 
     private Request request(String method, String path, Map<String, String> query, byte[] body) {
-        Turns turns = new Turns(Runnable::run, account);
         Visitor visitor = new Visitor(
                 store(),
                 this::store,
                 ORIGIN,
                 LoginCookie.of(headers.getOrDefault("host", ""), true),
                 account,
-                turns,
-                turns);
+                new Turns(threads.reading(), account),
+                new Turns(threads.longWork(), account));
         return new Request(method, path, query, headers, body, visitor);
     }
 

@@ -3,6 +3,7 @@ package dev.longboat.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longboat.access.Authorization;
 import dev.longboat.access.DeniedException;
 import dev.longboat.access.Grant;
 import dev.longboat.access.GuardedStore;
@@ -155,5 +156,34 @@ final class ConsoleAccessTest {
         assertThat(question.mayStillRead(List.of(KeyRange.all()))).isFalse();
         eva.send("DELETE", "/session");
         assertThat(question.mayStillRead(dev)).isFalse();
+    }
+
+    /// Takes the folder `dev/` from eva, and then writes what she must not see.
+    private void lockEvaOut() {
+        String token = console.access
+                .login("root", "the password of root", 0, Caller.ORIGIN, Optional.empty())
+                .token();
+        console.access.putRole(
+                console.access.by(Authorization.of("Bearer " + token)).principal(),
+                new Role("dev", List.of(new Grant(Right.READ, KeyRange.prefix("test/")))));
+        console.store.put("dev/secret", "new");
+    }
+
+    @Test
+    void revertThatHasWaited_needsTheRightsOfNow() {
+        Caller eva = eva().waitingFor(1, this::lockEvaOut);
+        assertThatThrownBy(() -> eva.send("POST", "/revert", "prefix", "dev/", "at", "r1"))
+                .isInstanceOf(DeniedException.class);
+    }
+
+    @Test
+    void readThatHasWaited_needsTheRightsOfNow() {
+        Caller eva = eva().waitingFor(1, this::lockEvaOut);
+        assertThatThrownBy(() -> eva.get("/value", "key", "dev/secret")).isInstanceOf(DeniedException.class);
+    }
+
+    @Test
+    void watchThatHasWaited_needsTheRightsOfNow() throws Exception {
+        assertThat(eva().waitingFor(2, this::lockEvaOut).follow("/watch", 1)).isEmpty();
     }
 }

@@ -21,4 +21,9 @@ public record Request(
     public Optional<String> header(String name) {
         return Optional.ofNullable(headers.get(name));
     }
+
+    /// Returns this request with the rights that its visitor has now, for work that has waited.
+    public Request renewed() {
+        return new Request(method, path, query, headers, body, visitor.renewed());
+    }
 }

@@ -22,4 +22,8 @@ public record Visitor(
         LoginCookie cookie,
         Account account,
         Turns reading,
-        Turns longWork) {}
+        Turns longWork) {
+    Visitor renewed() {
+        return new Visitor(current.get(), current, origin, cookie, account, reading, longWork);
+    }
+}
