@@ -64,7 +64,6 @@ final class JoinedWatch implements AutoCloseable {
             if (isTold()) {
                 letGo();
                 batch = watch.poll();
-                told = 0;
                 heldBytes = batch.events().stream()
                         .mapToLong(event -> EVENT_BYTES + event.key().size())
                         .sum();
@@ -74,6 +73,8 @@ final class JoinedWatch implements AutoCloseable {
 
         private void letGo() {
             batch.close();
+            batch = new WatchBatch(List.of(), batch.revision(), batch.more(), () -> {});
+            told = 0;
             account.give(heldBytes);
             heldBytes = 0;
         }
@@ -116,7 +117,7 @@ final class JoinedWatch implements AutoCloseable {
     }
 
     /// Returns the next event, if all parts know everything up to its revision.
-    private Optional<WatchEvent> take() {
+    Optional<WatchEvent> take() {
         long through = parts.stream().mapToLong(Part::through).min().orElse(0);
         return parts.stream()
                 .min(Comparator.comparingLong(Part::next))
@@ -127,6 +128,11 @@ final class JoinedWatch implements AutoCloseable {
     /// Whether there are more events of the revision of the last one.
     boolean hasMoreOf(long revision) {
         return parts.stream().anyMatch(part -> part.next() == revision);
+    }
+
+    /// Lets go of the batches whose events have all been told.
+    void releaseTold() {
+        parts.stream().filter(Part::isTold).forEach(Part::letGo);
     }
 
     /// Whether all events have been told that are in memory.

@@ -9,7 +9,6 @@ import dev.longboat.api.RevisionException;
 import dev.longboat.api.View;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.grpc.DoorResources;
-import dev.longboat.grpc.RefusedException;
 import dev.longboat.web.Answer;
 import dev.longboat.web.Visitor;
 import java.util.ArrayList;
@@ -93,10 +92,8 @@ record WatchCall(DoorResources resources) {
         try (JoinedWatch watch = JoinedWatch.open(question.store(), ranges, begin.revision(), visitor.account())) {
             Lines lines = new Lines(watch, begin);
             while (sink.pause(0)) {
-                if (watch.isTold() && visitor.account().room() < LINES_BYTES_MAX) {
-                    throw new RefusedException(visitor.account().refusal());
-                }
-                List<Line> next = visitor.reading().take(lines::next);
+                watch.releaseTold();
+                List<Line> next = visitor.reading().take(watch.isTold() ? LINES_BYTES_MAX : 0, lines::next);
                 if (!question.mayStillRead(ranges)) {
                     return;
                 }
@@ -147,7 +144,7 @@ record WatchCall(DoorResources resources) {
                     letters += line.text().length();
                 }
                 told = isLast ? 0 : told;
-                event = letters < LINES_BYTES_MAX ? watch.next() : Optional.empty();
+                event = letters < LINES_BYTES_MAX ? watch.take() : Optional.empty();
             }
             return lines;
         }

@@ -112,4 +112,11 @@ final class WatchCallTest {
         console.budget.open().take(console.budget.bytesMax());
         assertThatThrownBy(() -> page.follow("/watch", 1)).isInstanceOf(RefusedException.class);
     }
+
+    /// Otherwise a hundred streams that begin together would each hold a large revision.
+    @Test
+    void streamWhoseRoomIsTakenWhileItWaits_isRefused() {
+        Caller late = page.waitingFor(2, () -> console.budget.open().take(console.budget.bytesMax()));
+        assertThatThrownBy(() -> late.follow("/watch", 1, "from_revision", 2)).isInstanceOf(RefusedException.class);
+    }
 }

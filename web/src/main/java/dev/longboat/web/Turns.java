@@ -2,6 +2,7 @@ package dev.longboat.web;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.longboat.grpc.Account;
+import dev.longboat.grpc.RefusedException;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.ExecutionException;
@@ -41,7 +42,14 @@ public final class Turns {
     ///
     /// Work must not take turns itself, because it would wait for its own end.
     public <T> T take(Supplier<T> work) throws InterruptedException {
-        FutureTask<T> task = new FutureTask<>(() -> counted(work));
+        return take(0, work);
+    }
+
+    /// Like [#take(Supplier)], for work that keeps memory when it has ended.
+    ///
+    /// @throws RefusedException when the turn has come and the connection has less room than this
+    public <T> T take(long roomBytesMin, Supplier<T> work) throws InterruptedException {
+        FutureTask<T> task = new FutureTask<>(() -> counted(roomBytesMin, work));
         Semaphore idle = new Semaphore(1);
         add(() -> {
             if (idle.tryAcquire()) {
@@ -59,7 +67,10 @@ public final class Turns {
         }
     }
 
-    private <T> T counted(Supplier<T> work) {
+    private <T> T counted(long roomBytesMin, Supplier<T> work) {
+        if (account.room() < roomBytesMin) {
+            throw new RefusedException(account.refusal());
+        }
         account.take(ANSWER_BYTES_MAX);
         try {
             return work.get();
