@@ -23,8 +23,8 @@ final class ConsoleSite implements Site {
 
     private static final String PUT_VALUE = "PUT /value";
 
-    /// The calls that may read, or change, every key of a folder.
-    private static final Set<String> LONG = Set.of("GET /revert", "POST /revert", "POST /undo");
+    /// The calls that may change every key of a folder.
+    private static final Set<String> REVERTS = Set.of("POST /revert", "POST /undo");
 
     private final Map<String, Call> calls;
 
@@ -101,7 +101,10 @@ final class ConsoleSite implements Site {
     /// Writes of one key and logins take none, because they mostly wait.
     private static Answer answer(String route, Call call, Question question) throws InterruptedException {
         Visitor visitor = question.request().visitor();
-        if (LONG.contains(route) || question.takesLong()) {
+        if (REVERTS.contains(route)) {
+            return visitor.reverts().take(() -> answer(call, question.renewed()));
+        }
+        if (route.equals("GET /revert") || question.takesLong()) {
             return visitor.longWork().take(() -> answer(call, question.renewed()));
         }
         return question.request().method().equals("GET")

@@ -33,7 +33,7 @@ record Caller(OpenConsole console, Account account, Map<String, String> headers,
     }
 
     private static WebThreads all(Executor thread) {
-        return new WebThreads(thread, thread, thread);
+        return new WebThreads(thread, thread, thread, thread);
     }
 
     /// Returns the same caller, for whom something happens while he waits for a turn.
@@ -86,7 +86,8 @@ record Caller(OpenConsole console, Account account, Map<String, String> headers,
                 LoginCookie.of(headers.getOrDefault("host", ""), true),
                 account,
                 new Turns(threads.reading(), account),
-                new Turns(threads.longWork(), account));
+                new Turns(threads.longWork(), account),
+                new Turns(threads.reverts(), account));
         return new Request(method, path, query, headers, body, visitor);
     }
 

@@ -13,11 +13,13 @@ import dev.longboat.api.Transaction;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.grpc.Failures;
 import dev.longboat.web.Turns;
+import dev.longboat.web.WebThreads;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -362,5 +364,19 @@ final class ConsoleSiteTest {
     /// Returns the reason for which the room `web` refuses a call.
     private static String refused(ThrowingCallable call) {
         return Failures.ofRead(catchThrowable(call)).reason().name();
+    }
+
+    /// Whoever may only read can keep the threads for previews and exact counts busy.
+    @Test
+    void revertAndUndo_waitForNobodyWhoOnlyLooks() {
+        Executor busy = _ -> {
+            throw new AssertionError("this would wait");
+        };
+        WebThreads threads = new WebThreads(Runnable::run, busy, busy, Runnable::run);
+        Caller hurried = new Caller(console, page.account(), page.headers(), threads);
+        console.store.put("a", "1");
+        long revision = hurried.send("POST", "/revert", "key", "a", "at", "r1").number("/revision");
+        assertThat(hurried.send("POST", "/undo", "revision", revision).number("/keys"))
+                .isOne();
     }
 }

@@ -58,7 +58,8 @@ final class WebSide implements AutoCloseable {
     }
 
     /// The threads that answer requests. Safe for concurrent use.
-    private record Threads(ExecutorService requests, ExecutorService reading, ExecutorService longWork) {
+    private record Threads(
+            ExecutorService requests, ExecutorService reading, ExecutorService longWork, ExecutorService reverts) {
         private static final int READING = 4;
         private static final int LONG_WORK = 2;
         private static final int IDLE_SECONDS = 10;
@@ -68,7 +69,8 @@ final class WebSide implements AutoCloseable {
                     Executors.newThreadPerTaskExecutor(
                             Thread.ofVirtual().name("lb-web-", 1).factory()),
                     few(READING, "lb-web-read-"),
-                    few(LONG_WORK, "lb-web-long-"));
+                    few(LONG_WORK, "lb-web-long-"),
+                    few(1, "lb-web-revert-"));
         }
 
         /// Returns a few threads, which there are only while they are needed.
@@ -85,12 +87,12 @@ final class WebSide implements AutoCloseable {
         }
 
         WebThreads forWeb() {
-            return new WebThreads(requests, reading, longWork);
+            return new WebThreads(requests, reading, longWork, reverts);
         }
 
         /// Interrupts whatever is under way.
         void interrupt() {
-            for (ExecutorService each : List.of(requests, reading, longWork)) {
+            for (ExecutorService each : List.of(requests, reading, longWork, reverts)) {
                 var _ = each.shutdownNow();
             }
         }
@@ -100,7 +102,7 @@ final class WebSide implements AutoCloseable {
         /// @return whether all of it has ended
         boolean awaitEnd() throws InterruptedException {
             boolean isOver = true;
-            for (ExecutorService each : List.of(requests, reading, longWork)) {
+            for (ExecutorService each : List.of(requests, reading, longWork, reverts)) {
                 isOver &= each.awaitTermination(2, TimeUnit.SECONDS);
             }
             return isOver;

@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 ///     writes
 /// @param reading the turns for whatever reads the store
 /// @param longWork the turns for what may take seconds, so that nothing else waits for it
+/// @param reverts the turns for changes of many keys, which wait for nobody who only looks
 public record Visitor(
         GuardedStore store,
         Supplier<GuardedStore> current,
@@ -22,8 +23,9 @@ public record Visitor(
         LoginCookie cookie,
         Account account,
         Turns reading,
-        Turns longWork) {
+        Turns longWork,
+        Turns reverts) {
     Visitor renewed() {
-        return new Visitor(current.get(), current, origin, cookie, account, reading, longWork);
+        return new Visitor(current.get(), current, origin, cookie, account, reading, longWork, reverts);
     }
 }

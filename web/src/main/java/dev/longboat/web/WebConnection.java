@@ -32,6 +32,7 @@ final class WebConnection extends ChannelInboundHandlerAdapter {
     private final Arrivals arrivals;
     private final Turns reading;
     private final Turns longWork;
+    private final Turns reverts;
     private final Duration headMax;
 
     /// Whether a request is being answered, so that what arrives is no new head.
@@ -46,6 +47,7 @@ final class WebConnection extends ChannelInboundHandlerAdapter {
         this.arrivals = new Arrivals(account);
         this.reading = new Turns(threads.reading(), account);
         this.longWork = new Turns(threads.longWork(), account);
+        this.reverts = new Turns(threads.reverts(), account);
         this.headMax = headMax;
     }
 
@@ -133,7 +135,8 @@ final class WebConnection extends ChannelInboundHandlerAdapter {
                 LoginCookie.of(head.header("host"), encryption().isPresent()),
                 account,
                 reading,
-                longWork);
+                longWork,
+                reverts);
     }
 
     /// Returns how the connection is encrypted; empty if it is not.

@@ -7,4 +7,5 @@ import java.util.concurrent.Executor;
 /// @param requests runs each request on a thread of its own, which mostly waits
 /// @param reading a few threads that read the store for all visitors
 /// @param longWork a few others for what may take seconds
-public record WebThreads(Executor requests, Executor reading, Executor longWork) {}
+/// @param reverts one for changes of many keys
+public record WebThreads(Executor requests, Executor reading, Executor longWork, Executor reverts) {}

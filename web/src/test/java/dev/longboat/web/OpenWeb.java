@@ -86,7 +86,7 @@ final class OpenWeb implements AutoCloseable {
                 Set.of("db1"));
         WebContent content =
                 new WebContent(health, () -> metrics, () -> sites, new Visitors(access, _ -> Optional.empty()));
-        WebThreads threads = new WebThreads(requests, reading, longWork);
+        WebThreads threads = new WebThreads(requests, reading, longWork, longWork);
         door = WebDoor.start(network, content, threads, Clock.system(), times);
     }
 
