@@ -60,8 +60,12 @@ final class ChangeFeed {
             recent.add(keys.toArray(byte[][]::new));
             for (int i = 0; i < keys.size() && !quiet.isEmpty(); i++) {
                 for (Follower each : quiet.take(keys.get(i))) {
-                    each.unread(revision);
-                    due.add(each);
+                    if (each.minds(keys.get(i))) {
+                        each.unread(revision);
+                        due.add(each);
+                    } else {
+                        quiet.add(each);
+                    }
                 }
             }
         }

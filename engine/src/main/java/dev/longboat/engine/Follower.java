@@ -2,6 +2,7 @@ package dev.longboat.engine;
 
 import dev.longboat.api.KeyRange;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 
 /// A reader that follows a range of keys, with the revision up to which it is known to have read
 /// everything. Guarded by the [ChangeFeed] that it is registered with; the rest is immutable.
@@ -13,6 +14,7 @@ final class Follower {
 
     private final byte[] from;
     private final byte[] to;
+    private final Predicate<byte[]> matters;
     private final Runnable signal;
     private final AtomicBoolean hasFailed = new AtomicBoolean();
 
@@ -24,6 +26,13 @@ final class Follower {
     /// @param signal runs when something becomes unread after everything had been read, on a thread
     ///     that must not wait
     Follower(KeyRange keys, long unread, Runnable signal) {
+        this(keys, _ -> true, unread, signal);
+    }
+
+    /// @param matters says of a stored key in the range whether its change counts. It runs on a
+    ///     thread that must not wait
+    Follower(KeyRange keys, Predicate<byte[]> matters, long unread, Runnable signal) {
+        this.matters = matters;
         this.from = keys.storedFrom();
         this.to = keys.storedTo();
         this.unread = unread;
@@ -38,6 +47,11 @@ final class Follower {
     /// The stored form of the end of the range, which is exclusive.
     byte[] to() {
         return to;
+    }
+
+    /// Whether the change of a key in the range counts as unread.
+    boolean minds(byte[] storedKey) {
+        return matters.test(storedKey);
     }
 
     /// Tells the follower that something is unread. An exception from its signal harms neither the

@@ -11,7 +11,6 @@ import dev.longboat.rows.Author;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.Moment;
 import dev.longboat.rows.Stored;
-import dev.longboat.rows.StoredKeys;
 import dev.longboat.rows.VersionReader;
 import dev.longboat.table.RowCursor;
 import java.io.IOException;
@@ -19,6 +18,7 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
 
 /// Finds out what must happen to some keys, so that they become what they were at an earlier
@@ -125,7 +125,9 @@ final class Reversal {
     /// removal cannot be taken back.
     ///
     /// @param storedKeys in order
-    void undo(List<byte[]> storedKeys) throws IOException {
+    /// @param untouched the keys of programs among them that may still come back. Those that turn
+    ///     out to have changed are taken out, so that their next changes disturb no attempt
+    void undo(List<byte[]> storedKeys, NavigableSet<byte[]> untouched) throws IOException {
         try (RowCursor rows = read.set().cursor()) {
             for (byte[] storedKey : storedKeys) {
                 Cancellation.check();
@@ -136,10 +138,11 @@ final class Reversal {
                 }
                 if (isAt(rows, storedKey)
                         && rows.revision() == revision + 1
-                        && StoredKeys.isData(storedKey)
+                        && untouched.contains(storedKey)
                         && !(VersionReader.changeAt(rows) instanceof Change.Removal)) {
                     look(storedKey, VersionReader.changeAt(rows), rows, false);
                 } else {
+                    untouched.remove(storedKey);
                     leave(storedKey);
                 }
             }

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 
 /// One attempt to bring keys back to an earlier revision. It works out what is to be done as a
 /// [Draft], while others go on to write. The draft is committed only if none of the keys has
@@ -25,18 +26,18 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class RevertAttempt implements AutoCloseable {
     /// What is to be brought back.
     ///
-    /// @param keys ranges that hold the keys. If anything in them changes meanwhile, the attempt
-    ///     has failed
+    /// @param keys ranges that hold the keys
+    /// @param matters says of a stored key in them whether its change makes the attempt fail
     /// @param revision the revision at which the keys were what they are to become
     /// @param work has a [Reversal] go through the keys
     /// @param known what earlier attempts at the same plan have found out
-    record Plan(List<KeyRange> keys, long revision, Work work, KnownValues known) {
-        Plan(List<KeyRange> keys, long revision, Work work) {
-            this(List.copyOf(keys), revision, work, new KnownValues());
+    record Plan(List<KeyRange> keys, Predicate<byte[]> matters, long revision, Work work, KnownValues known) {
+        Plan(List<KeyRange> keys, Predicate<byte[]> matters, long revision, Work work) {
+            this(List.copyOf(keys), matters, revision, work, new KnownValues());
         }
 
         static Plan of(Revert revert) {
-            return new Plan(List.of(revert.keys()), revert.revision(), reversal -> reversal.run(revert));
+            return new Plan(List.of(revert.keys()), _ -> true, revert.revision(), reversal -> reversal.run(revert));
         }
     }
 
@@ -84,7 +85,7 @@ final class RevertAttempt implements AutoCloseable {
     static RevertAttempt of(OpenStore store, Plan plan, String name, long id, long bytesMax) throws IOException {
         ChangeFeed feed = store.state().feed();
         List<Follower> followers = plan.keys().stream()
-                .map(keys -> new Follower(keys, 0, () -> {}))
+                .map(keys -> new Follower(keys, plan.matters(), 0, () -> {}))
                 .toList();
         followers.forEach(feed::register);
         OpenStore.Beginning read = null;

@@ -18,7 +18,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -74,8 +76,10 @@ final class Reverts {
         List<byte[]> keys = changedBy(revision, rowsMax);
         keys.forEach(storedKey -> check.accept(Key.ofStored(storedKey)));
         List<byte[]> ofPrograms = keys.stream().filter(StoredKeys::isData).toList();
-        RevertAttempt.Plan plan =
-                new RevertAttempt.Plan(around(ofPrograms), revision - 1, reversal -> reversal.undo(keys));
+        NavigableSet<byte[]> untouched = new ConcurrentSkipListSet<>(Arrays::compareUnsigned);
+        untouched.addAll(ofPrograms);
+        RevertAttempt.Plan plan = new RevertAttempt.Plan(
+                around(ofPrograms), untouched::contains, revision - 1, reversal -> reversal.undo(keys, untouched));
         return carryOut(plan, author, Reversal::undone);
     }
 

@@ -13,16 +13,26 @@ import dev.longboat.api.Operation;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.Undone;
+import dev.longboat.disk.Disk;
+import dev.longboat.disk.DiskFile;
+import dev.longboat.testkit.DelegatingDisk;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// What one revision did is taken back in one revision, except where somebody has changed it since
 /// (E23).
@@ -221,6 +231,62 @@ final class StoreUndoTest {
                 isOver.set(true);
                 Threads.join(writer);
             }
+        }
+    }
+
+    /// The first of these keys belongs to the revision, and the second lies between two that do.
+    @ParameterizedTest
+    @ValueSource(strings = {"k/000", "k/000/pulse"})
+    void keyThatIsWrittenAllTheTime_keepsNoOtherFromComingBack(String name) {
+        StorePorts ports = new StorePorts(new SimDisk(), new SimClock(1000), new SimRandomness(7), true);
+        try (Store busy = Store.open(ports, StoreOptions.defaults())) {
+            Operation[] puts = IntStream.range(0, 600)
+                    .mapToObj(i -> put(Key.of("k/%03d".formatted(i)), 1))
+                    .toArray(Operation[]::new);
+            AtomicBoolean isOver = new AtomicBoolean();
+            Thread writer = Thread.ofVirtual().start(() -> {
+                while (!isOver.get()) {
+                    busy.put(name, "alive");
+                }
+            });
+            try {
+                for (int i = 0; i < 5; i++) {
+                    long changed = busy.commit(Transaction.of(puts)).revision();
+                    busy.put("k/000", "since");
+                    Undone done = busy.undo(changed, "", _ -> {});
+                    assertThat(done.keys()).isEqualTo(599);
+                    assertThat(done.leftKeys()).containsExactly(Key.of("k/000"));
+                }
+            } finally {
+                isOver.set(true);
+                Threads.join(writer);
+            }
+        }
+    }
+
+    /// The key is written while the undo reads its old value.
+    @Test
+    void keyThatIsWrittenDuringAnUndo_isLeftAlone() {
+        Queue<Runnable> meanwhile = new ArrayDeque<>();
+        Disk disk = new DelegatingDisk(new SimDisk()) {
+            @Override
+            protected DiskFile read(DiskFile file) {
+                return new DelegatingFile(file) {
+                    @Override
+                    public int read(ByteBuffer target, long position) throws IOException {
+                        Optional.ofNullable(meanwhile.poll()).ifPresent(Runnable::run);
+                        return super.read(target, position);
+                    }
+                };
+            }
+        };
+        StorePorts ports = new StorePorts(disk, new SimClock(1000), new SimRandomness(7), false);
+        try (Store slow = Store.open(ports, StoreOptions.defaults())) {
+            slow.put(A, new byte[5000]);
+            long changed = slow.commit(Transaction.of(put(A, 1), put(B, 1))).revision();
+            meanwhile.add(() -> slow.put(A, new byte[2]));
+
+            assertThat(slow.undo(changed, "", _ -> {})).isEqualTo(new Undone(changed + 2, 1, 0, 1, List.of(A)));
         }
     }
 }
