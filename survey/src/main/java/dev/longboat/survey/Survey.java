@@ -33,6 +33,10 @@ public final class Survey implements AutoCloseable {
     /// How long the keys of all lists may be together, before pages have one row each.
     static final int KEY_BYTES_MAX = 1 << 20;
 
+    /// How many bytes a page may have to compare in search of a text, which can nearly fit at each
+    /// place of each key.
+    private static final long COMPARED_BYTES_MAX = 1 << 27;
+
     /// How many rows there may be of what [#tally] counts, and does not estimate.
     private static final int ROWS_MAX = 1000;
 
@@ -122,14 +126,16 @@ public final class Survey implements AutoCloseable {
     public Page<Child.Leaf> keys(byte[] prefix, KeyFilter filter, Optional<Key> from, int limit) {
         List<Child.Leaf> found = new ArrayList<>();
         String text = bytesAsText(filter.contains().getBytes(StandardCharsets.UTF_8));
+        long comparedBytes = 0;
         try (KeyWalk keys = filter.onlyDiffering()
                 ? new KeyWalk(readable(prefix, from), range -> comparison.changes(range, budget))
                 : walk(prefix, from, filter.withDeleted())) {
             for (boolean isFirst = true; keys.next(); isFirst = false) {
                 KeyEvent event = keys.current();
-                if (isFull(found, limit) || (!isFirst && budget.isSpent())) {
+                if (isFull(found, limit) || (!isFirst && budget.isSpent()) || comparedBytes > COMPARED_BYTES_MAX) {
                     break;
                 }
+                comparedBytes += (long) event.key().size() * text.length();
                 Optional<Child.Leaf> leaf =
                         text.isEmpty() || bytesAsText(event.key().bytes()).contains(text)
                                 ? leaf(event, filter)

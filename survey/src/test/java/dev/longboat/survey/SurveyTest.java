@@ -268,4 +268,20 @@ final class SurveyTest {
             }
         }
     }
+
+    /// Such a text could nearly fit at thirty thousand places in each key (O3).
+    @Test
+    void searchForALongTextInLongKeys_comesInParts() {
+        try (Store store = openLarge()) {
+            store.put("a".repeat(40_000), "");
+            store.put("x".repeat(40_000), "");
+            KeyFilter filter = new KeyFilter("x".repeat(10_000), false, false);
+            try (Survey survey = Survey.of(everything(store), 0)) {
+                Page<Child.Leaf> first = survey.keys(new byte[0], filter, Optional.empty(), 10);
+                assertThat(first.next()).isPresent();
+                assertThat(survey.keys(new byte[0], filter, first.next(), 10).rows())
+                        .hasSize(1);
+            }
+        }
+    }
 }
