@@ -3,6 +3,7 @@ package dev.longboat.console;
 import dev.longboat.access.GuardedStore;
 import dev.longboat.api.RevisionException;
 import dev.longboat.grpc.DoorStatistics;
+import dev.longboat.survey.Timeline;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -13,7 +14,7 @@ import java.util.Optional;
 record CommitTimes(DoorStatistics statistics) {
     private static final long MILLIS = 1000;
 
-    /// The time, in milliseconds since 1970.
+    /// The time, in milliseconds since 1970. It never jumps, so commits may have later ones.
     long nowMillis() {
         return statistics.startMillis() + statistics.uptimeMillis();
     }
@@ -27,7 +28,7 @@ record CommitTimes(DoorStatistics statistics) {
             return Optional.empty();
         }
         long before = 0; // When this second began, the revision did not exist.
-        long after = nowMillis() / MILLIS + 2; // When this one begins, it exists.
+        long after = Timeline.MILLIS_MAX / MILLIS; // When this one begins, it exists.
         while (after - before > 1) {
             long middle = (before + after) / 2;
             if (existed(store, sought, middle)) {

@@ -10,6 +10,7 @@ import dev.longboat.api.Tally;
 import dev.longboat.grpc.DoorResources;
 import dev.longboat.grpc.SlowCalls;
 import dev.longboat.survey.Survey;
+import dev.longboat.survey.Timeline;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -101,7 +102,7 @@ record ServerCalls(
     /// Returns how many puts and deletes there were, to the second in which the revision was
     /// committed.
     private long changes(GuardedStore store, long revision, boolean isNow) {
-        long end = isNow ? times.nowMillis() : times.of(store, revision).orElseGet(times::nowMillis);
+        long end = isNow ? Timeline.MILLIS_MAX : times.of(store, revision).orElse(Timeline.MILLIS_MAX);
         try (GuardedSnapshot now = store.snapshot()) {
             Activity activity = now.activity(0, end + 1000, 1);
             return activity.parts().stream()

@@ -12,6 +12,7 @@ import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.grpc.Failures;
+import dev.longboat.testkit.SimClock;
 import dev.longboat.web.Turns;
 import dev.longboat.web.WebThreads;
 import java.nio.file.Path;
@@ -378,5 +379,15 @@ final class ConsoleSiteTest {
         long revision = hurried.send("POST", "/revert", "key", "a", "at", "r1").number("/revision");
         assertThat(hurried.send("POST", "/undo", "revision", revision).number("/keys"))
                 .isOne();
+    }
+
+    /// While a machine sleeps, the time that its server has run stands still.
+    @Test
+    void changeAfterTheMachineHasSlept_hasItsTime_andIsCounted(@TempDir Path directory) {
+        try (OpenConsole woken = new OpenConsole(directory, StoreOptions.tiny(), new SimClock(1000))) {
+            long stamp = woken.store.put("a", "1").stampMs();
+            assertThat(woken.anybody().get("/moment").number("/stamp_ms")).isEqualTo(stamp - stamp % 1000);
+            assertThat(woken.anybody().get("/status").number("/changes")).isOne();
+        }
     }
 }

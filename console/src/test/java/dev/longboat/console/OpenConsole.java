@@ -34,11 +34,16 @@ final class OpenConsole implements AutoCloseable {
     private final Queue<Runnable> measurements = new ArrayDeque<>();
 
     OpenConsole(Path directory, StoreOptions options) {
+        this(directory, options, Clock.system());
+    }
+
+    /// @param running tells when the server started, and how long it has run
+    OpenConsole(Path directory, StoreOptions options, Clock running) {
         store = Store.open(directory.resolve("data"), options);
         access = Access.open(store, Clock.system());
         resources = new DoorResources(
                 access,
-                new DoorStatistics(Clock.system()),
+                new DoorStatistics(running),
                 new ReaderPool(Runnable::run, 10),
                 budget,
                 timer,
