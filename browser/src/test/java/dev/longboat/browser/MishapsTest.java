@@ -155,4 +155,21 @@ final class MishapsTest {
     private static String value(LongboatClient client, String key) {
         return client.get(key).orElseThrow().value().text();
     }
+
+    @Test
+    void keyLooksLikeAnOption_theCommandThatIsShownChangesNoOther() throws IOException {
+        try (LongboatClient client = workplace.server().client()) {
+            client.put("--prefix=log", "old");
+            long then = client.stat().revision();
+            client.put("--prefix=log", "new");
+            client.put("log", "day one");
+            page.open("history?key=--prefix%3dlog&at=r" + then);
+            page.sees(".command code", "lbclient revert");
+            String words = page.texts(".command code").getFirst().replace("lbclient ", "");
+            new Lbclient(workplace.server().endpoint(), "")
+                    .run(words.replace("'", "").split(" ", -1));
+            assertThat(client.get("log")).isPresent();
+            assertThat(value(client, "--prefix=log")).isEqualTo("old");
+        }
+    }
 }

@@ -14,6 +14,10 @@ export function commandLine(...given) {
   return ['lbclient', ...(isPlain ? words : ['-e', ...words.map(escaped)])].map(quoted).join(' ');
 }
 
+/** A command for one key. If that looks like an option, it stands behind the end of the options. */
+export const keyCommand = (verb, key, ...options) =>
+  key.startsWith('-') ? commandLine(verb, ...options, '--', key) : commandLine(verb, key, ...options);
+
 /** Shows the `lbclient` command for what is on the screen, with a button that copies it. */
 export function Command({ line }) {
   const [isCopied, setCopied] = useState(false);

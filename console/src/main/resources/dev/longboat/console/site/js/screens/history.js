@@ -4,7 +4,7 @@ import { go, linkTo } from '../address.js';
 import { text } from '../strings.js';
 import * as format from '../format.js';
 import { Answered, Button, Choice, Empty, KeyName, When } from '../parts/basics.js';
-import { Command, commandLine } from '../parts/command.js';
+import { Command, keyCommand } from '../parts/command.js';
 import { attempt, tell } from '../parts/receipt.js';
 import { stepTo } from '../parts/track.js';
 import { Diff } from '../parts/value.js';
@@ -93,7 +93,7 @@ function Compared({ event, before, now, address, place, seen }) {
       go({ at: '' });
       tell({ message: text.history.reverted(revision), undo: revision });
     });
-  const command = isNow ? commandLine('history', key) : commandLine('revert', key, '--at-rev', place.slice(1));
+  const command = isNow ? keyCommand('history', key) : keyCommand('revert', key, '--at-rev', place.slice(1));
   return html`
     <div class="compared">
       <div class="tools">

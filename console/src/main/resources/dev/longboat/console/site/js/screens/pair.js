@@ -4,7 +4,7 @@ import { go, linkTo } from '../address.js';
 import { text } from '../strings.js';
 import * as format from '../format.js';
 import { Answered, Button, Choice, Done } from '../parts/basics.js';
-import { Command, commandLine } from '../parts/command.js';
+import { Command, keyCommand } from '../parts/command.js';
 import { attempt, tell } from '../parts/receipt.js';
 import { Value } from '../parts/value.js';
 import { drafted, Editor, isEditable } from './editor.js';
@@ -33,7 +33,7 @@ export function Pair({ address }) {
 
 function commandFor({ key, at_revision: read, value_omitted: isLong }, at) {
   const moment = at ? ['--rev', read] : [];
-  return commandLine('get', key, ...moment, ...(isLong ? ['--out', 'value'] : []));
+  return keyCommand('get', key, ...moment, ...(isLong ? ['--out', 'value'] : []));
 }
 
 function Tools({ version, at, as = 'auto', onEdit }) {
