@@ -11,6 +11,7 @@ import dev.longboat.client.LongboatClient;
 import dev.longboat.client.Token;
 import dev.longboat.client.Value;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -153,6 +154,23 @@ final class EditingTest {
             }
             assertThat(client.stat().keys()).isEqualTo(keys.size());
         }
+    }
+
+    @Test
+    void strangeValues_areShown_orTheWayToThemIs(@TempDir Path directory) throws IOException {
+        Path film = Files.write(directory.resolve("film"), new byte[100_000_000]);
+        new Lbclient(workplace.server().endpoint(), "").run("set", "film", "--file", film.toString());
+        try (LongboatClient client = workplace.server().client()) {
+            client.put("nested", "[".repeat(20_000) + "]".repeat(20_000));
+            client.put(Key.of("bytes"), Value.of(new byte[] {(byte) 0xff, (byte) 0xc3}));
+        }
+        page.open("browse?key=film");
+        page.sees(".command", "lbclient get film --out value");
+        page.open("browse?key=nested");
+        page.sees("pre.value", "[[[]]]");
+        page.open("browse?key=bytes");
+        page.sees("pre.value", "ff c3");
+        assertThat(page.texts(".tools button")).doesNotContain("Edit");
     }
 
     private static String value(LongboatClient client, Key key) {

@@ -4,13 +4,19 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.engine.StoreOptions;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /// Fetches the files of the page as a browser does.
 final class PageSiteTest {
@@ -78,5 +84,25 @@ final class PageSiteTest {
             })
     void pathThatLeadsElsewhere_isNotFound(String path) {
         assertThat(get(path).status()).isEqualTo(404);
+    }
+
+    @Test
+    void vendoredFiles_areUnchanged_andHaveTheirLicences() throws IOException {
+        Path vendor = Path.of("src/main/resources/dev/longboat/console/site/vendor");
+        Path list = vendor.resolve("vendor.json");
+        Map<Path, String> listed = new HashMap<>();
+        for (JsonNode library : Told.JSON.readTree(Files.readAllBytes(list))) {
+            library.path("sha256").forEachEntry((name, sum) -> listed.put(vendor.resolve(name), sum.asString()));
+            assertThat(listed)
+                    .containsKey(vendor.resolve(library.path("package").asString(), "LICENSE"));
+        }
+        Map<Path, String> found = new HashMap<>();
+        try (Stream<Path> files = Files.walk(vendor)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                found.put(file, Hash.of(Files.readAllBytes(file)).hex());
+            }
+        }
+        found.remove(list);
+        assertThat(found).isNotEmpty().isEqualTo(listed);
     }
 }
