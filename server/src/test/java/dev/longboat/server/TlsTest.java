@@ -259,6 +259,7 @@ final class TlsTest {
         URI metrics = URI.create(
                 "https://127.0.0.1:" + server.web().orElseThrow().listening().port() + "/metrics");
         assertThat(fetch(root, metrics).body()).contains("longboat_keys 1.0");
+        assertThat(fetch(root, metrics).version()).isEqualTo(HttpClient.Version.HTTP_2);
         assertThat(fetch(nobody, metrics).statusCode()).isEqualTo(401);
         assertThat(fetch(nobody, metrics.resolve("/health/ready")).statusCode()).isEqualTo(200);
     }
