@@ -9,7 +9,6 @@ import dev.longboat.api.RevisionException;
 import dev.longboat.api.View;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.grpc.DoorResources;
-import dev.longboat.grpc.RefusedException;
 import dev.longboat.web.Answer;
 import dev.longboat.web.Visitor;
 import java.util.ArrayList;
@@ -92,11 +91,12 @@ record WatchCall(DoorResources resources) {
         resources.statistics().watches().increment();
         try (JoinedWatch watch = JoinedWatch.open(question.store(), ranges, begin.revision(), visitor.account())) {
             Lines lines = new Lines(watch, begin);
-            while (sink.pause(0) && question.mayStillRead(ranges)) {
-                if (watch.isTold() && visitor.account().room() < LINES_BYTES_MAX) {
-                    throw new RefusedException(visitor.account().refusal());
+            while (sink.pause(0)) {
+                watch.releaseTold();
+                List<Line> next = visitor.reading().take(watch.isTold() ? LINES_BYTES_MAX : 0, lines::next);
+                if (!question.mayStillRead(ranges)) {
+                    return;
                 }
-                List<Line> next = visitor.reading().take(lines::next);
                 for (Line line : next) {
                     if (!sink.send(line.id(), line.text())) {
                         return;
@@ -144,7 +144,7 @@ record WatchCall(DoorResources resources) {
                     letters += line.text().length();
                 }
                 told = isLast ? 0 : told;
-                event = letters < LINES_BYTES_MAX ? watch.next() : Optional.empty();
+                event = letters < LINES_BYTES_MAX ? watch.take() : Optional.empty();
             }
             return lines;
         }

@@ -12,12 +12,15 @@ import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.grpc.Failures;
+import dev.longboat.testkit.SimClock;
 import dev.longboat.web.Turns;
+import dev.longboat.web.WebThreads;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -362,5 +365,29 @@ final class ConsoleSiteTest {
     /// Returns the reason for which the room `web` refuses a call.
     private static String refused(ThrowingCallable call) {
         return Failures.ofRead(catchThrowable(call)).reason().name();
+    }
+
+    /// Whoever may only read can keep the threads for previews and exact counts busy.
+    @Test
+    void revertAndUndo_waitForNobodyWhoOnlyLooks() {
+        Executor busy = _ -> {
+            throw new AssertionError("this would wait");
+        };
+        WebThreads threads = new WebThreads(Runnable::run, busy, busy, Runnable::run);
+        Caller hurried = new Caller(console, page.account(), page.headers(), threads);
+        console.store.put("a", "1");
+        long revision = hurried.send("POST", "/revert", "key", "a", "at", "r1").number("/revision");
+        assertThat(hurried.send("POST", "/undo", "revision", revision).number("/keys"))
+                .isOne();
+    }
+
+    /// While a machine sleeps, the time that its server has run stands still.
+    @Test
+    void changeAfterTheMachineHasSlept_hasItsTime_andIsCounted(@TempDir Path directory) {
+        try (OpenConsole woken = new OpenConsole(directory, StoreOptions.tiny(), new SimClock(1000))) {
+            long stamp = woken.store.put("a", "1").stampMs();
+            assertThat(woken.anybody().get("/moment").number("/stamp_ms")).isEqualTo(stamp - stamp % 1000);
+            assertThat(woken.anybody().get("/status").number("/changes")).isOne();
+        }
     }
 }
