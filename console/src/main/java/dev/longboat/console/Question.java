@@ -25,8 +25,41 @@ record Question(Request request, Map<String, String> parameters) {
     private static final String BASE64 = "_base64";
     private static final int MANY_FOLDERS = 20;
 
+    /// The fields of each call that has a body.
+    static final Map<String, List<String>> FIELDS = Map.of(
+            "PUT /value", List.of("key", "key_base64", "value", "value_base64", "lease", "if_revision"),
+            "DELETE /value", List.of("key", "key_base64", "if_revision"),
+            "POST /revert",
+                    List.of("key", "key_base64", "prefix", "prefix_base64", "at", "keep_newer", "unchanged_since"),
+            "POST /undo", List.of("revision"),
+            "POST /session", List.of("name", "password"),
+            "DELETE /access/token", List.of("id"));
+
     static Question of(Request request) {
-        return new Question(request, request.method().equals("GET") ? request.query() : Json.fields(request.body()));
+        if (request.method().equals("GET")) {
+            return new Question(request, request.query());
+        }
+        Question change = new Question(request, Json.fields(request.body()));
+        change.checkNothingIsIgnored();
+        return change;
+    }
+
+    /// Refuses a change with a parameter that would have no effect. It may be a misspelled
+    /// condition, without which the caller does not want the change.
+    private void checkNothingIsIgnored() {
+        String route = request.method() + " " + request.path();
+        if (!request.query().isEmpty()) {
+            throw Json.malformed("the parameters of " + route + " belong in a JSON body, not in the address");
+        }
+        List<String> known = FIELDS.getOrDefault(route, List.of());
+        for (String name : parameters.keySet()) {
+            if (!known.contains(name)) {
+                throw Json.malformed(route + " has no field " + name + "; its fields are " + known);
+            }
+        }
+        if (bytes("prefix").isPresent() && bytes("key").isPresent()) {
+            throw Json.malformed("name a key or a prefix, not both");
+        }
     }
 
     /// The store as the caller may use it.

@@ -43,6 +43,14 @@ final class ApiSchema {
         return routes;
     }
 
+    /// Returns the names of the fields that the body of a call may have.
+    List<String> bodyFields(String route) {
+        String[] methodAndPath = route.toLowerCase(Locale.ROOT).split(" ", 2);
+        JsonNode call = file.path("paths").path(methodAndPath[1]).path(methodAndPath[0]);
+        return List.copyOf(call.at("/requestBody/content/application~1json/schema/properties")
+                .propertyNames());
+    }
+
     /// Returns what is wrong with an answer to a call that went well.
     ///
     /// @param type the type of the content, such as `application/json`

@@ -66,7 +66,7 @@ record Caller(OpenConsole console, Account account, Map<String, String> headers)
         return new Request(method, path, query, headers, body, visitor);
     }
 
-    private Answer ask(String method, String path, Map<String, String> query, byte[] body) {
+    Answer ask(String method, String path, Map<String, String> query, byte[] body) {
         try {
             return console.site.answer(request(method, path, query, body));
         } catch (InterruptedException e) {

@@ -64,6 +64,14 @@ final class OpenApiTest {
         assertThat(schema.routes()).containsExactlyInAnyOrderElementsOf(console.site.routes());
     }
 
+    /// Tests invariant I3.
+    @Test
+    void file_hasExactlyTheFieldsThatBodiesMayHave() {
+        for (String route : schema.routes()) {
+            assertThat(schema.bodyFields(route)).as(route).isEqualTo(Question.FIELDS.getOrDefault(route, List.of()));
+        }
+    }
+
     /// Tests invariants I3 and I4.
     @Test
     void everyAnswer_hasExactlyTheFieldsOfItsSchema() throws Exception {
@@ -207,5 +215,22 @@ final class OpenApiTest {
                 .hasSize(420)
                 .allSatisfy(event -> assertThat(schema.faults("GET", "/watch", "text/event-stream", event.document()))
                         .isEmpty());
+    }
+
+    /// What is ignored may have been meant to prevent the change.
+    @Test
+    void change_withAParameterThatWouldBeIgnored_isRefused() {
+        Caller page = console.anybody();
+        put("a", "1");
+        assertThatThrownBy(() -> page.send("POST", "/revert", "prefix", "", "at", "r1", "dry_run", true))
+                .hasMessageContaining("POST /revert has no field dry_run");
+        assertThatThrownBy(() -> page.send("PUT", "/value", "key", "a", "value", "2", "if_rev", 1))
+                .hasMessageContaining("if_revision");
+        assertThatThrownBy(() -> page.send("POST", "/revert", "key", "a", "prefix", "b", "at", "r1"))
+                .hasMessageContaining("not both");
+        byte[] body = Json.bytes(Map.of("key", "a"));
+        assertThatThrownBy(() -> page.ask("DELETE", "/value", Map.of("if_revision", "1"), body))
+                .hasMessageContaining("not in the address");
+        assertThat(console.store.revision()).isEqualTo(2);
     }
 }
