@@ -134,6 +134,16 @@ final class Reverts {
         }
     }
 
+    /// Begins to read just before a revision. If that is in the future, the refusal names the
+    /// revision that the caller has asked for.
+    private OpenStore.Beginning beginBefore(long revision) {
+        try {
+            return store.begin(View.at(revision - 1));
+        } catch (RevisionException e) {
+            throw e.reason() == RevisionException.Reason.FUTURE ? RevisionException.future(revision, e.limit()) : e;
+        }
+    }
+
     /// Returns the keys that a revision has changed, in order. These are the keys of which this is
     /// the newest change, and those whose history still tells of it.
     ///
@@ -143,7 +153,7 @@ final class Reverts {
             throw RevisionException.trimmed(
                     revision - 1, Math.max(1, store.state().reach().horizon()));
         }
-        OpenStore.Beginning read = store.begin(View.at(revision - 1));
+        OpenStore.Beginning read = beginBefore(revision);
         try {
             if (revision > read.revision()) {
                 throw RevisionException.future(revision, read.revision());

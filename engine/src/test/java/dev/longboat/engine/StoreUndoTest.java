@@ -223,4 +223,10 @@ final class StoreUndoTest {
             }
         }
     }
+
+    @Test
+    void undo_ofAFutureRevision_namesThatRevision() {
+        assertThatThrownBy(() -> store.undo(9999, "", _ -> {}))
+                .hasMessageStartingWith("revision 9999 is in the future");
+    }
 }
