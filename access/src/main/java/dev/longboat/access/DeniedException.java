@@ -1,6 +1,7 @@
 package dev.longboat.access;
 
 import dev.longboat.api.KeyRange;
+import java.nio.charset.StandardCharsets;
 
 /// Thrown when a caller may not do what he asks for. Nothing was done. The message does not tell
 /// whether any key exists.
@@ -22,10 +23,17 @@ public final class DeniedException extends RuntimeException {
 
     /// Returns the exception for a right that is missing on some keys.
     static DeniedException on(Principal principal, Right right, KeyRange keys) {
-        String what = right.verb();
-        return new DeniedException(
-                principal,
-                keys.single().map(key -> what + " the key " + key).orElseGet(() -> what + " all keys in " + keys));
+        return new DeniedException(principal, right.verb() + " " + named(keys));
+    }
+
+    private static String named(KeyRange keys) {
+        if (keys.equals(KeyRange.all())) {
+            return "all keys";
+        }
+        if (keys.equals(KeyRange.prefix(keys.first()))) {
+            return "all keys that begin with " + new String(keys.first(), StandardCharsets.UTF_8);
+        }
+        return keys.single().map(key -> "the key " + key).orElseGet(() -> "all keys in " + keys);
     }
 
     /// Returns the exception for something that needs a right on all keys.

@@ -139,4 +139,17 @@ final class RightsTest {
         }
         return text.toString();
     }
+
+    @Test
+    void refusal_namesTheKeysInWords() {
+        assertThat(refusal(KeyRange.all())).isEqualTo("the user ada may not read all keys");
+        assertThat(refusal(KeyRange.prefix("shop/"))).endsWith("read all keys that begin with shop/");
+        assertThat(refusal(KeyRange.only(Key.of("a")))).endsWith("read the key a");
+        assertThat(refusal(KeyRange.between("a", "c"))).endsWith("read all keys in [a, c)");
+    }
+
+    private static String refusal(KeyRange keys) {
+        return String.valueOf(DeniedException.on(new Principal("ada", Rights.NONE), Right.READ, keys)
+                .getMessage());
+    }
 }
