@@ -1,8 +1,10 @@
 package dev.longboat.server;
 
 import dev.longboat.api.StoreStatistics;
+import dev.longboat.disk.DataDirectory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -55,9 +57,16 @@ final class StartScreen {
                         listening.isLoopback() ? "To log in from this machine:" : "To log in from any machine:",
                         "  " + (listening.isLoopback() ? "bin/" : "") + "lbclient login longboat://root@"
                                 + host(listening) + ":" + listening.port() + " --ca-fingerprint " + fingerprint)));
+        if (!config.isEncrypted() && Files.isDirectory(config.data().resolve(DataDirectory.TLS))) {
+            lines.addAll(List.of(
+                    "",
+                    "This store was served with --secure before. Without it, clients that expect TLS cannot connect."));
+        }
+        lines.addAll(List.of("", showsLogin ? "Then try:" : invitation(config)));
+        if (!showsLogin && protection.access().isOn()) {
+            lines.add("  " + client + "login USER");
+        }
         lines.addAll(List.of(
-                "",
-                showsLogin ? "Then try:" : invitation(config),
                 "  " + client + "set greeting hello",
                 "  " + client + "get greeting",
                 "  " + client + "stat",

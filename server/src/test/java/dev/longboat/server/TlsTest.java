@@ -183,6 +183,16 @@ final class TlsTest {
                 .contains("  bin/lbclient --port " + server.listening().port() + " set greeting hello");
     }
 
+    @Test
+    void startScreen_whenSecureWasForgotten_saysSo_andAsksForALogin() throws Exception {
+        startSecure();
+        servers.removeFirst().close();
+        RunningServer server = start(Map.of());
+        assertThat(StartScreen.lines(config(Map.of()), server, "test", 1))
+                .anyMatch(line -> line.contains("was served with --secure before"))
+                .contains("  bin/lbclient --port " + server.listening().port() + " login USER");
+    }
+
     private String authorityFingerprint() {
         try {
             return authority().fingerprint();
