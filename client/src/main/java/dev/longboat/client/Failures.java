@@ -75,6 +75,10 @@ final class Failures {
             return of(Code.UNAVAILABLE, channel.authority() + ": " + unsafe.get(), rich, effect, false, thrown);
         }
         String message = message(status.getCode(), rich, thrown);
+        if (!serverSpoke && message.startsWith("HTTP status code ")) { // The headers and the page follow.
+            message = "a web server answered, with "
+                    + message.lines().findFirst().orElseThrow() + "; is this the port of the console, or of a proxy?";
+        }
         return of(
                 status.getCode(),
                 serverSpoke ? message : channel.authority() + ": " + message,

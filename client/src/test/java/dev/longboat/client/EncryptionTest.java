@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.grpc.ManagedChannel;
+import io.grpc.ManagedChannelBuilder;
+import io.grpc.Status;
 import java.nio.charset.StandardCharsets;
 import java.security.KeyStore;
 import java.security.cert.CertificateExpiredException;
@@ -62,5 +65,21 @@ final class EncryptionTest {
         assertThatThrownBy(() -> LongboatClient.connect("localhost:1", options))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("PEM");
+    }
+
+    /// The description is the one that gRPC gives to the answer of a web server.
+    @Test
+    void portOfTheConsole_isExplainedInOneLine() {
+        Status answer = Status.PERMISSION_DENIED.withDescription(
+                "HTTP status code 403\ninvalid content-type: application/json\nheaders: Metadata(:status=403)");
+        ManagedChannel channel =
+                ManagedChannelBuilder.forTarget("localhost:8080").usePlaintext().build();
+        try {
+            assertThat(Failures.of(answer.asRuntimeException(), Effect.WRITE, true, channel))
+                    .hasMessageContainingAll("HTTP status code 403", "console")
+                    .hasMessageNotContaining("\n");
+        } finally {
+            channel.shutdownNow();
+        }
     }
 }
