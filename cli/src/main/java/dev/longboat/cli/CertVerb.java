@@ -80,7 +80,15 @@ final class CertVerb implements LocalVerb {
         };
         Path certificate = free(file + ".crt");
         Path key = free(file + ".key");
+        Path signing = authority.resolve("authority.key");
+        if (action != Action.ca && Files.notExists(signing)) {
+            call.say(
+                    "there is no %s; name the authority's directory, as in --ca data/tls, or run lbclient cert ca",
+                    signing);
+            return ExitCode.LOCAL_FILE;
+        }
         KeyedCertificate made = made(Instant.now());
+        Files.createDirectories(out.toAbsolutePath());
         made.write(certificate, key);
         call.report()
                 .facts(new Facts()

@@ -95,6 +95,18 @@ final class SecureLoginTest {
     }
 
     @Test
+    void cert_makesTheDirectoryForItsFiles() {
+        assertThat(run("cert", "ca", "--out=" + folder.resolve("new/pki"))).isEqualTo(ExitCode.OK);
+        assertThat(folder.resolve("new/pki/authority.key")).exists();
+    }
+
+    @Test
+    void cert_withoutAnAuthority_saysHowToGetOne() {
+        assertThat(cert("client", "ada")).isEqualTo(ExitCode.LOCAL_FILE);
+        assertThat(said()).contains("--ca data/tls", "lbclient cert ca");
+    }
+
+    @Test
     void authority_isConfirmedBeforeThePasswordIsSent() throws IOException {
         assertThat(cert("ca")).isEqualTo(ExitCode.OK);
         assertThat(cert("server", "localhost", "127.0.0.1")).isEqualTo(ExitCode.OK);
