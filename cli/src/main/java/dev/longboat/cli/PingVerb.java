@@ -1,6 +1,6 @@
 package dev.longboat.cli;
 
-import dev.longboat.client.ServerStat;
+import dev.longboat.client.LongboatException;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 
@@ -12,15 +12,16 @@ import picocli.CommandLine.Command;
 final class PingVerb implements Verb {
     @Override
     public ExitCode run(Call call) throws IOException {
-        call.client().stat(); // Connects, so that this time is not measured.
+        Facts facts = new Facts().flag("ready", true);
+        Runnable question = call.client()::stat;
+        try { // The first call connects, so its time is not measured.
+            facts.flag("takes_writes", call.client().stat().space().alarm().equals("none"));
+        } catch (LongboatException.NotPermitted _) {
+            question = call.client().access()::whoAmI; // This needs no rights.
+        }
         long begun = System.nanoTime();
-        ServerStat stat = call.client().stat();
-        long nanos = System.nanoTime() - begun;
-        call.report()
-                .facts(new Facts()
-                        .flag("ready", true)
-                        .flag("takes_writes", stat.space().alarm().equals("none"))
-                        .number("answer_microseconds", nanos / 1000));
+        question.run();
+        call.report().facts(facts.number("answer_microseconds", (System.nanoTime() - begun) / 1000));
         return ExitCode.OK;
     }
 }

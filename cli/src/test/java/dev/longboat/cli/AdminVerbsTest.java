@@ -186,4 +186,14 @@ final class AdminVerbsTest {
             channel.write(ByteBuffer.wrap(new byte[] {(byte) (bytes[offset] ^ 1)}), offset);
         }
     }
+
+    @Test
+    void ping_needsNoRights(@TempDir Path secrets) throws IOException {
+        Path password = Files.writeString(secrets.resolve("password"), "secret words");
+        assertThat(served.lbclient("user", "add", "root", "--roles=root", "--password-file=" + password))
+                .isZero();
+        assertThat(served.lbclient("stat")).isEqualTo(9);
+        assertThat(served.lbclient("ping")).isZero();
+        assertThat(served.out()).contains("ready=true").doesNotContain("takes_writes");
+    }
 }

@@ -4,6 +4,7 @@ import dev.longboat.access.Access;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.grpc.AccessDoor;
 import dev.longboat.grpc.AdminDoor;
 import dev.longboat.grpc.ByteBudget;
 import dev.longboat.grpc.DoorResources;
@@ -67,6 +68,7 @@ final class ServedStore {
                 .directExecutor()
                 .addService(new LongboatDoor(resources))
                 .addService(new AdminDoor(resources))
+                .addService(new AccessDoor(resources))
                 .intercept(new FullAfterBatches())
                 .intercept(new Others())
                 .build()
