@@ -55,6 +55,11 @@ final class TokenVerb implements Verb {
     private @Nullable String ttl;
 
     @Override
+    public boolean isRawForPipes() {
+        return action == Action.add;
+    }
+
+    @Override
     public ExitCode run(Call call) throws IOException {
         if (action != Action.add && (ttl != null || !note.isEmpty())) {
             throw new UsageException("--note and --ttl belong to add");
@@ -80,7 +85,11 @@ final class TokenVerb implements Verb {
                     Instant.ofEpochMilli(made.about().expiresMillis()),
                     call.here().zone());
         }
-        call.report().facts(facts);
+        if (call.format() == OutputFormat.raw) {
+            call.paper().line(made.token());
+        } else {
+            call.report().facts(facts);
+        }
         call.say("keep the token now; nobody can show it again");
         return ExitCode.OK;
     }
