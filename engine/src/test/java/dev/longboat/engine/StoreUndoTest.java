@@ -350,4 +350,10 @@ final class StoreUndoTest {
             assertThat(slow.undo(changed, "", _ -> {})).isEqualTo(new Undone(changed + 2, 1, 0, 1, List.of(A)));
         }
     }
+
+    @Test
+    void undo_ofAFutureRevision_namesThatRevision() {
+        assertThatThrownBy(() -> store.undo(9999, "", _ -> {}))
+                .hasMessageStartingWith("revision 9999 is in the future");
+    }
 }
