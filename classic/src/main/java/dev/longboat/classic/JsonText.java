@@ -6,6 +6,7 @@ import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 
 /// Writes bytes as the content of a JSON string in ASCII. Other characters become JSON's escapes of
 /// four hexadecimal digits, and bytes that are not UTF-8 become the text `\xNN`. The bytes may come
@@ -36,7 +37,7 @@ final class JsonText {
                 break;
             }
             for (int i = 0; result.isError() && i < result.length(); i++) {
-                out.append("\\\\x").append(hex(in.get(), 2));
+                out.append("\\\\x").append(HexFormat.of().toHexDigits(in.get()));
             }
         }
         cut = new byte[in.remaining()];
@@ -67,16 +68,9 @@ final class JsonText {
                 if (c >= ' ' && c <= '~') {
                     out.append(c);
                 } else {
-                    out.append("\\u").append(hex(c, 4));
+                    out.append("\\u").append(HexFormat.of().toHexDigits(c));
                 }
             }
         }
-    }
-
-    private static String hex(int number, int digits) {
-        String text = Integer.toHexString(number);
-        return text.length() >= digits
-                ? text.substring(text.length() - digits)
-                : "0".repeat(digits - text.length()) + text;
     }
 }

@@ -9,6 +9,7 @@ public final class DamagedFileException extends IOException {
 
     private final String file;
     private final long offset;
+    private final String problem;
 
     /// @param file the file's name, relative to the disk's root
     /// @param offset where the damaged structure begins, in bytes
@@ -17,6 +18,7 @@ public final class DamagedFileException extends IOException {
         super(file + " at byte " + offset + ": " + problem);
         this.file = file;
         this.offset = offset;
+        this.problem = problem;
     }
 
     public String file() {
@@ -25,5 +27,10 @@ public final class DamagedFileException extends IOException {
 
     public long offset() {
         return offset;
+    }
+
+    /// Returns the message without the file and the offset.
+    public String problem() {
+        return problem;
     }
 }

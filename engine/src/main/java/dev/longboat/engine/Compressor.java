@@ -82,7 +82,17 @@ final class Compressor {
                         when put.value() instanceof NewValue.Bytes value && value.bytes().length <= longest ->
                             put.with(compress(value));
                         case Operation.Nested nested -> new Operation.Nested(compress(nested.transaction(), longest));
-                        default -> operation;
+                        case Operation.Put _,
+                                Operation.Delete _,
+                                Operation.Purge _,
+                                Operation.Erase _,
+                                Operation.Trim _,
+                                Operation.TrimBefore _,
+                                Operation.Grant _,
+                                Operation.Revoke _,
+                                Operation.Get _,
+                                Operation.Range _,
+                                Operation.Count _ -> operation;
                     });
         }
         return compressed;

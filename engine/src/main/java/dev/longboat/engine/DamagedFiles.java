@@ -84,7 +84,7 @@ final class DamagedFiles {
     ScrubFinding add(String file, Exception met, String keys) {
         if (met instanceof DamagedFileException damaged) {
             String place = isNeeded(damaged.file()) ? damaged.file() : file;
-            return add(place, damaged.offset(), StoreVerifier.Fault.problemOf(damaged), keys);
+            return add(place, damaged.offset(), damaged.problem(), keys);
         } else if (met.getCause() instanceof Exception cause) {
             return add(file, cause, keys);
         }

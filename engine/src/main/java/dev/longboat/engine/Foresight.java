@@ -77,7 +77,15 @@ record Foresight(AppliedState state, Executor readers) {
                 case Operation.Put put -> keys.add(put.key().stored());
                 case Operation.Get read -> keys.add(read.key().stored());
                 case Operation.Delete delete -> delete.keys().single().ifPresent(key -> keys.add(key.stored()));
-                default -> {}
+                case Operation.Purge _,
+                        Operation.Erase _,
+                        Operation.Trim _,
+                        Operation.TrimBefore _,
+                        Operation.Grant _,
+                        Operation.Revoke _,
+                        Operation.Range _,
+                        Operation.Count _,
+                        Operation.Nested _ -> {}
             }
         }
         return keys;

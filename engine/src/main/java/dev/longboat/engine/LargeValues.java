@@ -82,17 +82,17 @@ record LargeValues(Function<Caller, Upload> uploads, int valueBytesMax, int entr
     private static final class UnderWay {
         private static final int PIECE_BYTES_MAX = 1 << 20;
 
-        private final Deque<Piece> pieces = new ArrayDeque<>();
+        private final Deque<SentPiece> pieces = new ArrayDeque<>();
         private long bytes;
 
-        private record Piece(int bytes, CompletableFuture<Void> durable) {}
+        private record SentPiece(int bytes, CompletableFuture<Void> durable) {}
 
         /// Adds a piece, and waits for the oldest ones while too many bytes are under way.
         void add(int length, CompletableFuture<Void> durable) {
-            pieces.add(new Piece(length, durable));
+            pieces.add(new SentPiece(length, durable));
             bytes += length;
             while (bytes > Upload.UNDER_WAY_BYTES - PIECE_BYTES_MAX) {
-                Piece first = pieces.remove();
+                SentPiece first = pieces.remove();
                 Threads.join(first.durable());
                 bytes -= first.bytes();
             }
@@ -117,7 +117,16 @@ record LargeValues(Function<Caller, Upload> uploads, int valueBytesMax, int entr
                         yield held <= longest ? held : 0;
                     }
                     case Operation.Nested nested -> bytesUpTo(nested.transaction(), longest);
-                    default -> 0;
+                    case Operation.Delete _,
+                            Operation.Purge _,
+                            Operation.Erase _,
+                            Operation.Trim _,
+                            Operation.TrimBefore _,
+                            Operation.Grant _,
+                            Operation.Revoke _,
+                            Operation.Get _,
+                            Operation.Range _,
+                            Operation.Count _ -> 0;
                 };
             }
         }
@@ -153,7 +162,17 @@ record LargeValues(Function<Caller, Upload> uploads, int valueBytesMax, int entr
                         case Operation.Put put when isLong(put, longest) -> put.with(uploaded.next());
                         case Operation.Nested nested ->
                             new Operation.Nested(replace(nested.transaction(), longest, uploaded));
-                        default -> operation;
+                        case Operation.Put _,
+                                Operation.Delete _,
+                                Operation.Purge _,
+                                Operation.Erase _,
+                                Operation.Trim _,
+                                Operation.TrimBefore _,
+                                Operation.Grant _,
+                                Operation.Revoke _,
+                                Operation.Get _,
+                                Operation.Range _,
+                                Operation.Count _ -> operation;
                     });
         }
         return replaced;

@@ -35,7 +35,7 @@ final class Lessor implements Leases.Listener {
     private final Writer writer;
 
     /// The time that a lease has left. Guarded by its lessor.
-    private static final class Term {
+    private static final class Countdown {
         private final Lease lease;
         private long dueNanos;
 
@@ -46,22 +46,23 @@ final class Lessor implements Leases.Listener {
         /// Whether the lease was found to be due. It can no longer be renewed.
         private boolean ending;
 
-        Term(Lease lease) {
+        Countdown(Lease lease) {
             this.lease = lease;
         }
 
-        static int inOrder(Term one, Term other) {
+        static int inOrder(Countdown one, Countdown other) {
             int order = Long.compare(one.lookNanos, other.lookNanos);
             return order != 0 ? order : Long.compare(one.lease.id(), other.lease.id());
         }
     }
 
     @GuardedBy("this")
-    private final Map<Long, Term> terms = new HashMap<>();
+    private final Map<Long, Countdown> countdowns = new HashMap<>();
 
-    /// The terms in the order in which they are looked at, without those that are being revoked.
+    /// The countdowns in the order in which they are looked at, without those that are being
+    /// revoked.
     @GuardedBy("this")
-    private final NavigableSet<Term> looks = new TreeSet<>(Term::inOrder);
+    private final NavigableSet<Countdown> looks = new TreeSet<>(Countdown::inOrder);
 
     /// Runs when a new lease must be looked at before all others.
     @GuardedBy("this")
@@ -82,11 +83,11 @@ final class Lessor implements Leases.Listener {
         Runnable called = null;
         synchronized (this) {
             ended(lease.id());
-            Term term = new Term(lease);
-            term.dueNanos = clock.monotonicNanos() + lease.ttl().toNanos();
-            terms.put(lease.id(), term);
-            look(term, term.dueNanos);
-            if (looks.first() == term) {
+            Countdown countdown = new Countdown(lease);
+            countdown.dueNanos = clock.monotonicNanos() + lease.ttl().toNanos();
+            countdowns.put(lease.id(), countdown);
+            look(countdown, countdown.dueNanos);
+            if (looks.first() == countdown) {
                 called = signal;
             }
         }
@@ -97,37 +98,37 @@ final class Lessor implements Leases.Listener {
 
     @Override
     public synchronized void ended(long id) {
-        Term term = terms.remove(id);
-        if (term != null) {
-            looks.remove(term);
+        Countdown countdown = countdowns.remove(id);
+        if (countdown != null) {
+            looks.remove(countdown);
         }
     }
 
     @GuardedBy("this")
-    private void look(Term term, long nanos) {
-        term.lookNanos = nanos;
-        looks.add(term);
+    private void look(Countdown countdown, long nanos) {
+        countdown.lookNanos = nanos;
+        looks.add(countdown);
     }
 
     /// Gives a lease its whole time to live again.
     ///
     /// @return the time to live in milliseconds; empty when the lease has ended or is due
     synchronized OptionalLong renew(long id) {
-        Term term = terms.get(id);
+        Countdown countdown = countdowns.get(id);
         long now = clock.monotonicNanos();
-        if (term == null || term.ending || term.dueNanos - now <= 0) {
+        if (countdown == null || countdown.ending || countdown.dueNanos - now <= 0) {
             return OptionalLong.empty();
         }
-        term.dueNanos = now + term.lease.ttl().toNanos();
-        return OptionalLong.of(term.lease.ttl().toMillis());
+        countdown.dueNanos = now + countdown.lease.ttl().toNanos();
+        return OptionalLong.of(countdown.lease.ttl().toMillis());
     }
 
     /// How many milliseconds a lease has left; 0 when it is due.
     synchronized long remainingMillis(Lease lease) {
-        Term term = terms.get(lease.id());
-        return term == null || term.ending
+        Countdown countdown = countdowns.get(lease.id());
+        return countdown == null || countdown.ending
                 ? 0
-                : Math.max(0, (term.dueNanos - clock.monotonicNanos()) / NANOS_PER_MILLI);
+                : Math.max(0, (countdown.dueNanos - clock.monotonicNanos()) / NANOS_PER_MILLI);
     }
 
     /// How many nanoseconds are left until a lease must be looked at; empty when there is none.
@@ -141,11 +142,11 @@ final class Lessor implements Leases.Listener {
     ///
     /// @return whether more leases may be due
     boolean step() {
-        List<Term> due = takeDue();
+        List<Countdown> due = takeDue();
         List<CompletableFuture<Commit>> revocations = new ArrayList<>(due.size());
-        for (Term term : due) {
+        for (Countdown countdown : due) {
             CompletableFuture<Commit> done = new CompletableFuture<>();
-            Transaction revocation = Transaction.of(new Operation.Revoke(term.lease.id()));
+            Transaction revocation = Transaction.of(new Operation.Revoke(countdown.lease.id()));
             writer.proposeOwn(new Proposal.Transact(revocation, new Caller(), 0, done));
             revocations.add(done);
         }
@@ -155,16 +156,16 @@ final class Lessor implements Leases.Listener {
         return !due.isEmpty();
     }
 
-    private synchronized List<Term> takeDue() {
-        List<Term> due = new ArrayList<>();
+    private synchronized List<Countdown> takeDue() {
+        List<Countdown> due = new ArrayList<>();
         long now = clock.monotonicNanos();
         while (due.size() < BATCH && !looks.isEmpty() && looks.first().lookNanos - now <= 0) {
-            Term term = looks.removeFirst();
-            if (term.dueNanos - now > 0) {
-                look(term, term.dueNanos);
+            Countdown countdown = looks.removeFirst();
+            if (countdown.dueNanos - now > 0) {
+                look(countdown, countdown.dueNanos);
             } else {
-                term.ending = true;
-                due.add(term);
+                countdown.ending = true;
+                due.add(countdown);
             }
         }
         return due;
@@ -172,7 +173,7 @@ final class Lessor implements Leases.Listener {
 
     /// Waits for a revocation. If it failed, it is tried again after a pause. If keys are left, it
     /// goes on at once.
-    private void settle(Term term, CompletableFuture<Commit> revocation) {
+    private void settle(Countdown countdown, CompletableFuture<Commit> revocation) {
         long pauseNanos = 0;
         try {
             if (((OperationResult.Revoke) revocation.join().results().getFirst()).ended()) {
@@ -185,8 +186,8 @@ final class Lessor implements Leases.Listener {
             pauseNanos = RETRY_NANOS;
         }
         synchronized (this) {
-            if (terms.get(term.lease.id()) == term) {
-                look(term, clock.monotonicNanos() + pauseNanos);
+            if (countdowns.get(countdown.lease.id()) == countdown) {
+                look(countdown, clock.monotonicNanos() + pauseNanos);
             }
         }
     }

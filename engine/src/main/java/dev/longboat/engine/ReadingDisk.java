@@ -9,19 +9,19 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/// A disk that can only be read, and that asks a [Pace] before each read. With it, a store can be
-/// examined slowly and without any change. Safe for concurrent use.
+/// A disk that can only be read, and that asks a [Throttle] before each read. With it, a store can
+/// be examined slowly and without any change. Safe for concurrent use.
 ///
 /// Lifetime: borrows the disk beneath.
 final class ReadingDisk implements Disk {
     private final Disk disk;
-    private final Pace pace;
+    private final Throttle throttle;
 
     /// Decides when a read may go on.
     @FunctionalInterface
-    interface Pace {
+    interface Throttle {
         /// Lets every read go on at once.
-        Pace FULL = _ -> {};
+        Throttle NONE = _ -> {};
 
         /// Waits until this many bytes may be read.
         ///
@@ -29,9 +29,9 @@ final class ReadingDisk implements Disk {
         void beforeRead(int bytes) throws IOException;
     }
 
-    ReadingDisk(Disk disk, Pace pace) {
+    ReadingDisk(Disk disk, Throttle throttle) {
         this.disk = disk;
-        this.pace = pace;
+        this.throttle = throttle;
     }
 
     @Override
@@ -108,7 +108,7 @@ final class ReadingDisk implements Disk {
         return new IllegalStateException(name + " is only read here");
     }
 
-    /// A file that asks the [Pace] before each read. Safe for concurrent use.
+    /// A file that asks the [Throttle] before each read. Safe for concurrent use.
     private final class ReadFile implements DiskFile {
         private final DiskFile file;
 
@@ -123,7 +123,7 @@ final class ReadingDisk implements Disk {
 
         @Override
         public int read(ByteBuffer target, long position) throws IOException {
-            pace.beforeRead(target.remaining());
+            throttle.beforeRead(target.remaining());
             return file.read(target, position);
         }
 

@@ -27,10 +27,10 @@ import java.util.UUID;
 final class ScrubPass {
     private final OpenStore store;
     private final ReadingDisk disk;
-    private final ReadingDisk.Pace pace;
+    private final ReadingDisk.Throttle throttle;
     private final Listener listener;
 
-    /// Whether the pace has refused a read, which ends the pass and tells nothing about a file.
+    /// Whether the throttle has refused a read, which ends the pass and tells nothing about a file.
     private boolean isEnded;
 
     /// Is told what the pass finds.
@@ -45,16 +45,16 @@ final class ScrubPass {
         void damaged(String file, long offset, String problem, String keys);
     }
 
-    ScrubPass(OpenStore store, ReadingDisk.Pace pace, Listener listener) {
+    ScrubPass(OpenStore store, ReadingDisk.Throttle throttle, Listener listener) {
         this.store = store;
         this.disk = new ReadingDisk(store.directory().disk(), this::beforeRead);
-        this.pace = pace;
+        this.throttle = throttle;
         this.listener = listener;
     }
 
     private void beforeRead(int bytes) throws IOException {
         try {
-            pace.beforeRead(bytes);
+            throttle.beforeRead(bytes);
         } catch (IOException e) {
             isEnded = true;
             throw e;
@@ -73,8 +73,8 @@ final class ScrubPass {
 
     /// Reads all files that the store needs.
     ///
-    /// @throws IOException when the pace ended the pass, no more files can be opened now, or a file
-    ///     could not be written anew
+    /// @throws IOException when the throttle ended the pass, no more files can be opened now, or a
+    ///     file could not be written anew
     void run() throws IOException {
         ManifestState live = store.manifest().state();
         Position durable = store.journal().durable();
@@ -109,7 +109,7 @@ final class ScrubPass {
         } catch (DamagedFileException e) {
             if (!(e.getCause() instanceof NoSuchFileException)
                     || store.damaged().isNeeded(file)) {
-                return damaged(file, e.offset(), StoreVerifier.Fault.problemOf(e));
+                return damaged(file, e.offset(), e.problem());
             }
         } catch (ExhaustedException e) {
             throw e;

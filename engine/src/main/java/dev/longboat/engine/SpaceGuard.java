@@ -184,7 +184,7 @@ final class SpaceGuard {
     }
 
     /// One piece of housekeeping.
-    interface Piece {
+    interface Chore {
         /// Does the piece of work. Returns whether there was any.
         boolean step() throws IOException;
     }
@@ -194,9 +194,9 @@ final class SpaceGuard {
     ///
     /// @return whether there may be more work
     /// @throws ExhaustedException when there is no space for it, or no file can be opened
-    boolean tried(Piece piece) throws IOException {
+    boolean tried(Chore chore) throws IOException {
         try {
-            boolean worked = piece.step();
+            boolean worked = chore.step();
             restore();
             return worked;
         } catch (DiskFullException met) {

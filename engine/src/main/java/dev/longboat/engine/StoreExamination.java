@@ -96,7 +96,7 @@ final class StoreExamination {
             damage(
                     DataDirectory.IDENTITY,
                     e.offset(),
-                    StoreVerifier.Fault.problemOf(e),
+                    e.problem(),
                     "no key is concerned, but no build opens the store without it" + known
                             + ": bring back IDENTITY alone from a backup of the same store, or " + RESTORE);
             return store;
@@ -190,7 +190,7 @@ final class StoreExamination {
                     boolean told =
                             findings.stream().anyMatch(finding -> finding.file().equals(file));
                     if (!told) {
-                        damage(file, damage.offset(), StoreVerifier.Fault.problemOf(damage), RESTORE);
+                        damage(file, damage.offset(), damage.problem(), RESTORE);
                     }
                     return new KeyList();
                 })

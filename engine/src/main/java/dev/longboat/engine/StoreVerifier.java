@@ -70,19 +70,12 @@ public final class StoreVerifier {
     record Fault(long offset, String problem) {
         static Fault of(IOException e) throws IOException {
             return switch (e) {
-                case DamagedFileException damaged -> new Fault(damaged.offset(), problemOf(damaged));
+                case DamagedFileException damaged -> new Fault(damaged.offset(), damaged.problem());
                 case ForeignFormatException foreign -> new Fault(0, String.valueOf(foreign.getMessage()));
                 case NoSuchFileException _ -> new Fault(0, "the file is missing");
                 case EOFException end -> new Fault(0, String.valueOf(end.getMessage()));
                 default -> throw e;
             };
-        }
-
-        /// Returns the message without the file and the offset.
-        static String problemOf(DamagedFileException damaged) {
-            String message = String.valueOf(damaged.getMessage());
-            String place = damaged.file() + " at byte " + damaged.offset() + ": ";
-            return message.startsWith(place) ? message.substring(place.length()) : message;
         }
     }
 }

@@ -135,7 +135,13 @@ final class Sweeping {
                 .filter(result -> switch (result) {
                     case OperationResult.Delete deleted -> !deleted.previous().isEmpty();
                     case OperationResult.Removed removed -> removed.keys() > 0;
-                    default -> false;
+                    case OperationResult.Put _,
+                            OperationResult.Grant _,
+                            OperationResult.Revoke _,
+                            OperationResult.Get _,
+                            OperationResult.Range _,
+                            OperationResult.Count _,
+                            OperationResult.Nested _ -> false;
                 })
                 .count();
     }
