@@ -5,7 +5,7 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.Keyspace;
 
 /// The keys under which a store keeps what is known about its users. All of them lie in the
-/// keyspace `ACCESS`.
+/// keyspace `ACCESS`. They are part of the format in `docs/formats/access.md`. Immutable.
 ///
 /// | key | what it has |
 /// |---|---|
@@ -56,7 +56,7 @@ final class AccessKeys {
         return key("audit/" + kind + "/" + slot);
     }
 
-    /// Returns what stands behind the last slash of a key.
+    /// Returns what follows the last slash of a key.
     static String name(Key key) {
         String text = key.text();
         return text.substring(text.lastIndexOf('/') + 1);

@@ -55,7 +55,7 @@ final class AuditRing {
         return AccessKeys.event(kind, Math.floorMod(number, EVENTS_MAX));
     }
 
-    /// Returns what the slot of a number has; empty also when it is damaged.
+    /// Returns the event in the slot for a number; empty if the slot is unused or damaged.
     private Optional<Slot> slot(Snapshot snapshot, long number) {
         try {
             return snapshot.get(key(number)).map(Slot::of);
@@ -75,7 +75,8 @@ final class AuditRing {
     /// Adds an event. Never blocks.
     CompletableFuture<Commit> add(Fields event) {
         long number = last.incrementAndGet();
-        // The slot before this one forgets what it had before.
+        // Slots are reused, so their old versions must go. A transaction may change a key only
+        // once, so each event trims the slot of the previous one.
         return store.commitAsync(
                 Transaction.of(
                         new Operation.Trim(KeyRange.only(key(number - 1)), 1),

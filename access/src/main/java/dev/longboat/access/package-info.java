@@ -1,4 +1,4 @@
-/// The access: who may do what, and who he is.
+/// Access control: who is calling, and what they may do.
 ///
 /// **Nouns.** A [Principal] has [Rights], the sum of [Grant]s. Doors reach a store only as a
 /// [GuardedStore], which is the store as one principal may use it, and get it from [Access], the
@@ -18,7 +18,7 @@
 ///   is.
 /// - A3. A right holds on a range exactly when it holds on every key of it.
 /// - A4. A change of users, roles or tokens counts for every call that begins after its answer.
-/// - A5. The store has the hashes of tokens and passwords, never these themselves.
+/// - A5. The store has the hashes of tokens and passwords, never the secrets themselves.
 /// - A6. As long as there are users, one of them has the role `root` and a password.
 @NullMarked
 package dev.longboat.access;

@@ -29,7 +29,7 @@ public sealed interface Condition {
         }
     }
 
-    /// Compares the name of who wrote the newest version of a key with this name, by Unicode. A key
+    /// Compares the author of the newest version of a key with this name, by Unicode. A key
     /// that does not exist has no author, and no comparison with him holds.
     record WrittenBy(KeyRange keys, Is is, String operand) implements Condition {
         public WrittenBy {
@@ -100,7 +100,7 @@ public sealed interface Condition {
             return new Content(KeyRange.only(key), is, value);
         }
 
-        /// Compares the name of who wrote the newest version; it is empty if nobody is known.
+        /// Compares the author of the newest version; it is empty if nobody is known.
         public Condition author(Is is, String name) {
             return new WrittenBy(KeyRange.only(key), is, name);
         }

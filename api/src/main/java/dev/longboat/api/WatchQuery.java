@@ -1,6 +1,6 @@
 package dev.longboat.api;
 
-/// Says which changes a watch reports, and from when on. Immutable.
+/// Says which changes a watch reports, and from which revision. Immutable.
 ///
 /// ```java
 /// WatchQuery.prefix("user/").from(lastSeen + 1).withPrevious()

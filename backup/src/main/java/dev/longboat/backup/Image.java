@@ -35,7 +35,8 @@ public interface Image extends AutoCloseable {
     /// @return what is damaged; empty when every byte is as it was written
     Optional<ScrubFinding> damageIn(ImageFile file, long from, long to);
 
-    /// Whether damage of a file is known without reading it. What is made for the image is whole.
+    /// Whether damage of a file is known without reading it. Files that are generated for the image
+    /// are never damaged.
     boolean isKnownAsDamaged(ImageFile file);
 
     /// Releases the store's files.

@@ -53,8 +53,8 @@ record StoredFile(String place, HeldFile held) {
     }
 
     /// Whether this copy and another one are of the same file, which may have grown between them.
-    /// Damage does not matter. A segment is told by its header, which has a secret drawn at random,
-    /// and a table by its footer, whose checksums vouch for everything else.
+    /// Damage does not matter. A segment is identified by its header, which has a secret drawn at
+    /// random, and a table by its footer, whose checksums vouch for everything else.
     boolean isOfSameFile(Disk disk, HeldFile other) throws IOException {
         return Arrays.equals(mark(disk, place, held), mark(disk, BackupDirectory.storedName(other), other));
     }

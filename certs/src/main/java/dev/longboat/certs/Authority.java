@@ -38,8 +38,8 @@ import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/// Signs certificates for servers, users and nodes. Its own certificate is good for ten years, the
-/// others for one. All keys are of the kind ECDSA P-256. Immutable.
+/// Signs certificates for servers, users and nodes. Its own certificate is valid for ten years, the
+/// others for one. All keys are ECDSA P-256. Immutable.
 ///
 /// @param own the authority's certificate and key
 public record Authority(KeyedCertificate own) {
@@ -49,8 +49,7 @@ public record Authority(KeyedCertificate own) {
     /// was made, in milliseconds since 1970, because a certificate itself knows only seconds.
     private static final int RANDOM_BITS = 96;
 
-    /// How much earlier than now a certificate begins, because clocks of other machines may be
-    /// slow.
+    /// How far a certificate is backdated, because clocks of other machines may be slow.
     private static final Duration EARLIER = Duration.ofHours(1);
 
     private static final Pattern HOST = Pattern.compile("(\\*\\.)?[A-Za-z0-9_-]{1,63}(\\.[A-Za-z0-9_-]{1,63})*");
@@ -65,7 +64,7 @@ public record Authority(KeyedCertificate own) {
 
     /// Makes an authority with a new key.
     ///
-    /// @param name what its certificate calls it; a few letters that are drawn by chance are added
+    /// @param name what its certificate calls it; a few random characters are added
     public static Authority create(String name, Instant now) {
         KeyPair pair = newPair();
         byte[] mark = new byte[4];

@@ -15,8 +15,7 @@ import java.util.Set;
 /// A certificate with its private key. Immutable.
 ///
 /// @param key the private key, which belongs to the first certificate
-/// @param chain the certificate, and then those that lead to its authority, if there are any
-///     between
+/// @param chain the certificate, followed by those of its issuers, if any
 public record KeyedCertificate(PrivateKey key, List<X509Certificate> chain) {
     private static final Set<PosixFilePermission> OWNER_ALONE = PosixFilePermissions.fromString("rw-------");
 
@@ -40,7 +39,7 @@ public record KeyedCertificate(PrivateKey key, List<X509Certificate> chain) {
         return read;
     }
 
-    /// Writes both files. Each is complete when it gets its name. The key comes first.
+    /// Writes both files. Each is replaced atomically, the key first. Neither is synced.
     public void write(Path certificate, Path key) throws IOException {
         replace(key, PemKey.text("PRIVATE KEY", this.key.getEncoded()), true);
         replace(

@@ -66,7 +66,7 @@ final class PemKey {
         return KeyFactory.getInstance(name).generatePrivate(new PKCS8EncodedKeySpec(key.getEncoded()));
     }
 
-    /// Whether a private key and a public key belong together, which is tried with a signature.
+    /// Whether a private key and a public key belong together, which is tested with a signature.
     static boolean fits(PrivateKey secret, PublicKey open) {
         try {
             Signature signature = Signature.getInstance(signatureAlgorithm(secret));

@@ -80,7 +80,7 @@ final class PurgedRange implements ReplySource {
                 KeyCursor cursor = now.keys(KeyRange.between(from, to), Order.ASCENDING)) {
             while (keys.size() < CHUNK_KEYS && bytes < CHUNK_BYTES_MAX && cursor.next()) {
                 Key key = cursor.current().key();
-                var _ = Texts.bytes(key);
+                var _ = Texts.bytes(key); // Refuses a key that is not text before it is purged.
                 keys.add(key);
                 bytes += key.size();
             }

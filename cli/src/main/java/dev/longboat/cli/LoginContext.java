@@ -7,7 +7,7 @@ import dev.longboat.client.Login;
 ///
 /// @param name      the name that the user gave it, such as `production`
 /// @param server    the address of the server
-/// @param authority the authority that the server must have, a certificate in the PEM form;
+/// @param authority the PEM certificate of the authority that must have signed the server's;
 ///     empty for plaintext
 /// @param user      the name of the user at the server
 /// @param login     the last login; [#ENDED] after a logout

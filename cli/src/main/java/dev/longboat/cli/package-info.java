@@ -31,6 +31,31 @@
 /// - L6. A token goes only to the server that gave it, and only its owner can read it on the disk.
 /// - L7. At a server with TLS, nothing secret is sent before its authority is confirmed: by a
 ///   fingerprint, by the user, or by an earlier login.
+///
+/// **Map.** Each type once, by what it is there for.
+/// - One run: LbClient, Surroundings, ProcessArguments, GlobalOptions, Verb, LocalVerb, Call,
+///   Connections, Failure, UsageException, ExitCode, ExitStatus, TidyExit, TimeoutConverter.
+/// - Reading: GetVerb, GetPrefixVerb, RangeVerb, KeysVerb, ExistsVerb, TreeVerb, WatchVerb,
+///   KeyChoice, ListOptions.
+/// - Writing: SetVerb, DelVerb, IncrVerb, TxnVerb, TransactionScript, SwapResult.
+/// - The past: HistoryVerb, DiffVerb, TimelineVerb, RevertVerb, UndoVerb, LargeChanges, PastTime,
+///   ViewOptions, Views.
+/// - Forgetting: PurgeVerb, TrimVerb, HorizonVerb, SweepKeys, SweepStoppedException.
+/// - Leases: LeaseVerb, TtlVerb, LockVerb, LifetimeOptions, Program.
+/// - Operating a server: PingVerb, StatVerb, StatFields, SlowVerb, TopVerb, TopPage, ScrubVerb,
+///   BackupVerb, BackupReceiver, RestoreVerb, VerifyVerb.
+/// - Logging in: LoginVerb, LogoutVerb, WhoamiVerb, ContextVerb, Contexts, ContextFile,
+///   ContextException, LoginContext, Target, ServerUrl, FirstTrust, ServerChain, PasswordOption.
+/// - Users and certificates: UserVerb, RoleVerb, TokenVerb, AuditVerb, CertVerb, GrantedKeys.
+/// - Output: Report, OutputFormat, TableReport, JsonReport, CsvReport, RawReport, Paper, Facts,
+///   Records, Columns, Detail, Bars, ByteCount, ShownText, ValueView, ProgressLine, LiveScreen.
+/// - Help: HelpVerb, HelpPage, Misreading, Suggestions, CompletionVerb, FishCompletion,
+///   VersionVerb, Version.
+/// - Languages: Language, Phrase, Words, Catalogue, HelpTexts.
+/// - The shell: ShellVerb, Shell, ShellLines, TerminalLines, PipedLines, ShellParser,
+///   ShellCompleter, ShellKeys, ShellHistory.
+/// - Classic clients: ClassicClient, ClassicArguments, ClassicReport, ClassicWords, CounterClient,
+///   TimestampClient, TextClient, Replying.
 @NullMarked
 package dev.longboat.cli;
 

@@ -48,7 +48,7 @@ public record Condition(Key key, Is is, Operand operand) {
     /// Compares the value, as unsigned bytes.
     public record ValueIs(Value value) implements Operand {}
 
-    /// Compares the name of who wrote the newest version.
+    /// Compares the author of the newest version.
     public record WrittenBy(String author) implements Operand {}
 
     /// Starts a condition on a key. The methods of [Subject] complete it.
@@ -101,7 +101,7 @@ public record Condition(Key key, Is is, Operand operand) {
             return new Condition(key, is, new Lease(lease));
         }
 
-        /// Compares the name of who wrote the newest version with `name`. It is empty if nobody is
+        /// Compares the author of the newest version with `name`. It is empty if nobody is
         /// known.
         public Condition author(Is is, String name) {
             return new Condition(key, is, new WrittenBy(name));

@@ -5,8 +5,8 @@ import dev.longboat.web.Request;
 import java.util.Arrays;
 import java.util.Map;
 
-/// Makes the answers of the API, whose bodies are JSON. Nobody keeps them, unless their headers say
-/// something else. Immutable; holds no state.
+/// Makes the answers of the API, whose bodies are JSON. They must not be cached, unless their
+/// headers say otherwise. Immutable; holds no state.
 final class Answers {
     static final int OK = 200;
     static final int NOT_MODIFIED = 304;
@@ -22,7 +22,7 @@ final class Answers {
         return new Answer.Bytes(OK, JSON, Json.bytes(document), headers);
     }
 
-    /// Whether a client has an answer with this tag already. Whoever compresses answers on the way
+    /// Whether a client has an answer with this tag already. A proxy that compresses answers
     /// may have marked the tag as a weak one.
     static boolean isHeld(Request request, String tag) {
         return request.header("if-none-match").stream()

@@ -14,10 +14,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Answers how the server is, and what it was started with. Safe for concurrent use.
+/// Answers the calls for the server's status, nodes, slow calls and settings. The records here
+/// become JSON, so their components must match `openapi.yaml`. Safe for concurrent use.
 ///
-/// @param whole the store, with the right to read everything. From it comes what every caller may
-///     know, such as that the disk is full
+/// @param whole the store, with the right to read everything. It is used only for what every caller
+///     may know, such as that the disk is full
 /// @param measurement knows what the files hold
 record ServerCalls(
         DoorResources resources,
@@ -46,7 +47,7 @@ record ServerCalls(
             Optional<Long> changes,
             Optional<Disk> disk) {}
 
-    /// What takes the disk. The last three are missing until they have been measured.
+    /// How the disk space is used. The last three are missing until they have been measured.
     ///
     /// @param used the size of the store's live files
     private record Disk(

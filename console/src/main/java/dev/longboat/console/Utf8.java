@@ -35,7 +35,7 @@ final class Utf8 {
         }
     }
 
-    /// Returns the first characters of a text that take at most so many bytes.
+    /// Returns the first characters of a text that take at most the given number of bytes.
     ///
     /// @param bytes the text, longer than `bytesMax`
     static String start(byte[] bytes, int bytesMax) {

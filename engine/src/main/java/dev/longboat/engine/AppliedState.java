@@ -47,15 +47,24 @@ final class AppliedState {
     /// then reads [#reach]. [#apply] sets this field last. `docs/threads.md` explains why.
     private volatile long revision;
 
+    /// The memtables and tables that new reads use. It has the rows up to [#revision], and is
+    /// replaced only under the lock of this object.
     private volatile TableSet current;
+
+    /// How far back new reads may look. It is at least as recent as the merges in [#current].
     private volatile Reach reach;
+
+    /// The settings after the last applied entry. They are set after the [#reach] that they imply.
     private volatile StoreSettings settings;
 
     /// The index of the last entry that was applied. No answer depends on the order in which this
     /// field and the totals are set.
     private volatile long index;
 
+    /// The totals after the last applied entry. They are set before [#revision].
     private volatile Totals totals;
+
+    /// Set before [#current] is released for good, so that [#hold] stops trying.
     private volatile boolean closed;
 
     /// @param live the state in the manifest when the store was opened
@@ -98,12 +107,12 @@ final class AppliedState {
         return totals.keys();
     }
 
-    /// Returns what all changes come to that were applied so far.
+    /// Returns the totals of all changes applied so far.
     Totals totals() {
         return totals;
     }
 
-    /// Returns how far back a read can look that begins now.
+    /// Returns how far back a read that begins now can look.
     Reach reach() {
         return reach;
     }

@@ -201,8 +201,8 @@ final class Evaluation {
         return new OperationResult.Removed(previous, keys);
     }
 
-    /// Returns from which revision on a purge keeps a key. Nothing stays of a key that exists. Of a
-    /// deleted one the delete stays, so that no watch is told of its end twice.
+    /// Returns the oldest revision of a key that a purge keeps. A key that exists loses everything.
+    /// A deleted key keeps its delete, so that no watch is told of its end twice.
     private OptionalLong oldestKept(Key key) throws IOException {
         return view.state(key).live().isPresent()
                 ? OptionalLong.of(revision)

@@ -3,8 +3,9 @@ package dev.longboat.engine;
 import dev.longboat.api.KeyRange;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/// A reader that follows a range of keys, with the revision up to which it is known to have read
-/// everything. Guarded by the [ChangeFeed] that it is registered with; the rest is immutable.
+/// The registration of a reader, such as a [Watch], for the changes of a range of keys. It has the
+/// revision up to which it is known to have read everything. Guarded by the [ChangeFeed] that it is
+/// registered with; the rest is immutable.
 final class Follower {
     /// The value of [#unread()] when no applied change is unread.
     static final long NOTHING = Long.MAX_VALUE;

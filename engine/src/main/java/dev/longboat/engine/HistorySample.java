@@ -21,7 +21,7 @@ record HistorySample(TableSet set, VersionReader reader, ValueReader values, Key
     /// How many rows are looked at in each place.
     private static final int ROWS_EACH = 32;
 
-    /// There is one place for so many rows that would be read rather than sampled.
+    /// The number of places to sample is the caller's limit of rows divided by this.
     private static final int ROWS_FOR_A_PLACE = 200;
 
     private static final int PLACES_MIN = 4;

@@ -13,10 +13,10 @@ import java.util.Optional;
 final class KnownValues {
     private static final int ROOM_LEAST = 64;
 
-    /// Of old values: whether they are whole.
+    /// Whether each old value is undamaged.
     private final Answers whole = new Answers();
 
-    /// Of living values: whether they are the same as the old ones of their keys.
+    /// Whether each current value equals the old value of its key.
     private final Answers same = new Answers();
 
     Answers whole() {

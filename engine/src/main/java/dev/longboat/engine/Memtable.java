@@ -43,7 +43,7 @@ final class Memtable {
     /// a program that writes the same keys again and again.
     private static final int MARKED_EACH = 61;
 
-    /// From so many marks on in a range, the marks alone tell how many rows it has.
+    /// If a range has at least this many marks, the marks alone tell how many rows it has.
     private static final int MARKS_ENOUGH = 64;
 
     private volatile Place place = new Place.Heap(new ConcurrentSkipListSet<>(), new ConcurrentSkipListSet<>());

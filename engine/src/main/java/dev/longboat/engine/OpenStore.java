@@ -78,7 +78,7 @@ record OpenStore(
     /// The state in which a read begins. The table set is held for the read.
     ///
     /// @param reach how far back the read can look; at least as recent as the merges of the set
-    /// @param totals what all changes come to; at least as recent as the revision
+    /// @param totals the totals of all changes; at least as recent as the revision
     record Beginning(long revision, TableSet set, Reach reach, Totals totals) {
         /// Returns the beginning of the second, minute or hour to which the store knows a time.
         long known(long millis) {

@@ -5,10 +5,10 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The followers that have read everything, arranged so that those of a key are found without
-/// looking at all the others. They are in a balanced tree in the order in which their ranges begin,
-/// and each node knows how far the ranges below it reach. Nodes never change: a change replaces the
-/// nodes on one path.
+/// An interval tree of the watches ([Follower]s) that have read everything. It finds those of a key
+/// without looking at all the others. They are in an AVL tree, in the order in which their ranges
+/// begin, and each node knows how far the ranges below it reach. Nodes never change: a change
+/// replaces the nodes on one path.
 ///
 /// Guarded by the [ChangeFeed] that it belongs to.
 final class QuietFollowers {

@@ -22,7 +22,7 @@ final class RangeFigures {
     /// How many rows are looked at in each place of a sample.
     private static final int ROWS_EACH = 32;
 
-    /// There is one place for so many rows that would be counted rather than estimated.
+    /// The number of places to sample is the caller's limit of rows divided by this.
     private static final int ROWS_FOR_A_PLACE = 60;
 
     private static final int PLACES_MIN = 4;

@@ -36,6 +36,7 @@ public final class Scrub {
     @GuardedBy("this")
     private ScrubStatus.State state = ScrubStatus.State.IDLE;
 
+    /// Whether the thread has been started.
     @GuardedBy("this")
     private boolean driven;
 
@@ -48,6 +49,7 @@ public final class Scrub {
     @GuardedBy("this")
     private long repeatMillis;
 
+    /// When the rate allows the next read, by the monotonic clock.
     @GuardedBy("this")
     private long dueNanos;
 

@@ -184,8 +184,8 @@ public final class Snapshot implements AutoCloseable {
         return count;
     }
 
-    /// Returns how often keys were changed in each part of a time, in the whole store. This reads a
-    /// few rows for each part, however much has changed. Times are known to the second, as
+    /// Returns how often keys were changed in each part of a period, in the whole store. This reads
+    /// a few rows for each part, however much has changed. Times are known to the second, as
     /// [Store#revisionAt] says. Nothing is told from before the oldest readable revision. If this
     /// snapshot shows an earlier revision, later changes are counted all the same. May block on
     /// disk.
@@ -254,12 +254,12 @@ public final class Snapshot implements AutoCloseable {
         return read(() -> new HistorySample(set, reader, values, range, Math.max(0, after)).pick(rowsMax));
     }
 
-    /// Says how much the keys of a range hold that this snapshot sees. It never refuses to answer:
-    /// keys of which it is no longer known whether they existed are left out, and then the figures
-    /// are not exact. May block on disk.
+    /// Counts the keys that this snapshot sees in a range, and the bytes of their values. It never
+    /// refuses to answer: keys of which it is no longer known whether they existed are left out,
+    /// and then the figures are not exact. May block on disk.
     ///
     /// @param rowsMax if the range has more rows than this, counting versions and deletes, the
-    ///     figures are estimated from a sample, which is the larger the higher this is. With
+    ///     figures are estimated from a sample, whose size grows with this limit. With
     ///     [Long#MAX_VALUE] all keys are counted, a million in a few seconds
     public Tally tally(KeyRange range, long rowsMax) {
         return read(() -> new RangeFigures(set, reader, values, range).tally(rowsMax));

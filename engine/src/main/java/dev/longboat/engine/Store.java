@@ -65,7 +65,7 @@ import java.util.function.Consumer;
 /// any other [StoreException] has not happened.
 ///
 /// Reads and writes do not block each other. A blocking call that is interrupted keeps waiting and
-/// leaves the thread interrupted. Reverts and counts end by a `CancellationException` instead.
+/// leaves the thread interrupted. Reverts and counts end with a `CancellationException` instead.
 ///
 /// A call that waits for its answer is never refused for lack of memory. A call that does not wait
 /// is refused with [ResourceExhaustedException] when too much work is under way. Each future
@@ -502,7 +502,7 @@ public final class Store implements AutoCloseable {
     /// Makes a durable, consistent copy of the store in another directory on the same file system.
     /// The copy can be opened as a store. Files that never change are shared by hard links, so it
     /// takes little time and space. The store continues to work meanwhile. Damage does not stop it,
-    /// and is told in the result.
+    /// and is reported in the result.
     ///
     /// @param directory a new or empty directory
     /// @throws dev.longboat.api.BackupException when the directory is not empty or lies on another
@@ -572,7 +572,7 @@ public final class Store implements AutoCloseable {
     }
 
     /// Commits everything that was accepted, and releases the directory. Later calls are refused.
-    /// Every call returns only then, when code that depends on futures has run or taken a second.
+    /// Each call waits for this, and then up to a second for code that depends on futures.
     @Override
     public void close() {
         parts.writer().checkMayWait();

@@ -86,7 +86,7 @@ final class ValueReader {
                 : new KeyEvent.Deleted(Key.ofStored(storedKey), at.revision(), at.ordinal(), at.stamp(), author(at));
     }
 
-    /// Returns the name of who made a change; empty for nobody.
+    /// Returns the name of a change's author; empty if it has none.
     String author(Moment at) {
         AppliedState rows = state;
         return at.author() == 0 || rows == null ? "" : rows.authors().name(at.author());

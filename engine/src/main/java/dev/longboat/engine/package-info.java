@@ -1,14 +1,14 @@
 /// The store itself: keys with all their versions, ready to be embedded in a program.
 ///
 /// **Nouns.** A [Store] commits `Transaction`s and answers reads from a [Snapshot]. It keeps its
-/// `StoreSettings` itself, while [StoreOptions] belong to who opens it. What a transaction does to
-/// a key is a `Change`. It is written to the journal as an effect in an entry, and becomes a row in
-/// a [Memtable] and later in a table. The `Manifest` lists the live files, and a [TableSet] is what
-/// can be read at one moment. The [Committer] makes entries and appends them to the [EntryLog], and
-/// a [Replicator] commits them. A [StoreImage] holds the files of one revision for a `Checkpoint`
-/// or a `BackupDirectory`, from which [StoreRestore] makes a store. The [ChangeFeed] wakes a
-/// [Watch]. A `ValueCompression` makes values shorter on disk. A `Lease` ends its keys when the
-/// [Lessor] says so. A `Draft` is a transaction that is too large for an entry. [Scrub],
+/// `StoreSettings` itself, while [StoreOptions] belong to whoever opens it. What a transaction does
+/// to a key is a `Change`. It is written to the journal as an effect in an entry, and becomes a row
+/// in a [Memtable] and later in a table. The `Manifest` lists the live files, and a [TableSet] is
+/// what can be read at one moment. The [Committer] makes entries and appends them to the
+/// [EntryLog], and a [Replicator] commits them. A [StoreImage] holds the files of one revision for
+/// a `Checkpoint` or a `BackupDirectory`, from which [StoreRestore] makes a store. The [ChangeFeed]
+/// wakes a [Watch]. A `ValueCompression` makes values shorter on disk. A `Lease` ends its keys when
+/// the [Lessor] says so. A `Draft` is a transaction that is too large for an entry. [Scrub],
 /// [StoreVerifier] and [StoreDoctor] look for damage. Nouns without a link are types of the rooms
 /// `api`, `rows`, `manifest` and `backup`.
 ///

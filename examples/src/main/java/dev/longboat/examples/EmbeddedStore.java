@@ -29,7 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 /// Uses a store inside its own program, without a server or a network. The store is one directory,
-/// and the program needs only the four engine rooms. Confined to the main thread.
+/// and the program needs only the library `longboat-engine`. Confined to the main thread.
 ///
 /// Run it twice: the second run finds what the first one has left.
 public final class EmbeddedStore {

@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// What the caller of a call that lasts has shown, and the store as he may use it. [Patience] asks
-/// every second whether he still may, because rights can be taken away and tokens expire. Safe for
-/// concurrent use.
+/// The credentials of a streaming call, and the store as its caller may use it. [Patience] checks
+/// them again every second, because rights can be taken away and tokens expire. Safe for concurrent
+/// use.
 final class Admission {
     static final Metadata.Key<String> AUTHORIZATION =
             Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
@@ -45,7 +45,7 @@ final class Admission {
         return access.isOn() ? store(access, shown, certified(call)) : access.withoutCredentials();
     }
 
-    /// A token counts before a certificate, because it belongs to the call and not to the
+    /// A token takes precedence over a certificate, because it belongs to the call and not to the
     /// connection.
     private static GuardedStore store(Access access, @Nullable Authorization shown, @Nullable CertifiedUser certified) {
         if (shown != null) {
@@ -66,7 +66,7 @@ final class Admission {
         return header == null ? null : CallMeter.authorization(call, header);
     }
 
-    /// Begins a call that lasts, or refuses it if its caller may do nothing at all.
+    /// Begins a streaming call, or refuses it if its caller may do nothing at all.
     ///
     /// @param begun begins the call, and may refuse it too by an exception
     /// @param <Q> the request
@@ -98,7 +98,7 @@ final class Admission {
         return store;
     }
 
-    /// Looks at the rights that the caller has now. What he asks for next is held to them.
+    /// Looks at the rights that the caller has now. They apply to all further requests.
     ///
     /// @return why he may not go on, if he has no rights any more
     Optional<Failure> renew() {

@@ -116,7 +116,8 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
         private final @Nullable Authorization shown;
         private final Account account;
 
-        /// Its number has the bits that are described above.
+        /// Times the stages of the call. It is also the atomic integer that holds the bits `TOLD`,
+        /// `ENDED` and `BEGUN`.
         private final SlowCalls.Course state = resources.slowCalls().course();
 
         private @Nullable Received<Q> request;

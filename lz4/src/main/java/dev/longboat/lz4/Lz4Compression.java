@@ -6,9 +6,9 @@ import net.jpountz.lz4.LZ4Exception;
 import net.jpountz.lz4.LZ4Factory;
 import net.jpountz.lz4.LZ4SafeDecompressor;
 
-/// Compresses values to LZ4 blocks with the library's implementation in Java that checks every
-/// index. It needs neither native code nor the class for direct memory access of which JDKs warn.
-/// Safe for concurrent use.
+/// Compresses values to LZ4 blocks with the library's bounds-checked Java implementation. It needs
+/// neither native code nor the unsafe memory access that the JDK warns about. Safe for concurrent
+/// use.
 public final class Lz4Compression implements ValueCompression {
     private final LZ4Compressor compressor;
     private final LZ4SafeDecompressor decompressor;

@@ -9,7 +9,7 @@ import dev.longboat.journal.Position;
 /// @param position the position in the journal before which every frame has been applied
 /// @param index the index of the last entry applied
 /// @param revision the revision of the last change
-/// @param totals what all changes up to there come to
+/// @param totals the totals of all changes up to there
 /// @param horizon the oldest revision that can be read; 0 when none has been trimmed
 /// @param settings the settings of the store
 public record Applied(

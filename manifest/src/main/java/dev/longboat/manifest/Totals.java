@@ -1,7 +1,7 @@
 package dev.longboat.manifest;
 
-/// What all transactions of a store come to, up to the last one. Only the keys of programs are
-/// counted. Immutable.
+/// The running totals of all transactions of a store. Only keys in the keyspace `DATA` are counted.
+/// Immutable.
 ///
 /// @param commitTime the commit time of the last entry with a transaction, in milliseconds
 /// @param keys how many keys exist

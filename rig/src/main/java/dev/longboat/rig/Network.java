@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// A network of machines of its own, each of them played by a network namespace of Linux. All hang
-/// on one switch, and none can reach anything else. It needs root. Confined to one thread.
+/// An isolated network whose machines are Linux network namespaces. All are connected to one
+/// switch, and none can reach anything else. It needs root. Confined to one thread.
 public final class Network implements AutoCloseable {
     /// The name of the switch within its namespace, for programs that listen there.
     public static final String SWITCH = "switch";
@@ -66,7 +66,7 @@ public final class Network implements AutoCloseable {
     /// One of the machines. Immutable.
     ///
     /// @param name    the name of its namespace
-    /// @param address by which the others reach it
+    /// @param address the address at which the others reach it
     public record Machine(String name, String address) {
         /// Returns the command that runs a program on this machine.
         public List<String> command(List<String> program) {

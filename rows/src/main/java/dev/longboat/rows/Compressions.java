@@ -26,6 +26,7 @@ public final class Compressions {
 
     static final int ID_MAX = 255;
 
+    /// The search ends after this many failures, because a service loader may fail for ever.
     private static final int BROKEN_MAX = 16;
 
     @GuardedBy("this")

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.util.Optional;
 
 /// Where a read finds rows: the tables of a moment, perhaps with a limit on how many are looked at.
-/// Safe for concurrent use, unless the implementation says something else.
+/// Safe for concurrent use, unless the implementation says otherwise.
 public interface RowSource {
     /// Returns the newest change of a key at or before a revision.
     Optional<Change> find(byte[] storedKey, long revision) throws IOException;

@@ -10,8 +10,8 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
 /// Gives new connections the newest certificate of the server, with its key. Java asks for the two
-/// one after the other, by an alias. So the one before stays known, because a change may come
-/// between the questions. Safe for concurrent use.
+/// one after the other, by an alias. The previous certificate is kept, because it may be replaced
+/// between the two calls. Safe for concurrent use.
 final class ServerKey extends X509ExtendedKeyManager {
     private volatile Known known;
 

@@ -5,7 +5,7 @@ import dev.longboat.api.KeyEvent;
 import dev.longboat.api.Tally;
 import java.util.Optional;
 
-/// Something directly in a folder. Immutable.
+/// An entry of a folder: a key or a subfolder. Immutable.
 public sealed interface Child {
     /// A folder: all keys that begin with the same bytes, up to a slash.
     ///
@@ -15,7 +15,7 @@ public sealed interface Child {
     ///     if the moment is now. The count ends at [#DIFFERS_MAX], or earlier if too many keys had
     ///     to be passed
     record Folder(Key prefix, Tally holds, int differs) implements Child {
-        /// How many keys are counted that are different now.
+        /// The number at which the count of differing keys stops.
         public static final int DIFFERS_MAX = 10;
     }
 

@@ -29,7 +29,7 @@ final class FolderCounts {
     /// different.
     private static final int COMPARED_MAX = 100;
 
-    /// The same for the keys that are compared.
+    /// The comparisons that are left for a page are divided by this for the next folder.
     private static final int COMPARED_AHEAD = 4;
 
     /// How many keys may be passed in search of changed ones, for all folders together.
@@ -83,7 +83,7 @@ final class FolderCounts {
         return holds;
     }
 
-    /// Returns how much a folder holds of which a part is known. A sample may have missed that.
+    /// Returns the estimate for a folder, but no less than the part that was counted.
     private static Tally atLeast(Tally part, Tally whole) {
         return whole.keys() >= part.keys() ? whole : new Tally(part.keys(), part.valueBytes(), false);
     }

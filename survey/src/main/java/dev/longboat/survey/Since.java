@@ -1,6 +1,6 @@
 package dev.longboat.survey;
 
-/// What has become of a key since a moment of the past.
+/// What has become of a key since a moment in the past. Immutable.
 public enum Since {
     /// It exists now, and did not then.
     CREATED,

@@ -20,20 +20,20 @@ import java.util.Optional;
 /// ones are wanted. If the store has forgotten what a key was at the moment, lists leave it out.
 ///
 /// A survey is meant for one answer, which should be neither slow nor long. So all of its lists
-/// together pass a limited number of keys that do not belong to them, and name keys of a limited
+/// together skip a limited number of keys that do not belong to them, and name keys of a limited
 /// length. After that, each page ends early.
 ///
-/// Every method may block on disk, and ends by a [java.util.concurrent.CancellationException] when
-/// the thread is interrupted. Confined to one thread at a time. It must be closed, because it keeps
-/// files open.
+/// Every method may block on disk, and ends with a [java.util.concurrent.CancellationException]
+/// when the thread is interrupted. Confined to one thread at a time. It must be closed, because it
+/// keeps files open.
 public final class Survey implements AutoCloseable {
-    /// How many keys are passed that do not belong to a list.
+    /// The most keys that all lists together may skip.
     static final int PASSED_MAX = 10_000;
 
     /// How long the keys of all lists may be together, before pages have one row each.
     static final int KEY_BYTES_MAX = 1 << 20;
 
-    /// How many rows there may be of what [#tally] counts, and does not estimate.
+    /// The most rows that [#tally] counts exactly. Larger ranges are estimated.
     private static final int ROWS_MAX = 1000;
 
     private static final byte SLASH = '/';
@@ -167,7 +167,7 @@ public final class Survey implements AutoCloseable {
                 .map(then -> new Child.Leaf(then, since));
     }
 
-    /// Returns how much begins with these bytes.
+    /// Returns the number of keys with a prefix, and the size of their values.
     public Tally tally(byte[] prefix) {
         return new FolderCounts(comparison, isExact).tally(readable(prefix, Optional.empty()), ROWS_MAX);
     }

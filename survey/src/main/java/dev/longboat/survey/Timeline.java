@@ -24,10 +24,10 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /// How much has changed in a store, and when, as one principal may see it. May block on disk, and
-/// ends by a [java.util.concurrent.CancellationException] when the thread is interrupted.
+/// ends with a [java.util.concurrent.CancellationException] when the thread is interrupted.
 /// Immutable.
 public record Timeline(GuardedStore store) {
-    /// The most parts into which a time can be divided.
+    /// The most parts into which a period can be divided.
     public static final int PARTS_MAX = 1000;
 
     /// The latest time that can be asked for: the end of the year 9999.
@@ -37,13 +37,13 @@ public record Timeline(GuardedStore store) {
     /// events are estimated.
     private static final int ROWS_MAX = 50_000;
 
-    /// How many large changes are told with the activity at most.
+    /// The most large changes that an [Activity] lists.
     private static final int LARGE_MAX = 200;
 
     /// How many of the newest changes are searched for large ones.
     private static final int CHANGES_MAX = 100_000;
 
-    /// Returns how much changed, in equal parts of a time.
+    /// Returns how much changed, in equal parts of a period.
     ///
     /// @param keys what is looked at; [KeyRange#all] for the whole store
     /// @param fromMillis the beginning of the time, in milliseconds since 1970
@@ -88,7 +88,7 @@ public record Timeline(GuardedStore store) {
     /// Returns the large changes that were counted, the oldest first. It reads the events once
     /// more, so that memory holds no keys of other revisions.
     ///
-    /// @param order by which the last ones are chosen
+    /// @param order ranks the changes; the highest `limit` are returned
     private static List<LargeChange> largest(
             GuardedSnapshot now,
             List<KeyRange> ranges,

@@ -9,11 +9,12 @@ import org.jspecify.annotations.Nullable;
 /// Keeps verified blocks, index partitions and filters of many tables in native memory. It also
 /// keeps the buffers in which readers search them, so that they can be used again.
 ///
-/// Partitions and filters are added with three chances, and blocks of rows with none. So a scan
-/// over more blocks than fit evicts first the blocks that were asked for only once, and the index
-/// last. The roots of indexes may also be kept on the heap, where together they take at most a 64th
-/// of the cache's size, or 256 KiB if that is more. Lifetime: owns its memory; close it after the
-/// tables. Safe for concurrent use; see [SlabCache].
+/// Partitions and filters are added with three chances, and blocks of rows with none; each chance
+/// lets an entry survive one round of eviction. So a scan over more blocks than fit evicts first
+/// the blocks that were asked for only once, and the index last. The roots of indexes may also be
+/// kept on the heap, where together they take at most a 64th of the cache's size, or 256 KiB if
+/// that is more. Lifetime: owns its memory; close it after the tables. Safe for concurrent use; see
+/// [SlabCache].
 public final class BlockCache implements Closeable {
     private static final int SCRATCH_COUNT = 64;
 

@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 /// The cookie that has the token of a login. No script can read it, and no other site can send it.
 /// Immutable.
 ///
-/// A browser sends cookies to every port of a machine. So the name has the port by which it calls
-/// the server: otherwise two servers on one machine would log each other out.
+/// A browser sends cookies to every port of a machine. So the name includes the port: otherwise two
+/// servers on one machine would log each other out.
 ///
 /// @param name with TLS it begins with `__Host-`, so that browsers take it from this server alone
 /// @param isSecure whether browsers must not send it without TLS
@@ -46,7 +46,7 @@ public record LoginCookie(String name, boolean isSecure) {
         return setting(token, SECONDS);
     }
 
-    /// Returns the header `Set-Cookie` that lets a browser forget the login.
+    /// Returns the header `Set-Cookie` that makes a browser forget the login.
     public String cleared() {
         return setting("", 0);
     }

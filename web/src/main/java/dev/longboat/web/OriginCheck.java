@@ -8,25 +8,25 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Refuses what a page of somebody else makes a browser send (W5). Such a page reaches every server
-/// that the browser can reach: by requests to its address (cross-site request forgery), or under a
-/// name of its own that suddenly leads there (DNS rebinding). Immutable.
+/// Refuses requests that another site's page makes a browser send (W5). Such a page reaches every
+/// server that the browser can reach: by requests to its address (cross-site request forgery), or
+/// under a name of its own that suddenly leads there (DNS rebinding). Immutable.
 ///
-/// @param names those of this server in lower case. Without TLS, no other name is good; with it,
-///     the certificate says which ones are
+/// @param names the host names of this server, in lower case. Without TLS, no other name is
+///     accepted; with it, the certificate says which ones are
 /// @param isEncrypted whether the server has TLS
 record OriginCheck(Set<String> names, boolean isEncrypted) {
-    /// What a page cannot send to another server without asking it first.
+    /// A custom header, which a page cannot send to another origin without a CORS preflight.
     private static final String OWN_HEADER = "x-longboat";
 
-    /// From where a request comes, as browsers tell it, when it comes from a page of somebody else.
+    /// The values of `Sec-Fetch-Site` that mark a request from another origin.
     private static final Set<String> ELSEWHERE = Set.of("cross-site", "same-site");
 
     OriginCheck {
         names = names.stream().map(name -> name.toLowerCase(Locale.ROOT)).collect(Collectors.toUnmodifiableSet());
     }
 
-    /// Looks at a request of any kind. One without `Host` comes from no browser.
+    /// Looks at a request of any kind. One without `Host` does not come from a browser.
     ///
     /// @throws RefusedException when it is meant for another server, or comes from a foreign page
     void check(Head head) {
@@ -41,7 +41,7 @@ record OriginCheck(Set<String> names, boolean isEncrypted) {
         }
     }
 
-    /// Whether this server can be called so. Nobody can make an address lead elsewhere.
+    /// Whether this is a name of this server. Any IP address counts, because it cannot be rebound.
     private boolean isOwn(String name) {
         return name.equals("localhost")
                 || names.contains(name)
@@ -49,7 +49,7 @@ record OriginCheck(Set<String> names, boolean isEncrypted) {
                 || NetUtil.isValidIpV6Address(name);
     }
 
-    /// Whether a page is one of this server. If it has no TLS, something in front of it may.
+    /// Whether an origin is this server. A server without TLS may be behind a proxy that has it.
     private boolean isOwnPage(String origin, String host) {
         return origin.equalsIgnoreCase("https://" + host)
                 || (!isEncrypted && origin.equalsIgnoreCase("http://" + host));

@@ -49,7 +49,7 @@ public final class Refusal {
         return of(404, "NOT_FOUND", message);
     }
 
-    /// Returns the answer to a request that no site has seen.
+    /// Returns the answer to a request that is refused before it reaches a [Site].
     static Answer.Bytes of(int status, String reason, String message) {
         return new Answer.Bytes(status, JSON, document(reason, message, ""), Map.of());
     }
@@ -70,7 +70,7 @@ public final class Refusal {
         };
     }
 
-    /// Returns the document that tells a failure, in one line.
+    /// Returns the document that describes a failure, in one line.
     static byte[] document(Failure failure) {
         return document(
                 failure.reason().name(), failure.message(), failure.metadata().getOrDefault("applied", ""));

@@ -32,7 +32,7 @@ final class WebConnection extends ChannelInboundHandlerAdapter {
     private final Turns longWork;
     private final Duration headMax;
 
-    /// Whether a request is being answered, so that what arrives is no new head.
+    /// Whether a request is being answered, so that what arrives is not a new head.
     private boolean isServed;
 
     /// Closes the connection when the head has not arrived in time; null if none is arriving.
@@ -46,10 +46,10 @@ final class WebConnection extends ChannelInboundHandlerAdapter {
         this.headMax = headMax;
     }
 
-    /// Follows a connection that has its other handlers.
+    /// Adds this handler to a connection. Call it after the other handlers have been added.
     ///
     /// @param account is closed with the connection
-    /// @param threads on which it has its turns
+    /// @param threads the threads on which its requests take turns with those of other connections
     static void follow(Channel channel, Account account, WebThreads threads, Duration headMax) {
         WebConnection connection = new WebConnection(channel, account, threads, headMax);
         channel.attr(KEY).set(connection);
@@ -93,7 +93,7 @@ final class WebConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /// Notes that a request has been answered.
+    /// Notes that a request has been answered. With HTTP/1.1, the next bytes begin a new head.
     void answered(Channel stream) {
         isServed = !stream.equals(channel);
     }

@@ -2,7 +2,7 @@ package dev.longboat.web;
 
 import java.time.Duration;
 
-/// How long the web waits for a client. Immutable.
+/// How long the HTTP server waits for a client. Immutable.
 ///
 /// @param handshake for TLS
 /// @param arrival for the whole head of a request, and then for each next part of its body
