@@ -319,7 +319,8 @@ public final class Access implements AutoCloseable {
         if (!by.rights().allowOnAll(Right.ADMIN) && !ownChanges.tryUse(by.name())) {
             throw new ResourceExhaustedException(
                     ResourceExhaustedException.Reason.OVERLOADED,
-                    "the user " + by.name() + " has changed his password and tokens very often: try again in a minute");
+                    "the user " + by.name()
+                            + " has changed their password and tokens too often: try again in a minute");
         }
     }
 

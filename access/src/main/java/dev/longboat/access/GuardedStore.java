@@ -284,7 +284,7 @@ public final class GuardedStore {
     private void requireUndo(long revision, Key key) {
         if (!principal.rights().allow(Right.WRITE, key)) {
             throw refused(DeniedException.to(
-                    principal, "undo revision " + revision + ", which has changed keys that he may not write"));
+                    principal, "undo revision " + revision + ", which has changed keys that they may not write"));
         }
         if (!key.isIn(Keyspace.DATA)) {
             throw RefusedChangeException.invalid("revision " + revision

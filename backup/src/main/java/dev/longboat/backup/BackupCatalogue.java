@@ -86,13 +86,13 @@ public record BackupCatalogue(UUID store, long revision, long takenMillis, List<
         String body = text.substring(0, Math.max(0, text.length() - SUM_LINE_CHARS));
         if (!text.substring(body.length()).equals(sumLine(body))) {
             if (!text.startsWith(TITLE)) {
-                throw new ForeignFormatException(place + " is no catalogue of a Longboat backup");
+                throw new ForeignFormatException(place + " is not the catalogue of a Longboat backup");
             }
             throw new DamagedFileException(place, 0, "its last line is not the checksum of the lines before");
         }
         Matcher version = VERSION.matcher(body);
         if (!version.lookingAt()) {
-            throw new ForeignFormatException(place + " is no catalogue of a Longboat backup");
+            throw new ForeignFormatException(place + " is not the catalogue of a Longboat backup");
         }
         if (Integer.parseInt(version.group(1)) != FORMAT_VERSION) {
             throw new ForeignFormatException(place + ": backup format " + version.group(1) + ", this build reads "

@@ -76,7 +76,7 @@ public final class CheckpointWriter {
                     ResourceExhaustedException.Reason.DISK_FULL, "no room for the checkpoint: " + e.getMessage(), e);
         } catch (IOException e) {
             String hint = String.valueOf(e.getMessage()).contains("cross-device")
-                    ? "; a checkpoint must lie on the file system of the store, elsewhere goes a backup"
+                    ? "; a checkpoint must lie on the file system of the store; use a backup for other places"
                     : "";
             throw new BackupException("the checkpoint could not be made: " + e.getMessage() + hint, e);
         }

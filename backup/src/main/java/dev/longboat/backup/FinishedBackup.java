@@ -50,7 +50,7 @@ public final class FinishedBackup {
             return BackupDirectory.catalogueOn(disk)
                     .map(catalogue -> new FinishedBackup(disk, catalogue))
                     .orElseThrow(() -> new BackupException(
-                            disk + " is no backup, or one that never was finished: it has no CATALOGUE"));
+                            disk + " holds no backup, or one that was never finished: it has no CATALOGUE"));
         } catch (ForeignFormatException e) {
             throw new StoreFormatException(String.valueOf(e.getMessage()), e);
         } catch (IOException e) {

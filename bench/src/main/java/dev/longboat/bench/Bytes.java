@@ -41,7 +41,7 @@ final class Bytes {
         long count = digits == 0 || digits > 12 || power < 0 ? -1 : Long.parseLong(lower.substring(0, digits));
         if (count < 0 || count > Long.MAX_VALUE >> (10 * power)) {
             throw new IllegalArgumentException(
-                    "'" + text + "' is no number of bytes such as 512, 4k or 1MiB (units of 1,024)");
+                    "'" + text + "' is not a number of bytes such as 512, 4k or 1MiB (units of 1,024)");
         }
         return count << (10 * power);
     }

@@ -43,7 +43,7 @@ final class Fill implements Callable<Integer> {
     @Option(
             names = "--gets",
             paramLabel = "N",
-            description = "Then read and check so many, a call for each (default ${DEFAULT-VALUE}).")
+            description = "Then read and check this many, a call for each (default ${DEFAULT-VALUE}).")
     private long gets = 0;
 
     @Override

@@ -26,7 +26,7 @@ final class LoadOptions {
     @Option(
             names = "--operations",
             paramLabel = "N",
-            description = "End a slice after so many operations (default: only by time).")
+            description = "End a slice after this many operations (default: only by time).")
     private long operations;
 
     @Option(

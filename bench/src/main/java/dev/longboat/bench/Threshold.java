@@ -27,8 +27,9 @@ record Threshold(String operation, String figure, String comparison, double boun
         Matcher form = FORM.matcher(text.strip());
         boolean matches = form.matches();
         if (!matches || form.group(2).equals("throughput") != form.group(5).equals(PER_SECOND)) {
-            throw new IllegalArgumentException("'" + text + "' is no threshold such as 'p99<5ms', 'read.mean<=200us' or"
-                    + " 'throughput>10000/s' (mean, p50, p90, p99, p99.9, max in ns, us, ms, s; throughput in /s)");
+            throw new IllegalArgumentException(
+                    "'" + text + "' is not a threshold such as 'p99<5ms', 'read.mean<=200us' or"
+                            + " 'throughput>10000/s' (mean, p50, p90, p99, p99.9, max in ns, us, ms, s; throughput in /s)");
         }
         String figure = switch (form.group(2)) {
             case "throughput" -> "per_second";

@@ -168,12 +168,12 @@ public final class Certificates {
         String whose = "the certificate of " + owner(certificate);
         if (now.isAfter(certificate.getNotAfter().toInstant())) {
             return Optional.of(
-                    whose + " has expired on " + time(certificate.getNotAfter().toInstant()) + ": make a new one");
+                    whose + " expired on " + time(certificate.getNotAfter().toInstant()) + ": make a new one");
         }
         if (now.isBefore(certificate.getNotBefore().toInstant())) {
             return Optional.of(whose + " is good only from "
                     + time(certificate.getNotBefore().toInstant())
-                    + " on: look whether the clock of this machine is right");
+                    + " on: check the clock of this machine");
         }
         if (!host.isEmpty() && !isFor(certificate, host)) {
             return Optional.of(whose + " is not for " + host + ": it is for "

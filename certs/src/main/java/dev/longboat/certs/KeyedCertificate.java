@@ -52,7 +52,7 @@ public record KeyedCertificate(PrivateKey key, List<X509Certificate> chain) {
         Path whole = file.toAbsolutePath();
         Path directory = whole.getParent();
         if (directory == null) {
-            throw new CertificateFileException(file + " is no name for a file");
+            throw new CertificateFileException(file + " is not a file name");
         }
         Path made = Files.createTempFile( // With the mode 0600.
                 directory, "." + whole.getFileName(), ".new", PosixFilePermissions.asFileAttribute(OWNER_ALONE));

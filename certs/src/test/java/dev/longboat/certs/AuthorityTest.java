@@ -75,7 +75,7 @@ final class AuthorityTest {
         assertThat(Certificates.fault(server, "example", NOW))
                 .contains("the certificate of localhost is not for example: it is for localhost");
         assertThat(Certificates.fault(server, "localhost", NOW.plus(Duration.ofDays(366))))
-                .contains("the certificate of localhost has expired on 1 Mar 2027 12:00 UTC: make a new one");
+                .contains("the certificate of localhost expired on 1 Mar 2027 12:00 UTC: make a new one");
         assertThat(Certificates.fault(server, "localhost", NOW.minus(Duration.ofDays(1)))
                         .orElseThrow())
                 .contains("good only from 1 Mar 2026 11:00 UTC on");

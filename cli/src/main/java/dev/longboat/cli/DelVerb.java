@@ -39,7 +39,7 @@ final class DelVerb implements Verb {
     @Parameters(index = "0..*", arity = "0..*", paramLabel = "KEY", description = "The keys.")
     private List<String> keys = new ArrayList<>();
 
-    @Option(names = "--prefix", paramLabel = "PREFIX", description = "All keys that start so; '' is every key.")
+    @Option(names = "--prefix", paramLabel = "PREFIX", description = "All keys with this prefix; '' is every key.")
     private @Nullable String prefix;
 
     @Option(names = "--dry-run", description = "With --prefix: change nothing; say how many keys would be deleted.")

@@ -43,7 +43,7 @@ final class GetVerb implements Verb {
     @Parameters(index = "0..*", arity = "0..*", paramLabel = "KEY", description = "The keys.")
     private List<String> keys = new ArrayList<>();
 
-    @Option(names = "--prefix", paramLabel = "PREFIX", description = "All keys that start so; '' is every key.")
+    @Option(names = "--prefix", paramLabel = "PREFIX", description = "All keys with this prefix; '' is every key.")
     private @Nullable String prefix;
 
     @Mixin

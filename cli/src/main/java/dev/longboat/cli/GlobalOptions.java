@@ -221,7 +221,7 @@ final class GlobalOptions {
     private static String token(String text) {
         String token = text.strip();
         if (token.chars().anyMatch(c -> c <= ' ' || c > '~')) {
-            throw new UsageException("LONGBOAT_TOKEN is no token; lbclient token add makes one");
+            throw new UsageException("LONGBOAT_TOKEN is not a token; lbclient token add makes one");
         }
         return token;
     }

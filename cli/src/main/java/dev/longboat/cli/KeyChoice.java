@@ -14,7 +14,7 @@ final class KeyChoice {
     @Parameters(index = "0", arity = "0..1", paramLabel = "KEY", description = "One key.")
     private @Nullable String key;
 
-    @Option(names = "--prefix", paramLabel = "PREFIX", description = "All keys that start so; '' is every key.")
+    @Option(names = "--prefix", paramLabel = "PREFIX", description = "All keys with this prefix; '' is every key.")
     private @Nullable String prefix;
 
     @Option(names = "--from", paramLabel = "KEY", description = "All keys from this one.")

@@ -10,7 +10,7 @@ final class LifetimeOptions {
     @Option(
             names = "--ttl",
             paramLabel = "TIME",
-            description = "The key ends by itself so long after, such as 500ms, 30s, 5m, 2h or 7d.")
+            description = "The key ends by itself after this time, such as 500ms, 30s, 5m, 2h or 7d.")
     private @Nullable String ttl;
 
     @Option(names = "--lease", paramLabel = "ID", description = "The key ends with this lease; see lbclient lease.")

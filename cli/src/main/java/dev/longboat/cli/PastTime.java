@@ -44,7 +44,8 @@ final class PastTime {
             // The server is asked in milliseconds, which cannot express years that are far away.
             return Instant.ofEpochMilli(time.toEpochMilli());
         } catch (DateTimeException | ArithmeticException _) {
-            throw new UsageException("%s: '%s' is no time such as 5m, yesterday or 2026-01-31T12:00:00Z", place, text);
+            throw new UsageException(
+                    "%s: '%s' is not a time such as 5m, yesterday or 2026-01-31T12:00:00Z", place, text);
         }
     }
 

@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
         },
         footer = {"", "Examples:", "  lbclient slow", "  lbclient slow --over 100ms -o json"})
 final class SlowVerb implements Verb {
-    @Option(names = "--over", paramLabel = "TIME", description = "Only calls that took so long, such as 20ms or 1s.")
+    @Option(names = "--over", paramLabel = "TIME", description = "Only calls that took this long, such as 20ms or 1s.")
     private @Nullable String over;
 
     @Option(names = "--limit", paramLabel = "N", description = "The most calls; default 100.")
@@ -48,7 +48,7 @@ final class SlowVerb implements Verb {
         }
         call.report().records(new Facts(), rows);
         if (calls.isEmpty()) {
-            call.say("no call took so long");
+            call.say("no call took that long");
         }
         return ExitCode.OK;
     }

@@ -29,7 +29,7 @@ final class TopVerb implements Verb {
     private static final int SAMPLES_MAX = 900;
     private static final int CHANGES_SHOWN = 10;
 
-    @Option(names = "--count", paramLabel = "N", description = "End after so many seconds; default: never.")
+    @Option(names = "--count", paramLabel = "N", description = "End after this many seconds; default: never.")
     private long count;
 
     @Override

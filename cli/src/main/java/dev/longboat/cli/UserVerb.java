@@ -61,7 +61,7 @@ final class UserVerb implements Verb {
 
     @Option(
             names = "--end-certificates",
-            description = "set: certificates of the user that were made until now log him in no more.")
+            description = "set: certificates of the user that were made until now are no longer valid.")
     private boolean endCertificates;
 
     @Option(names = "--no-password", description = "add: the user has only tokens.")

@@ -16,7 +16,7 @@ final class ViewOptions {
     @Option(
             names = "--as-of",
             paramLabel = "TIME",
-            description = "Read the store as it was then: so long ago, such as 90s, 5m, 2h or 3d, or a time such as"
+            description = "Read the store as it was then: this long ago, such as 90s, 5m, 2h or 3d, or a time such as"
                     + " yesterday, 'yesterday 14:03' or 2026-01-31T12:00:00Z.")
     private String asOf = "";
 

@@ -66,7 +66,7 @@ final class WatchVerb implements Verb {
     @Option(names = "--keys-only", description = "Leave the values out.")
     private boolean keysOnly;
 
-    @Option(names = "--count", paramLabel = "N", description = "End after so many changes; default: never.")
+    @Option(names = "--count", paramLabel = "N", description = "End after this many changes; default: never.")
     private long count;
 
     @Override

@@ -33,6 +33,6 @@ final class PastTimeTest {
     void whatIsNoTime_isRefused(String typed) {
         assertThatThrownBy(() -> PastTime.parse("--as-of", typed, NOW))
                 .isInstanceOf(UsageException.class)
-                .hasMessageContaining("is no time such as");
+                .hasMessageContaining("is not a time such as");
     }
 }

@@ -62,7 +62,7 @@ final class Encryption {
                     case CertificateExpiredException _ ->
                         "the server's certificate has expired: whoever runs the server must make a new one";
                     case CertificateNotYetValidException _ ->
-                        "the server's certificate is not good yet: look whether the clock of this machine is right";
+                        "the server's certificate is not good yet: check the clock of this machine";
                     case CertPathBuilderException _ ->
                         "no authority that this client trusts has signed the server's certificate: if the server"
                                 + " has a new one, log in with the --ca-fingerprint that its start screen shows, or"

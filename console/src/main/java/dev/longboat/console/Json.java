@@ -50,7 +50,7 @@ final class Json {
         try (JsonParser parser = MAPPER.createParser(json)) {
             return fields(parser);
         } catch (JacksonException e) {
-            throw malformed("the body is no JSON: " + e.getOriginalMessage());
+            throw malformed("the body is not JSON: " + e.getOriginalMessage());
         }
     }
 
@@ -73,7 +73,7 @@ final class Json {
             }
         }
         if (parser.nextToken() != null) {
-            throw malformed("there is something behind the JSON object");
+            throw malformed("there is something after the JSON object");
         }
         return Map.copyOf(fields);
     }

@@ -110,7 +110,7 @@ record Question(Request request, Map<String, String> parameters) {
         try {
             return Base64.getUrlDecoder().decode(text.replace('+', '-').replace('/', '_'));
         } catch (IllegalArgumentException _) {
-            throw Json.malformed(name + " is no Base64");
+            throw Json.malformed(name + " is not Base64");
         }
     }
 

@@ -29,7 +29,7 @@ public final class Ballast {
     public Ballast(Disk disk, long bytes) {
         if (bytes < 0 || bytes % Disk.BLOCK_BYTES != 0) {
             throw new IllegalArgumentException(
-                    "a ballast of " + bytes + " bytes is no multiple of " + Disk.BLOCK_BYTES);
+                    "a ballast of " + bytes + " bytes is not a multiple of " + Disk.BLOCK_BYTES);
         }
         this.disk = disk;
         this.bytes = bytes;

@@ -110,7 +110,7 @@ public final class DataDirectory implements Closeable {
         Optional<String> stranger =
                 names.stream().filter(name -> !IN_NO_STORE.contains(name)).findFirst();
         if (stranger.isPresent()) {
-            throw new ForeignFormatException("%s: no %s, but \"%s\" is there: this is no Longboat data directory;"
+            throw new ForeignFormatException("%s: no %s, but \"%s\" is there: this is not a Longboat data directory;"
                             .formatted(disk, IdentityFile.NAME, stranger.get())
                     + " use an empty one");
         }

@@ -90,7 +90,7 @@ final class JournalExamination implements FrameVisitor {
                 .ifPresent(left -> examination.tail(
                         name,
                         left.offset(),
-                        left.bytes() + " bytes that are no whole frames; the last durable mark is at byte "
+                        left.bytes() + " bytes that are not whole frames; the last durable mark is at byte "
                                 + end.keptTo()));
         return end.end();
     }

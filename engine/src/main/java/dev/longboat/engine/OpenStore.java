@@ -182,7 +182,7 @@ record OpenStore(
     Optional<String> leftOut() {
         return journal.cutTail()
                 .map(cut -> cut.file() + ": left out " + cut.bytes() + " bytes from byte " + cut.offset()
-                        + " on, which are no whole frames: a write that was not finished when the store ended, or"
+                        + " on, which are not whole frames: a write that was not finished when the store ended, or"
                         + " damage to one of the last before that");
     }
 

@@ -420,7 +420,7 @@ public final class StoreOptions {
             check("compressedValueBytesMin", compressedValueBytesMin, 1, Integer.MAX_VALUE);
             if (ballastBytes % Disk.BLOCK_BYTES != 0) {
                 throw new IllegalArgumentException(
-                        "ballastBytes " + ballastBytes + " is no multiple of " + Disk.BLOCK_BYTES);
+                        "ballastBytes " + ballastBytes + " is not a multiple of " + Disk.BLOCK_BYTES);
             }
             StoreOptions options = new StoreOptions(new Builder(this));
             options.settings(StoreSettings.defaults()); // This checks the wishes.

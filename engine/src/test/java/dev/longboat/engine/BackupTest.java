@@ -175,7 +175,7 @@ final class BackupTest {
             assertThat(came).isPositive();
             assertThat(catchThrowable(() -> restore(backupDisk, target)))
                     .isInstanceOf(BackupException.class)
-                    .hasMessageContaining("never was finished");
+                    .hasMessageContaining("was never finished");
             assertThat(backup(store, backupDisk)).isEqualTo(whole - came);
             restore(backupDisk, target);
         }

@@ -261,7 +261,7 @@ final class StoreDoctorTest {
                 .satisfies(finding -> assertThat(finding.advice()).contains("or damage to one of the last"));
         try (Store next = SmallStore.open(killed)) {
             assertThat(next.revision()).isEqualTo(acknowledged - 1);
-            assertThat(next.leftOut().orElseThrow()).contains(segment, "are no whole frames");
+            assertThat(next.leftOut().orElseThrow()).contains(segment, "are not whole frames");
         }
         try (Store later = SmallStore.open(killed)) {
             assertThat(later.leftOut()).isEmpty();

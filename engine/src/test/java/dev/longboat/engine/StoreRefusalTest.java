@@ -107,7 +107,7 @@ final class StoreRefusalTest {
     void foreignDirectory_isRefused() {
         SimDisk disk = new SimDisk();
         disk.atRest().put("notes.txt", new byte[] {1, 2, 3});
-        refuses(StoreFormatException.class, disk, "notes.txt", "no Longboat data directory");
+        refuses(StoreFormatException.class, disk, "notes.txt", "not a Longboat data directory");
     }
 
     @Test

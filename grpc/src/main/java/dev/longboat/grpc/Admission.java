@@ -127,7 +127,6 @@ final class Admission {
                 ? Optional.empty()
                 : Optional.of(Failure.of(
                         ErrorReason.PERMISSION_DENIED,
-                        "rights of the caller were taken away during the call; what he still may do, he can ask for"
-                                + " again"));
+                        "rights of the caller were taken away during the call; repeat it with those that remain"));
     }
 }

@@ -325,7 +325,7 @@ public final class Journal implements Closeable {
     private void checkDurable(Pointer pointer) throws DamagedFileException {
         Position last = new Position(pointer.segment(), pointer.offset() + pointer.length());
         if (last.compareTo(durable) > 0) {
-            throw SegmentReaders.damaged(pointer, "durable is only what lies before " + durable);
+            throw SegmentReaders.damaged(pointer, "the journal is durable only up to " + durable);
         }
     }
 

@@ -108,7 +108,7 @@ class JournalReadTest {
         Pointer early = append(VALUES + 1, new byte[100]);
         assertThatThrownBy(() -> read(early))
                 .isInstanceOf(DamagedFileException.class)
-                .hasMessageContaining("durable is only what lies before " + journal.durable());
+                .hasMessageContaining("the journal is durable only up to " + journal.durable());
         journal.sync();
         assertThat(read(early)).isEqualTo(new byte[100]);
     }

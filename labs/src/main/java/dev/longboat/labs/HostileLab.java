@@ -64,7 +64,7 @@ final class HostileLab implements Callable<Integer> {
     @Option(names = "--busy", description = "Judge times even if other programs use the processors.")
     private boolean busy;
 
-    @Option(names = "--minutes", paramLabel = "N", description = "Begin no round after so long (default: any time).")
+    @Option(names = "--minutes", paramLabel = "N", description = "Begin no round after this time (default: any time).")
     private int minutes = (int) Duration.ofDays(365).toMinutes();
 
     @Mixin

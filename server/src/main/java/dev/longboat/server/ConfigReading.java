@@ -146,7 +146,7 @@ final class ConfigReading {
             }
             fault(setting, "needs a " + kind);
         } catch (InvalidPathException e) {
-            fault(setting, "is no path: " + e.getReason());
+            fault(setting, "is not a path: " + e.getReason());
         }
         return Path.of("");
     }

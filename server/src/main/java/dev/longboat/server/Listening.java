@@ -70,7 +70,7 @@ record Listening(List<InetSocketAddress> sockets, FreePorts free) {
                     addresses.addAll(List.of(InetAddress.getAllByName(name)));
                 }
             } catch (UnknownHostException _) {
-                faults.add("listen: " + name + " is no address and no name that is known");
+                faults.add("listen: " + name + " is neither an address nor a known host name");
             }
         }
         if (!faults.isEmpty()) {

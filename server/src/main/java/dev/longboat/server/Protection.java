@@ -94,7 +94,7 @@ final class Protection implements AutoCloseable {
             throw fault(
                     "listen: other machines can reach " + String.join(" and ", listening.names()) + ", and there are"
                             + " no users: everybody could read and write everything. Start once with --secure instead of"
-                            + " the settings of --tls, which makes the user root, or listen on localhost and make him there"
+                            + " the settings of --tls, which makes the user root, or listen on localhost and make it there"
                             + " (lbclient user add root --roles root). --insecure allows it as it is");
         }
         Optional<String> password =

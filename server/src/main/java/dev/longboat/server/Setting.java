@@ -48,8 +48,8 @@ enum Setting {
             "",
             "false",
             "TLS with certificates that the server makes and renews itself; if there are no users yet, it makes the"
-                    + " user root and shows his password once"),
-    TLS_CERT("tls-cert", "FILE", "off", "TLS with the certificate in this PEM file, followed by those between"),
+                    + " user root and shows its password once"),
+    TLS_CERT("tls-cert", "FILE", "off", "TLS with the certificate in this PEM file, followed by its intermediates"),
     TLS_KEY("tls-key", "FILE", "off", "the private key of --tls-cert, in a PEM file without a password"),
     TLS_CLIENT_CA(
             "tls-client-ca",
@@ -99,7 +99,7 @@ enum Setting {
             "text-idle-seconds",
             "N",
             "300",
-            "closes a connection of the text protocol that is silent for so long, 0 to 86400; 0 is never");
+            "closes a connection of the text protocol that is silent for this long, 0 to 86400; 0 is never");
 
     private final String key;
     private final String parameter;

@@ -267,7 +267,7 @@ final class CommandLineTest {
                 .isEqualTo(ExitCode.STOPPED);
         assertThat(run(Map.of(), "config", "check", "--listen", "no.such.name.invalid"))
                 .isEqualTo(ExitCode.USAGE);
-        assertThat(told()).contains("no.such.name.invalid is no address");
+        assertThat(told()).contains("no.such.name.invalid is neither an address");
     }
 
     @Test

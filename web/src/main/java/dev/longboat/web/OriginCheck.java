@@ -61,7 +61,7 @@ record OriginCheck(Set<String> names, boolean isEncrypted) {
     /// @throws RefusedException when a foreign page could have sent it
     void checkUse(Head head, boolean isPage) {
         if (!head.isRead() && head.header(OWN_HEADER).isEmpty()) {
-            throw refusal("whoever changes something must send the header X-Longboat");
+            throw refusal("a request that changes something needs the header X-Longboat");
         }
         if (!isPage && ELSEWHERE.contains(head.header("sec-fetch-site"))) {
             throw refusal("pages of other sites may not use this interface, nor have links to it");
