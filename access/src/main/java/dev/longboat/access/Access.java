@@ -23,15 +23,15 @@ import java.util.regex.Pattern;
 ///
 /// While there are no users, everybody may do everything, unless [#requireUsers] was called. A
 /// change counts for every call that begins after its answer. Methods that take a [Principal] check
-/// what he may do. Without the right `ADMIN` on all keys, a user who has logged in can change his
-/// own password, end his certificates, and see, make and revoke his own tokens.
+/// what it may do. Without the right `ADMIN` on all keys, a user who has logged in can change their
+/// own password, end their certificates, and see, make and revoke their own tokens.
 ///
 /// Safe for concurrent use. Lifetime: must be closed before the store.
 public final class Access implements AutoCloseable {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._@-]{1,64}");
 
-    /// How many changes somebody may make at once of what is his own. After that he may make one a
-    /// minute, because nobody who may not write should be able to fill the disk.
+    /// How many changes somebody may make at once to their own credentials. After that they may
+    /// make one a minute, because nobody who may not write should be able to fill the disk.
     static final int OWN_CHANGES = 100;
 
     private final Store store;
@@ -78,9 +78,9 @@ public final class Access implements AutoCloseable {
         needsUsers = true;
     }
 
-    /// Returns the store for a caller without credentials. Without users he may do everything,
-    /// unless users are required. Otherwise he is the user `guest`, or may do nothing if there is
-    /// no such user. Never blocks.
+    /// Returns the store for a caller without credentials. Without users the caller may do
+    /// everything, unless users are required. Otherwise they are the user `guest`, or may do
+    /// nothing if there is no such user. Never blocks.
     public GuardedStore withoutCredentials() {
         UserStores known = register.known();
         return needsUsers && !known.people().isAny() ? nobodys : known.anonymous();
@@ -95,8 +95,8 @@ public final class Access implements AutoCloseable {
 
     /// Returns the store for a user whose certificate has been verified. Never blocks.
     ///
-    /// @throws UnauthenticatedException when there is no such user, or his certificates were ended
-    ///     after this one was made
+    /// @throws UnauthenticatedException when there is no such user, or their certificates were
+    ///     ended after this one was made
     public GuardedStore by(CertifiedUser shown) {
         UserStores known = register.known();
         if (!known.people().isAny()) {
@@ -111,7 +111,7 @@ public final class Access implements AutoCloseable {
                         new UnauthenticatedException("the certificate is good, but there is no user " + shown.name()));
     }
 
-    /// Tells a caller who he is and what he may do. Never blocks.
+    /// Tells a caller who they are and what they may do. Never blocks.
     public Identity identity(Principal by) {
         People people = register.known().people();
         if (by.rights() == Rights.ALL && by.name().isEmpty()) {
@@ -158,7 +158,7 @@ public final class Access implements AutoCloseable {
         return created;
     }
 
-    /// Ends a login: revokes the token that somebody shows, if it is his own.
+    /// Ends a login: revokes the token that somebody shows, if it is their own.
     public void logout(Principal by, Authorization shown) {
         register.token(shown.hash())
                 .filter(token -> by.is(token.about().user()))
@@ -166,7 +166,7 @@ public final class Access implements AutoCloseable {
     }
 
     /// Makes a user, or changes what is given of one. The first user must get the role `root` and a
-    /// password. His tokens stay good when his password changes.
+    /// password. A user's tokens stay valid when the password changes.
     ///
     /// @return whether the user is new
     public boolean putUser(Principal by, String name, Optional<String> password, Optional<List<String>> roles) {
@@ -192,7 +192,7 @@ public final class Access implements AutoCloseable {
         return created;
     }
 
-    /// Deletes a user with his tokens, and ends his certificates. If he was the last one,
+    /// Deletes a user with their tokens, and ends their certificates. If that was the last user,
     /// [#withoutCredentials] says what callers may do.
     ///
     /// @return whether there was such a user
@@ -205,7 +205,7 @@ public final class Access implements AutoCloseable {
                 change(by, people -> PeopleChange.deleteUser(people, name, clock.wallMillis())));
     }
 
-    /// Ends all certificates of a user that were made until now. He can use later ones.
+    /// Ends all certificates of a user that were made until now. Later ones are valid.
     ///
     /// @return whether there is such a user
     public boolean revokeCertificates(Principal by, String user) {

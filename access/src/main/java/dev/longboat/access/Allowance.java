@@ -15,7 +15,7 @@ final class Allowance {
     private final long pauseNanos;
     private final long aheadNanos;
 
-    /// Until when each of them has used up his pauses, by the monotonic clock.
+    /// Until when each of them has used up their pauses, by the monotonic clock.
     @GuardedBy("this")
     private final Map<String, Long> usedUntil = new LinkedHashMap<>();
 

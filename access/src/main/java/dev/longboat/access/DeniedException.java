@@ -2,7 +2,7 @@ package dev.longboat.access;
 
 import dev.longboat.api.KeyRange;
 
-/// Thrown when a caller may not do what he asks for. Nothing was done. The message does not tell
+/// Thrown when a caller may not do what they ask for. Nothing was done. The message does not tell
 /// whether any key exists.
 public final class DeniedException extends RuntimeException {
     private static final long serialVersionUID = 1L;

@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// What is stored about a user, a role, a token or an event, as text in UTF-8. Each line has the
-/// name of a field, a space and its value. A field may have several lines. Whoever reads the text
-/// ignores fields that he does not know, so later versions can add some. Immutable.
+/// name of a field, a space and its value. A field may have several lines. Readers ignore unknown
+/// fields, so later versions can add some. Immutable.
 ///
 /// ```
 /// password $argon2id$v=19$m=19456,t=2,p=1$…

@@ -40,7 +40,7 @@ import java.util.function.Consumer;
 
 /// A store as one principal may use it. It has the methods of [Store] that servers need, and each
 /// of them first makes sure that the principal may do this to the keys that it touches (A2).
-/// Whatever is committed names him as its author.
+/// Whatever is committed names the principal as its author.
 ///
 /// A principal without any right gets no answer at all, not even the newest revision.
 ///
@@ -176,8 +176,9 @@ public final class GuardedStore {
         }
     }
 
-    /// Makes sure that the principal may revoke a lease. He must be allowed to delete the keys that
-    /// one revocation deletes, because he may have lost this right since he attached them.
+    /// Makes sure that the principal may revoke a lease. The principal must be allowed to delete
+    /// the keys that one revocation deletes, because they may have lost this right since they
+    /// attached them.
     private void requireRevocation(long id) {
         requireLease(id);
         requireSomewhere(Right.WRITE);
@@ -280,7 +281,7 @@ public final class GuardedStore {
     }
 
     /// Makes sure that the principal may take back what a revision did to a key. The refusal does
-    /// not name the key, because he did not name it either and may not know it.
+    /// not name the key, because they did not name it either and may not know it.
     private void requireUndo(long revision, Key key) {
         if (!principal.rights().allow(Right.WRITE, key)) {
             throw refused(DeniedException.to(

@@ -28,7 +28,7 @@ final class HashingPlaces {
         return new HashingPlaces(Math.max(2, Runtime.getRuntime().availableProcessors() / 2));
     }
 
-    /// A place that somebody has until he closes it.
+    /// A place that is held until it is closed.
     @FunctionalInterface
     interface Place extends AutoCloseable {
         @Override

@@ -2,11 +2,11 @@ package dev.longboat.access;
 
 import java.util.List;
 
-/// What a caller may know about himself. Immutable.
+/// What a caller may know about themselves. Immutable.
 ///
-/// @param user his name; empty when he has none
-/// @param roles the names of his roles, in order
-/// @param grants everything that he may do
+/// @param user their name; empty when they have none
+/// @param roles the names of their roles, in order
+/// @param grants everything that they may do
 public record Identity(String user, List<String> roles, List<Grant> grants) {
     public Identity {
         roles = List.copyOf(roles);

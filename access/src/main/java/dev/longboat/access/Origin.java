@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /// From where a caller comes. Immutable.
 ///
-/// @param address his address, for people to read
-/// @param machine what stands for his machine, however many addresses that has; empty for the
+/// @param address their address, for people to read
+/// @param machine what stands for their machine, however many addresses that has; empty for the
 ///     machine of the server
 public record Origin(String address, String machine) {
     /// The first half of an IPv6 address. It stands for a network, in which one machine can have as

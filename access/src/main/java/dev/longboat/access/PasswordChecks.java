@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /// Checks passwords and hashes new ones. Both take long on purpose, so whoever tries many holds up
-/// mostly himself. Safe for concurrent use.
+/// mostly themselves. Safe for concurrent use.
 final class PasswordChecks {
     private static final int BYTES_MIN = 8;
     private static final int BYTES_MAX = 1024;
@@ -23,8 +23,8 @@ final class PasswordChecks {
         this.attempts = new Attempts(clock);
     }
 
-    /// Returns a user if the password is his. If the old hash was made at another cost, he has a
-    /// new one. Takes as long when there is no such user.
+    /// Returns a user if the password is right. If the old hash was made at another cost, the user
+    /// gets a new one. Takes as long when there is no such user.
     ///
     /// @param name the name that was tried; empty for names that no user can have
     /// @throws UnauthenticatedException when the password was not looked at, because there were too
@@ -52,8 +52,8 @@ final class PasswordChecks {
         }
     }
 
-    /// Returns the hash of the new password of a user who changes it himself. He does not wait,
-    /// because he could do so on every thread that reads for others.
+    /// Returns the hash of the new password of a user who changes it themselves. This does not
+    /// wait, because one user could then occupy every thread that reads for others.
     String hashOwn(String user, String password) {
         checkLength(password);
         try (HashingPlaces.Place _ = places.tryTake(Lane.of(user))

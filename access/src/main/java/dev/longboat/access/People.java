@@ -70,8 +70,8 @@ record People(
     }
 
     /// Whether a certificate still counts. It does not if it was made before the certificates of
-    /// its user were ended, which also happens when he is deleted. None counts when it cannot be
-    /// read any more whether they were.
+    /// its user were ended, which also happens when the user is deleted. None counts when it cannot
+    /// be read any more whether they were.
     boolean accepts(CertifiedUser shown) {
         return isWhole && shown.madeMillis() > certificatesEnded.getOrDefault(shown.name(), Long.MIN_VALUE);
     }

@@ -64,7 +64,7 @@ record PeopleChange(List<Operation> operations, boolean result) {
         return "the user " + name + " is the last one with the role root and a password";
     }
 
-    /// Deletes a user with his tokens, and ends his certificates.
+    /// Deletes a user with their tokens, and ends their certificates.
     static PeopleChange deleteUser(People people, String name, long nowMillis) {
         if (people.user(name).isEmpty() && people.isWhole()) {
             return NOTHING;
@@ -133,7 +133,7 @@ record PeopleChange(List<Operation> operations, boolean result) {
         }
     }
 
-    /// Gives a user a new hash of the same password, unless he has been changed meanwhile.
+    /// Gives a user a new hash of the same password, unless the user has been changed meanwhile.
     static PeopleChange rehash(People people, StoredUser before, StoredUser now) {
         return people.user(before.name()).equals(Optional.of(before))
                 ? new PeopleChange(List.of(put(now)), true)

@@ -1,10 +1,11 @@
 package dev.longboat.access;
 
-/// Who makes a request, and what he may do. Immutable.
+/// Who makes a request, and what they may do. Immutable.
 ///
 /// @param name the name of a user; empty when nobody is known
-/// @param isProgram whether he shows a token that was made for a program. It does not let him deal
-///     with the password and the tokens of its user, so whoever finds it cannot keep the access
+/// @param isProgram whether the caller shows a token that was made for a program. It does not let
+///     them deal with the password and the tokens of its user, so whoever finds it cannot keep the
+///     access
 public record Principal(String name, Rights rights, boolean isProgram) {
     /// Anybody who comes to a store without users.
     public static final Principal EVERYBODY = new Principal("", Rights.ALL);
@@ -16,12 +17,12 @@ public record Principal(String name, Rights rights, boolean isProgram) {
         this(name, rights, false);
     }
 
-    /// Whether he may read every key.
+    /// Whether the principal may read every key.
     public boolean seesAll() {
         return rights.allowOnAll(Right.READ);
     }
 
-    /// Whether this is the user himself. A guest never is, because everybody is a guest.
+    /// Whether this is the user in person. A guest never is, because everybody is a guest.
     boolean is(String user) {
         return !isProgram && !user.isEmpty() && user.equals(name) && !user.equals(StoredUser.GUEST);
     }

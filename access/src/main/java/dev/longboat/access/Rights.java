@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/// What somebody may do: the sum of his grants. Grants whose ranges touch count as one, so a range
-/// may be covered by several of them together. Immutable.
+/// What somebody may do: the sum of their grants. Grants whose ranges touch count as one, so a
+/// range may be covered by several of them together. Immutable.
 public final class Rights {
     /// Allows everything, to everybody's keys and to what is known about users.
     public static final Rights ALL = new Rights(Map.of(), true);

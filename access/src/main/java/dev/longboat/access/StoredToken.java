@@ -10,7 +10,7 @@ import java.util.Collection;
 /// @param revision the revision at which it was stored
 /// @param hash the hash of the token; see [Secrets#hash]
 /// @param userRevision the revision at which its user was made
-/// @param login whether the user got it for his password
+/// @param login whether the user got it for their password
 record StoredToken(Key key, long revision, String hash, long userRevision, boolean login, Token about) {
     private static final int ID_CHARACTERS = 16;
 

@@ -4,12 +4,12 @@ import dev.longboat.api.KeyValue;
 import java.util.List;
 import java.util.Optional;
 
-/// A user as the store keeps him. Immutable.
+/// A user as the store keeps it. Immutable.
 ///
-/// @param password the hash of his password; see [Passwords]
-/// @param roles the names of his roles, in order
-/// @param createRevision the revision at which he was made. It tells him from an earlier user with
-///     the same name
+/// @param password the hash of their password; see [Passwords]
+/// @param roles the names of their roles, in order
+/// @param createRevision the revision at which the user was made. It distinguishes this user from
+///     an earlier one with the same name
 record StoredUser(String name, Optional<String> password, List<String> roles, long createRevision) {
     /// The name of the user that callers without credentials are.
     static final String GUEST = "guest";
@@ -40,7 +40,7 @@ record StoredUser(String name, Optional<String> password, List<String> roles, lo
                 name, password, others.stream().distinct().sorted().toList(), createRevision);
     }
 
-    /// Whether he can log in and then change everything.
+    /// Whether the user can log in and then change everything.
     boolean canLead() {
         return password.isPresent() && roles.contains(Role.ROOT);
     }

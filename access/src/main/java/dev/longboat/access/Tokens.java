@@ -22,8 +22,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /// Makes, finds and revokes tokens. A user has at most [#OF_A_USER_MAX] of them. Those that have
-/// expired leave when he gets a new one. If he still has too many, a login takes the key of his
-/// oldest one, so that he can always log in. Safe for concurrent use.
+/// expired are removed when the user gets a new one. If there are still too many, a login takes the
+/// key of the oldest one, so that the user can always log in. Safe for concurrent use.
 final class Tokens {
     static final int OF_A_USER_MAX = 200;
     private static final int NOTE_BYTES_MAX = 200;

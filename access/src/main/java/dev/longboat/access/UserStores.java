@@ -10,8 +10,8 @@ import java.util.Optional;
 /// out. Immutable.
 ///
 /// @param anonymous the store for callers without credentials
-/// @param own the store for each user, by his name
-/// @param programs the store for each user's programs, by his name
+/// @param own the store for each user, by name
+/// @param programs the store for each user's programs, by name
 record UserStores(
         People people, GuardedStore anonymous, Map<String, GuardedStore> own, Map<String, GuardedStore> programs) {
     static UserStores of(Store store, AuditTrail trail, People people) {
@@ -36,7 +36,7 @@ record UserStores(
         return new GuardedStore(store, principal, (what, detail) -> trail.note(principal, what, detail));
     }
 
-    /// Returns the store for a user himself.
+    /// Returns the store for a user in person.
     Optional<GuardedStore> store(String user) {
         return Optional.ofNullable(own.get(user));
     }

@@ -5,7 +5,7 @@
 /// face of the room. `Access` looks into the [Register], which has all that requests need in
 /// memory. A [PeopleChange] is planned from the [People] that the store has now. [Tokens] are kept
 /// by their hash, and [Passwords] by a hash that takes long to make. [PasswordChecks] slow down
-/// whoever tries passwords, in his [Lane] alone. The [AuditTrail] has the newest events.
+/// whoever tries passwords, in their [Lane] alone. The [AuditTrail] has the newest events.
 ///
 /// **Files.** None. Users, roles, tokens and events are ordinary keys of the store, in the keyspace
 /// `ACCESS`. [AccessKeys] names them, and `docs/formats/access.md` describes their values.

@@ -30,7 +30,7 @@ public sealed interface Condition {
     }
 
     /// Compares the author of the newest version of a key with this name, by Unicode. A key
-    /// that does not exist has no author, and no comparison with him holds.
+    /// that does not exist has no author, and no such comparison holds for it.
     record WrittenBy(KeyRange keys, Is is, String operand) implements Condition {
         public WrittenBy {
             Objects.requireNonNull(keys, "keys");

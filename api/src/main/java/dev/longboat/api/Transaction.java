@@ -18,8 +18,8 @@ import java.util.List;
 ///     results are reachable. If not, they can be read only until their versions are removed, which
 ///     this transaction may itself do
 /// @param author who commits the transaction; empty when it is not said. Every version that it
-///     makes names him. A nested transaction has the author of the outermost one. Half a surrogate
-///     pair, which UTF-8 cannot express, becomes a question mark
+///     makes names that author. A nested transaction has the author of the outermost one. Half a
+///     surrogate pair, which UTF-8 cannot express, becomes a question mark
 public record Transaction(
         List<Condition> conditions,
         List<Operation> then,

@@ -103,7 +103,7 @@ public final class Certificates {
     }
 
     /// Returns the user that a certificate names by its URI `longboat:user/NAME`; empty if it names
-    /// none, or anything else of ours beside him.
+    /// none, or anything else of ours as well.
     public static Optional<String> user(X509Certificate certificate) {
         return ours(certificate, USER);
     }

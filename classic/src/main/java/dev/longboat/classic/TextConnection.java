@@ -343,7 +343,7 @@ final class TextConnection extends ChannelInboundHandlerAdapter {
     }
 
     /// The store as the caller may use it. This protocol has no words for credentials, so only a
-    /// certificate can say who he is.
+    /// certificate can say who they are.
     private GuardedStore store() {
         ChannelHandlerContext ctx = context;
         CertifiedUser user =

@@ -113,7 +113,7 @@ final class TimestampReplies {
 
     /// Returns whether the store could not be reached, so that the client can only wait and ask
     /// again. This is never said of a request that was refused, or of a write that is done. Nor is
-    /// it said to a caller who was cut off: his writes may be done, and only the answers unread.
+    /// it said to a caller who was cut off: their writes may be done, and only the answers unread.
     static boolean isUnreachable(Failure failure) {
         if (failure.isApplied()) {
             return false;

@@ -50,7 +50,7 @@ public final class AccessCalls {
                 wire -> new Login(wire.getToken(), wire.getId(), wire.getExpiresMs())));
     }
 
-    /// Returns who the server takes this client for, and what he may do.
+    /// Returns who the server takes this client for, and what it may do.
     public WhoAmI whoAmI() {
         return calls.run(new UnaryCall<>(
                 AccessGrpc.getWhoAmIMethod(),
@@ -74,8 +74,8 @@ public final class AccessCalls {
                 AccessGrpc.getPutUserMethod(), Effect.WRITE, request.build(), wire -> wire.getCreated()));
     }
 
-    /// Deletes a user with his tokens. What he has written still names him. Returns false if there
-    /// was no such user.
+    /// Deletes a user with their tokens. What they have written still names them. Returns false if
+    /// there was no such user.
     public boolean deleteUser(String name) {
         return calls.run(new UnaryCall<>(
                 AccessGrpc.getDeleteUserMethod(),
@@ -148,7 +148,7 @@ public final class AccessCalls {
                 wire -> wire.getRevoked()));
     }
 
-    /// Ends all certificates of a user that were made until now. He can use later ones. Returns
+    /// Ends all certificates of a user that were made until now. Later ones are valid. Returns
     /// false if there is no such user.
     public boolean revokeCertificates(String user) {
         return calls.run(new UnaryCall<>(

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// Reads the files that a caller names in his options. Immutable; holds no state.
+/// Reads the files that a caller names in their options. Immutable; holds no state.
 final class FileDriver {
     private FileDriver() {}
 

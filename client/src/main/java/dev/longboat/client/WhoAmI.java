@@ -2,7 +2,7 @@ package dev.longboat.client;
 
 import java.util.List;
 
-/// Who the server takes this client for, and what he may do. Immutable.
+/// Who the server takes this client for, and what it may do. Immutable.
 ///
 /// @param user   the name of the user; empty if the server has no users, or the client no token
 /// @param roles  the names of the user's roles

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Answers who may do what and who did what, to those who may do everything, and revokes tokens.
-/// Everybody may revoke his own. Safe for concurrent use.
+/// Everybody may revoke their own. Safe for concurrent use.
 record AccessCalls(Access access) {
     private static final int EVENTS_MAX = 200;
 

@@ -29,7 +29,7 @@ record PageFile(byte[] content, String type, String tag) {
         }
     }
 
-    /// Returns the file, or tells the client that he has it already.
+    /// Returns the file, or tells the client that its copy is current.
     Answer answer(Request request, Map<String, String> headers) {
         Map<String, String> all = new HashMap<>(headers);
         all.put("ETag", tag);

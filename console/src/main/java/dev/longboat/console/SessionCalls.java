@@ -19,14 +19,14 @@ import java.util.function.Function;
 /// Lets people in and out, and tells them who they are. A login is a token in a cookie, which no
 /// script can read and no other site can send. Safe for concurrent use.
 record SessionCalls(Access access) {
-    /// How long a caller waits at most because others have tried passwords before him.
+    /// How long a caller waits at most because others have tried passwords before them.
     private static final long WAIT_MILLIS_MAX = 20_000;
 
     /// Who somebody is.
     ///
     /// @param user empty if nobody is known
     /// @param hasUsers whether the server has users at all. If not, everybody is in
-    /// @param seesAll whether he may read every key
+    /// @param seesAll whether they may read every key
     private record Session(Optional<String> user, List<String> roles, boolean hasUsers, boolean seesAll) {}
 
     private Session session(Principal principal) {
@@ -51,8 +51,8 @@ record SessionCalls(Access access) {
     }
 
     /// Returns a call that changes something. If the login that the browser remembers has ended,
-    /// the caller is asked who he is. Otherwise the change would be made by `guest`, and he would
-    /// not notice.
+    /// the caller is asked who they are. Otherwise the change would be made by `guest`, and they
+    /// would not notice.
     Call changing(Function<Question, Object> change) {
         return question -> {
             if (question.request().header("authorization").isEmpty()) {

@@ -130,8 +130,8 @@ final class ValueCalls {
     }
 
     /// Changes a key, if it still has the revision that the caller has seen. Otherwise reads it.
-    /// His connection is the caller of the store, so however much it writes, others have their
-    /// turns.
+    /// The visitor's connection is the caller of the store, so however much it writes, others have
+    /// their turns.
     private static Commit commit(Question question, Key key, List<Condition> others, Operation operation) {
         List<Condition> conditions = new ArrayList<>(others);
         if (question.has("if_revision")) {

@@ -15,7 +15,7 @@
 /// few times an hour and only while somebody asks.
 ///
 /// **Invariants.**
-/// - I1. Whatever a caller is told or changes goes through the store as he may use it. All that
+/// - I1. Whatever a caller is told or changes goes through the store as they may use it. All that
 ///   everybody may know is how the server is, not what it holds.
 /// - I2. Keys and values come out with the same bytes with which they went in, or are refused.
 /// - I3. `openapi.yaml` names every call and every field, and no others.

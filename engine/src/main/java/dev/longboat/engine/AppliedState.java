@@ -127,7 +127,7 @@ final class AppliedState {
         return past;
     }
 
-    /// Returns everybody who has committed something under his name.
+    /// Returns everybody who has committed something under their name.
     Authors authors() {
         return authors;
     }

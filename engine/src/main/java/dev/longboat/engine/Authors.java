@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Everybody who has committed something under his name, according to the committed entries. Each
+/// Everybody who has committed something under their name, according to the committed entries. Each
 /// has a number, which rows hold instead of the name. Numbers are given in their order, and none is
 /// ever given again.
 ///
@@ -28,7 +28,7 @@ final class Authors {
 
     /// Reads the authors from the rows of tables. If rows are damaged, the names before and after
     /// the damage are found, and those in between are lost. An author whose name is lost gets
-    /// another number when he comes back.
+    /// another number when they come back.
     ///
     /// @param revision the newest revision in the tables
     static Authors of(List<SortedRun> runs, long revision) throws IOException {
@@ -49,7 +49,7 @@ final class Authors {
                     System.Logger.Level.ERROR,
                     "the names of some authors are lost, and what they wrote shows their numbers instead: "
                             + e.getMessage());
-            // Every new author takes a revision of his own, so no number is above the revision.
+            // Every new author takes a separate revision, so no number is above the revision.
             last = revision;
             readDownwards(rows);
         }
@@ -81,7 +81,7 @@ final class Authors {
         return rows.valid() && Author.isAuthor(rows.key());
     }
 
-    /// Adds a new author, and keeps his name in a row.
+    /// Adds a new author, and keeps their name in a row.
     void add(Author author, long revision, long commitTime, Memtable memtable) {
         Change.Put row = author.row(new Moment(revision, 0, 0, commitTime, 0, 0));
         memtable.add(author.storedKey(), row);

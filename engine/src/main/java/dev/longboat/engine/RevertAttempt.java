@@ -75,7 +75,7 @@ final class RevertAttempt implements AutoCloseable {
         this.found = found;
     }
 
-    /// Works out what is to be done. If the author is new, the row with his name comes first.
+    /// Works out what is to be done. If the author is new, the row with their name comes first.
     ///
     /// @param name that of the author; empty for nobody
     /// @param id the id of the draft

@@ -24,7 +24,7 @@ final class Admission {
     /// Null if the caller has shown no token.
     private final @Nullable Authorization shown;
 
-    /// Null if his certificate names no user.
+    /// Null if the caller's certificate names no user.
     private final @Nullable CertifiedUser certified;
 
     private volatile GuardedStore store;
@@ -100,7 +100,7 @@ final class Admission {
 
     /// Looks at the rights that the caller has now. They apply to all further requests.
     ///
-    /// @return why he may not go on, if he has no rights any more
+    /// @return why the caller may not go on, if they have no rights any more
     Optional<Failure> renew() {
         try {
             GuardedStore now = store(access, shown, certified);
@@ -115,7 +115,7 @@ final class Admission {
     /// Like [#renew], for an answer that began under the rights of that time and would go on with
     /// them.
     ///
-    /// @return why he may not go on, if he has lost any right
+    /// @return why the caller may not go on, if they have lost any right
     Optional<Failure> renewWhole() {
         GuardedStore before = store;
         return renew().or(() -> lost(before, store));

@@ -18,7 +18,8 @@ public final class ForeignCalls implements ServerInterceptor {
     private final DoorResources resources;
     private final Consumer<GuardedStore> check;
 
-    /// @param check throws if a caller may not use these services, given the store as he may use it
+    /// @param check throws if a caller may not use these services, given the store as they may use
+    ///     it
     public ForeignCalls(DoorResources resources, Consumer<GuardedStore> check) {
         this.resources = resources;
         this.check = check;

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 /// Exchanges passwords for tokens. After failures, the next attempts must wait. They do so on the
 /// timer and take no thread, so nobody else notices. Safe for concurrent use.
 final class LoginOperation {
-    /// How long a caller waits at most before he is told to come back later.
+    /// How long a caller waits at most before they are told to come back later.
     private static final long WAIT_MILLIS_MAX = 20_000;
 
     private final DoorResources resources;

@@ -56,7 +56,7 @@ public final class ReaderPool {
 
     /// Runs a new read, which must answer the request. The request fails if the read throws, or if
     /// too much is waiting already. What has waited is left out if the caller has given up, and
-    /// uses the rights that he has by then.
+    /// uses the rights that they have by then.
     public void read(Responder responder, Runnable read) {
         if (!tryExecute(responder.account(), () -> run(responder, read, Failures::ofRead))) {
             responder.fail(refusal());

@@ -30,10 +30,9 @@ public interface Responder {
     GuardedStore store();
 
     /// Does work that has waited for this thread, with the rights that the caller has by now. When
-    /// he gives up, the thread is interrupted.
+    /// the caller gives up, the thread is interrupted.
     ///
-    /// @throws java.util.concurrent.CancellationException when he has given up before the work
-    ///     began,
-    ///     or when the work has noticed it
+    /// @throws java.util.concurrent.CancellationException when the caller has given up before the
+    ///     work began, or when the work has noticed it
     void work(Runnable work);
 }

@@ -37,7 +37,7 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
         WITH_RIGHTS,
         /// Also callers who may do nothing to the store.
         ANYBODY,
-        /// Everybody, whatever credentials he shows. Nobody looks at them.
+        /// Everybody, whatever credentials they show. Nobody looks at them.
         STRANGERS
     }
 
@@ -96,7 +96,7 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
         return listener;
     }
 
-    /// Returns the store as the caller may use it now, or throws if he may not call this method.
+    /// Returns the store as the caller may use it now, or throws if they may not call this method.
     private GuardedStore admitted(ServerCall<Received<Q>, Reply> call, @Nullable Authorization shown) {
         if (callers == Callers.STRANGERS) {
             return resources.access().withoutCredentials();
@@ -176,7 +176,8 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
                 state.begin(1);
             }
             try {
-                // A request can take long to arrive. Its caller may have lost his rights meanwhile.
+                // A request can take long to arrive. Its caller may have lost their rights
+                // meanwhile.
                 store = admitted(call, shown);
             } catch (RuntimeException e) {
                 fail(Failures.ofWrite(e));

@@ -36,7 +36,7 @@ public interface UnderWay {
         return false;
     }
 
-    /// Returns why the caller may not go on with it, if his rights have been taken away since it
+    /// Returns why the caller may not go on with it, if their rights have been taken away since it
     /// began.
     default Optional<Failure> forbidden() {
         return Optional.empty();

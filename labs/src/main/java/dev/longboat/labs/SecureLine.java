@@ -32,7 +32,7 @@ final class SecureLine {
     /// What a client without TLS sends first. The recording is complete only if this is in it.
     private static final String GREETING = "PRI * HTTP/2.0";
 
-    /// A key that the stranger sends in plaintext himself.
+    /// A key that the stranger sends in plaintext.
     private static final String GUESS = "harbour/guess";
 
     private final Ground ground;

@@ -5,8 +5,8 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/// Who has committed a transaction. Rows name him by a number, which always stands for the same
-/// name. The store keeps the name in a row of its own:
+/// Who has committed a transaction. Rows name the author by a number, which always stands for the
+/// same name. The store keeps the name in a row of its own:
 ///
 /// ```
 /// key       keyspace 0 · 'a' · number u32, or u64 from 2^32 on, big-endian
@@ -16,7 +16,7 @@ import java.nio.charset.StandardCharsets;
 /// Immutable.
 ///
 /// @param number from 1; 0 for [#NOBODY]
-/// @param isNew whether this transaction is the first of this author, and brings his name
+/// @param isNew whether this transaction is the first of this author, and brings their name
 public record Author(long number, String name, boolean isNew) {
     /// Stands for a transaction that does not say who commits it.
     public static final Author NOBODY = new Author(0, "", false);

@@ -23,7 +23,7 @@ import java.util.Optional;
 ///
 /// a transaction: about u8, then
 ///   + 2  the number of its author
-///   + 4  the length of his name u8 · the name, when no earlier entry has brought it
+///   + 4  the length of the name u8 · the name, when no earlier entry has brought it
 ///   0    count of effects · effects; its revision is base + 1 + its place
 ///   1    draft u64 · count of its sheets; see [Draft]. The entry has no other transaction, and
 ///        this one has no author
@@ -94,7 +94,7 @@ public final class EntryCodec {
         /// higher one already is.
         default void trimmed(long revision) {}
 
-        /// Receives an author whose name no earlier entry has brought, before his first effect.
+        /// Receives an author whose name no earlier entry has brought, before their first effect.
         default void named(Author author, long revision) {}
 
         /// Receives the settings that the store has from this entry on.

@@ -118,7 +118,7 @@ final class Protection implements AutoCloseable {
         }
     }
 
-    /// Makes the first user and returns his password, which is kept nowhere.
+    /// Makes the first user and returns its password, which is kept nowhere.
     private static String makeRoot(Access access) {
         SecureRandom random = new SecureRandom();
         String password = IntStream.range(0, PASSWORD_GROUPS)
@@ -163,13 +163,13 @@ final class Protection implements AutoCloseable {
         return fingerprint;
     }
 
-    /// Returns the password of the user `root` if this start has made him.
+    /// Returns the password of the user `root` if this start has made it.
     Optional<String> password() {
         return password;
     }
 
-    /// Closes everything after a start that has failed. If it has made the first user, he goes
-    /// again, because nobody has seen his password.
+    /// Closes everything after a start that has failed. If it has made the first user, that user is
+    /// removed again, because nobody has seen the password.
     void giveUp() {
         try {
             if (password.isPresent()) {

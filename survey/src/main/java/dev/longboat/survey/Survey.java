@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// The keys of a store at one moment, in folders, and what has become of them since. Everything is
-/// seen as one principal may see it: what he may not read is left out of lists and counts.
+/// seen as one principal may see it: what they may not read is left out of lists and counts.
 ///
 /// A folder is a prefix that ends with a slash. Counts of large folders are estimated, unless exact
 /// ones are wanted. If the store has forgotten what a key was at the moment, lists leave it out.

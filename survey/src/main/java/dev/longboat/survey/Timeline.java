@@ -152,7 +152,7 @@ public record Timeline(GuardedStore store) {
     }
 
     /// Returns the newest large changes, the newest first. A principal who may not read everything
-    /// gets those among the newest 100,000 changes that he may read.
+    /// gets those among the newest 100,000 changes that they may read.
     public List<LargeChange> largest(int limit) {
         try (GuardedSnapshot now = store.snapshot()) {
             List<KeyRange> readable = now.readable(KeyRange.all());

@@ -11,7 +11,7 @@
 /// **Threads.** None of its own.
 ///
 /// **Invariants.**
-/// - O1. Neither lists nor counts tell anybody about keys that he may not read.
+/// - O1. Neither lists nor counts tell anybody about keys that they may not read.
 /// - O2. Lists, and counts that are exact, say what reads of the same revisions say.
 /// - O3. However large the store is, an answer reads a limited number of rows, and however long the
 ///   keys are, its length is limited. What would need more is estimated, or follows on the next

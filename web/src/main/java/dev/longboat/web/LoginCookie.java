@@ -19,7 +19,7 @@ public record LoginCookie(String name, boolean isSecure) {
     private static final Pattern PORT = Pattern.compile(".*:(\\d{1,5})");
 
     /// The longest time for which browsers keep a cookie. The token ends earlier, but still shows
-    /// that its owner has logged in before, so strangers who try passwords do not hold him up.
+    /// that its owner has logged in before, so strangers who try passwords do not hold them up.
     private static final long SECONDS = Duration.ofDays(400).toSeconds();
 
     /// Returns the cookie for visitors who call the server by a name.

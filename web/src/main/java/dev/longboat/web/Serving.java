@@ -147,8 +147,8 @@ final class Serving {
         }
     }
 
-    /// Answers on the event loop. So whoever watches over the server gets his answer even while it
-    /// has too much to do.
+    /// Answers on the event loop. So whoever watches over the server gets their answer even while
+    /// it has too much to do.
     private static Mono<Void> atOnce(Answer.Bytes answer, Reply reply, Body body) {
         body.drop();
         body.release();
@@ -215,7 +215,8 @@ final class Serving {
     }
 
     /// Runs on a thread of its own. Whatever goes wrong there, the visitor learns it, and the
-    /// server goes on. If he leaves, the thread is interrupted, because nobody waits for it then.
+    /// server goes on. If the visitor leaves, the thread is interrupted, because nobody waits for
+    /// it then.
     ///
     /// @param end runs on the event loop when everything has been written
     private static void carryOut(Work work, Reply reply, Body body, Runnable end) {

@@ -8,7 +8,7 @@ public interface Site {
     int BODY_BYTES_MAX = 64 << 10;
 
     /// Answers a request. Runs on a virtual thread of its own, which may wait. Whatever reads the
-    /// store takes the visitor's turns for it. If he leaves, the thread is interrupted.
+    /// store takes the visitor's turns for it. If the visitor leaves, the thread is interrupted.
     ///
     /// What this throws is answered like a refusal of the store, with the same reasons as in gRPC.
     Answer answer(Request request) throws Exception;

@@ -5,13 +5,13 @@ import dev.longboat.access.Origin;
 import dev.longboat.grpc.Account;
 import java.util.function.Supplier;
 
-/// Who makes a [Request], and what belongs to his connection. Immutable.
+/// Who makes a [Request], and what belongs to their connection. Immutable.
 ///
-/// @param store the store as he may use it
+/// @param store the store as they may use it
 /// @param current finds the store anew, since rights can be taken away while a stream lasts
-/// @param origin from where he comes
-/// @param cookie the cookie that has the token of his login
-/// @param account counts what his connection makes the server hold, and names the caller of its
+/// @param origin where the request comes from
+/// @param cookie the cookie that has the token of their login
+/// @param account counts what their connection makes the server hold, and names the caller of its
 ///     writes
 /// @param reading the turns for whatever reads the store
 /// @param longWork the turns for what may take seconds, so that nothing else waits for it

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import javax.net.ssl.SSLSession;
 
-/// Finds out who asks, by the token or the certificate that he shows. Safe for concurrent use.
+/// Finds out who asks, by the token or the certificate that they show. Safe for concurrent use.
 ///
 /// @param users returns the user that a verified certificate names
 public record Visitors(Access access, Function<SSLSession, Optional<CertifiedUser>> users) {

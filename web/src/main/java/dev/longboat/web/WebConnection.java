@@ -104,7 +104,7 @@ final class WebConnection extends ChannelInboundHandlerAdapter {
 
     /// Returns who has sent a request.
     ///
-    /// @param store finds the store as he may use it
+    /// @param store finds the store as they may use it
     Visitor visitor(Head head, Supplier<GuardedStore> store) {
         return new Visitor(
                 store.get(),

@@ -5,8 +5,8 @@
 /// `/health/live` and `/health/ready`. [Metrics] are figures of the store, the doors and the
 /// virtual machine, in the text format that Prometheus reads; a [CallTimer] measures the calls of
 /// the doors for them. [Health] says whether the server is ready to serve. [Visitors] finds out who
-/// asks. A [Visitor] shows a [LoginCookie], and his connection has [Turns] at the threads that read
-/// the store. An [OriginCheck] keeps foreign pages out. A [Refusal] says why there is no other
+/// asks. A [Visitor] shows a [LoginCookie], and their connection has [Turns] at the threads that
+/// read the store. An [OriginCheck] keeps foreign pages out. A [Refusal] says why there is no other
 /// answer.
 ///
 /// **Files.** None. `docs/metrics.md` describes every figure, and `docs/server.md` what a client
