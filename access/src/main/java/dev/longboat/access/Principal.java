@@ -20,7 +20,7 @@ public record Principal(String name, Rights rights, boolean isProgram) implement
         this(name, rights, false);
     }
 
-    /// Whether he may read every key.
+    /// Whether the principal may read every key.
     public boolean seesAll() {
         return rights.allowOnAll(Right.READ);
     }

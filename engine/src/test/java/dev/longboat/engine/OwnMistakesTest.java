@@ -12,6 +12,8 @@ import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.backup.BackupSource;
+import dev.longboat.backup.Image;
 import dev.longboat.journal.Pointer;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.Stored;
@@ -133,7 +135,7 @@ final class OwnMistakesTest {
     void imageThatIsClosedTwice_takesTheTablesFromNobody() {
         try (Store store = open()) {
             store.put(KEY, new byte[1]);
-            try (StoreImage image = store.image();
+            try (Image image = store.image();
                     BackupSource source = new BackupSource(image, List.of())) {
                 assertThat(source.next()).isPresent();
             }

@@ -37,7 +37,7 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
         WITH_RIGHTS,
         /// Also callers who may do nothing to the store.
         ANYBODY,
-        /// Everybody, whatever credentials he shows. Nobody looks at them.
+        /// Everybody, whatever credentials they show. Nobody looks at them.
         STRANGERS
     }
 
@@ -96,7 +96,7 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
         return listener;
     }
 
-    /// Returns the store as the caller may use it now, or throws if he may not call this method.
+    /// Returns the store as the caller may use it now, or throws if they may not call this method.
     private GuardedStore admitted(ServerCall<Received<Q>, Reply> call, @Nullable Authorization shown) {
         if (callers == Callers.STRANGERS) {
             return resources.access().withoutCredentials();
@@ -116,7 +116,8 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
         private final @Nullable Authorization shown;
         private final Account account;
 
-        /// Its number has the bits that are described above.
+        /// Times the stages of the call. It is also the atomic integer that holds the bits `TOLD`,
+        /// `ENDED` and `BEGUN`.
         private final SlowCalls.Course state = resources.slowCalls().course();
 
         private @Nullable Received<Q> request;
@@ -175,7 +176,8 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
                 state.begin(1);
             }
             try {
-                // A request can take long to arrive. Its caller may have lost his rights meanwhile.
+                // A request can take long to arrive. Its caller may have lost their rights
+                // meanwhile.
                 store = admitted(call, shown);
             } catch (RuntimeException e) {
                 fail(Failures.ofWrite(e));

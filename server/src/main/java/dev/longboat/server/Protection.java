@@ -97,7 +97,7 @@ final class Protection implements AutoCloseable {
             throw fault(
                     "listen: other machines can reach " + String.join(" and ", listening.names()) + ", and there are"
                             + " no users: everybody could read and write everything. Start once with --secure instead of"
-                            + " the settings of --tls, which makes the user root, or listen on localhost and make him there"
+                            + " the settings of --tls, which makes the user root, or listen on localhost and make it there"
                             + " (lbclient user add root --roles root). --insecure allows it as it is");
         }
         Optional<String> password =
@@ -132,7 +132,7 @@ final class Protection implements AutoCloseable {
         }
     }
 
-    /// Makes the first user and returns his password, which is kept nowhere.
+    /// Makes the first user and returns its password, which is kept nowhere.
     private static String makeRoot(Access access) {
         SecureRandom random = new SecureRandom();
         String password = IntStream.range(0, PASSWORD_GROUPS)
@@ -177,13 +177,13 @@ final class Protection implements AutoCloseable {
         return fingerprint;
     }
 
-    /// Returns the password of the user `root` if this start has made him.
+    /// Returns the password of the user `root` if this start has made it.
     Optional<String> password() {
         return password;
     }
 
-    /// Closes everything after a start that has failed. If it has made the first user, he goes
-    /// again, because nobody has seen his password.
+    /// Closes everything after a start that has failed. If it has made the first user, that user is
+    /// removed again, because nobody has seen the password.
     void giveUp() {
         try {
             if (password.isPresent()) {
