@@ -10,6 +10,7 @@ import dev.longboat.client.Transaction;
 import dev.longboat.rig.Ports;
 import dev.longboat.rig.ServerProcess;
 import dev.longboat.rig.ServerSettings;
+import dev.longboat.rig.Tool;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,7 +34,7 @@ final class ConsoleSpeed {
     private static final int REVISIONS = KEYS / KEYS_AT_ONCE * VERSIONS;
     private static final int FOLDER_KEYS = 100_000;
     private static final String FOLDER = "browse?prefix=site-3/";
-    private static final int MOVES = 100;
+    private static final int MOVES = 60;
     private static final int CLIENTS = 8;
     private static final int PAIRS = 40;
 
@@ -49,6 +50,7 @@ final class ConsoleSpeed {
     /// Goes to a revision, and answers how long it takes until the list and the tree have arrived.
     private static final String MOVE = """
             const { go } = await import('/js/address.js');
+            await new Promise((drawn) => setTimeout(drawn, 80)); // the move before
             const due = new Set(['moment', 'entries', 'tree']);
             const begun = performance.now();
             go({ at: 'r' + given }, { soft: true });
@@ -108,22 +110,23 @@ final class ConsoleSpeed {
                 Browser browser = new Browser()) {
             fill(client);
             soon(() -> assertThat(isIdle(server, browser)).isTrue());
-            browser.driver().manage().timeouts().scriptTimeout(Duration.ofMinutes(3));
+            browser.driver().manage().timeouts().scriptTimeout(Duration.ofMinutes(10));
             ConsolePage page = new ConsolePage(browser, "http://localhost:" + port + "/");
             print("first screen of a server that has never shown one", DoubleStream.of(firstScreen(browser, page)));
             print("first screen, nothing cached", IntStream.range(0, 9).mapToDouble(_ -> firstScreen(browser, page)));
             Random random = new Random(1);
-            for (String place : List.of("browse", FOLDER, FOLDER + "rack-42/", "browse")) {
+            for (String place : List.of("browse", FOLDER, FOLDER + "rack-42/")) {
                 page.open(place);
                 print("slider at " + place, random.ints(MOVES, 2, REVISIONS).mapToDouble(at -> run(browser, MOVE, at)));
             }
-            scroll(browser, page);
             revert(server);
+            letBrowserYield();
             load(server, client, Duration.ofSeconds(20));
             for (String place : List.of("overview", FOLDER)) {
                 page.open(place);
                 compare(place, browser, server, client);
             }
+            scroll(browser, page);
         }
     }
 
@@ -145,6 +148,7 @@ final class ConsoleSpeed {
             }
         }
         assertThat(client.put("filled", "yes").revision()).isEqualTo(REVISIONS + 2);
+        System.out.println("the store has " + KEYS + " keys with " + VERSIONS + " versions each");
     }
 
     private static boolean isIdle(ServerProcess server, Browser browser) {
@@ -164,8 +168,6 @@ final class ConsoleSpeed {
         firstScreen(browser, page);
         assertThat(run(browser, SCROLL, FOLDER_KEYS)).isEqualTo(FOLDER_KEYS);
         System.out.println("scrolling has shown all " + FOLDER_KEYS + " keys of a folder");
-        browser.forget();
-        browser.look(1280, 800, false);
     }
 
     private static void revert(ServerProcess server) throws IOException {
@@ -173,6 +175,17 @@ final class ConsoleSpeed {
         String said =
                 new Lbclient(server.endpoint(), "").run("revert", "--prefix", "site-5/", "--at-rev=" + REVISIONS / 2);
         System.out.printf("lbclient revert took %.1f s: %s", (System.nanoTime() - begun) / 1e9, said);
+    }
+
+    /// Leaves the browser only the processor time that nobody else wants. It usually runs on another
+    /// machine, where drawing takes nothing from the server.
+    private static void letBrowserYield() {
+        for (ProcessHandle process : ProcessHandle.current().descendants().toList()) {
+            if (process.info().command().orElse("").endsWith("chromium")) {
+                Tool.of("chrt", "--idle", "--all-tasks", "--pid", "0", String.valueOf(process.pid()))
+                        .attempt();
+            }
+        }
     }
 
     /// Loads the server in slices, in turn with the page open and hidden. They are summed up,

@@ -50,7 +50,7 @@ final class LanguagesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"es, Resumen", "pt, Resumo"})
+    @CsvSource({"es, Resumen", "pt, Visão geral"})
     void everyScreen_isWhole(String language, String title) throws IOException {
         Inspection inspection = new Inspection(workplace.browser());
         speak(language, title);
@@ -85,7 +85,7 @@ final class LanguagesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"en, Overview", "es, Resumen", "pt, Resumo"})
+    @CsvSource({"en, Overview", "es, Resumen", "pt, Visão geral"})
     void everyDayThatTheClockWrites_canBeTyped(String language, String title) {
         speak(language, title);
         ZonedDateTime now = ZonedDateTime.now(ZoneId.systemDefault());

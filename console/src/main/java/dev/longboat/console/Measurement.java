@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /// at most a hundredth of the time. Safe for concurrent use.
 final class Measurement {
     private static final System.Logger LOGGER = System.getLogger(Measurement.class.getName());
-    private static final long PAUSE_MILLIS_MIN = 180_000;
+    private static final long PAUSE_MILLIS_MIN = 5_000;
     private static final long PAUSE_SHARE = 100;
 
     private final GuardedStore store;

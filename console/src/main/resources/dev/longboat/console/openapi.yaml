@@ -333,7 +333,7 @@ paths:
     get:
       summary: Tells what fills the disk. Only for those who may read everything.
       description: |
-        What the files hold is found out in the background, at most every three minutes. The first answer says
+        What the files hold is found out in the background, in a hundredth of the time. The first answer says
         `measuring` and lists no files.
       responses:
         '200':

@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from './view.js';
+import { useEffect, useLayoutEffect, useRef, useState } from './view.js';
 import { fromBase64, isText, toBase64 } from './bytes.js';
 import { Gate } from './gate.js';
 
@@ -145,6 +145,10 @@ export function stream(path, question, tell) {
   };
 }
 
+// What took long to answer is repeated less often, so that an open page takes little from a busy server.
+const restShare = 100;
+const restMax = 8000;
+
 /**
  * An answer that follows its question. While the next one is on its way the last one stays, and only one question is
  * asked at a time: a slider may ask sixty times a second. It is asked again `every` so many milliseconds while
@@ -158,9 +162,11 @@ export function useAnswer(path, query = {}, { every } = {}) {
   const next = async () => {
     if (turn.isBusy || !turn.wanted) return;
     const asked = turn.wanted;
+    const begun = performance.now();
     Object.assign(turn, { isBusy: true, isStale: false, isRefused: false });
     try {
       const data = await get(...JSON.parse(asked), every && patience);
+      turn.restsUntil = begun + Math.min(restMax, restShare * (performance.now() - begun));
       setAnswer({ data, asked });
     } catch (error) {
       setAnswer(({ data }) => ({ data, error, asked }));
@@ -174,11 +180,12 @@ export function useAnswer(path, query = {}, { every } = {}) {
     next();
   };
 
-  useEffect(() => {
+  useLayoutEffect(() => { // asks before the page is drawn, so that the server works meanwhile
     turn.wanted = question;
     next();
     asking.add(again);
-    const timer = every && setInterval(() => document.hidden || turn.isRefused || next(), every);
+    const rests = () => document.hidden || turn.isRefused || performance.now() < turn.restsUntil;
+    const timer = every && setInterval(() => rests() || next(), every);
     return () => {
       turn.wanted = undefined;
       asking.delete(again);

@@ -5,7 +5,8 @@ import * as format from '../format.js';
 import { Figure } from './basics.js';
 
 const height = 132;
-const least = 1; // where the scale of a quiet server ends
+const least = 2; // where the scale of a quiet server ends; with less, it would have halves
+const minutes = [1, 2, 5, 10, 15].map((count) => count * 60); // between the times below a chart
 
 /** What is measured now as big figures, and below them how it went. All charts share their cursor. */
 export function Chart({ samples, lines, parts }) {
@@ -26,7 +27,7 @@ export function Chart({ samples, lines, parts }) {
       cursor: { sync: { key: 'console' }, y: false },
       scales: { y: { range: (self, low, high) => [0, Math.max(high, least) * 1.15] } },
       axes: [
-        { ...axis, grid: { show: false }, size: 24, space: 90, values: timeOfDay },
+        { ...axis, grid: { show: false }, size: 24, space: 90, incrs: minutes, values: timeOfDay },
         { ...axis, grid: { stroke: colour('ink-grid'), width: 1 }, size: 40, space: 36, values: amount },
       ],
       series: [{}, ...lines.map(({ tone }) => ({ stroke: colour(tone), width: 1.5, points: { show: false } }))],

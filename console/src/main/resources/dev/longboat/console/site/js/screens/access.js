@@ -1,4 +1,4 @@
-import { html, useState } from '../view.js';
+import { classes, html, useState } from '../view.js';
 import { remove, useAnswer } from '../api.js';
 import { go, linkTo } from '../address.js';
 import { brief } from '../bytes.js';
@@ -60,8 +60,10 @@ const User = ({ row: user }) => html`
 const Role = ({ row: role }) => html`
   <tr>
     <td><b>${role.name}</b>${role.admin && html` <span class="badge">${text.access.admin}</span>`}</td>
-    ${['read', 'write', 'admin'].map((right) => html`
-      <td>${role.ranges.filter(({ may }) => may === right).map((range) => html`<span class="range">${keysOf(range)}</span>`)}</td>`)}
+    ${['read', 'write', 'admin'].map((right, column) => html`
+      <td data-head=${text.access.heads.roles[column + 1]}>
+        ${role.ranges.filter(({ may }) => may === right).map((range) => html`<span class="range">${keysOf(range)}</span>`)}
+      </td>`)}
   </tr>`;
 
 /** One key, all that begin alike, or those between two places. */
@@ -122,7 +124,7 @@ const Event = ({ event, moment }) => html`
   <tr>
     <td class="quiet"><${When} time=${event.stamp_ms}>${format.moment(event.stamp_ms, true)}</></td>
     <td><b>${event.by}</b></td>
-    <td class=${event.refused && 'refused'}>${text.access.actions[event.action]}</td>
+    <td class=${classes('action', event.refused && 'refused')}>${text.access.actions[event.action]}</td>
     <td>
       ${event.prefix !== undefined && html`<span class="key">${brief(event.prefix) || '/'}</span>`}
       <span class="quiet"> ${event.keys ? text.count.keys(event.keys) : event.detail}</span>
