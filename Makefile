@@ -38,7 +38,7 @@ demo: build ## start a server and ten clients, check every answer, print the tot
 check: build ## clients at once on every door, every answer held against what they expect; make check ARGS='--door text --operations 5000'
 	@bin/lbbench check $(ARGS)
 
-lab: build ## a laboratory: make lab KIND=crash ROUNDS=100 SEED=...; power-cut, tiny-disk, bad-disk, interrupt, low-memory, hostile, history
+lab: build ## a laboratory: make lab KIND=crash ROUNDS=100 SEED=...; power-cut, tiny-disk, bad-disk, interrupt, low-memory, hostile, secure-line, history
 	@$(if $(filter history,$(KIND)),$(history),bin/lbbench $(or $(KIND),hostile) $(rounds)) $(ARGS)
 
 stress: ## let threads race for what they share, under jcstress; MODE=quick or tough, STRUCTURE=PinCount for one
