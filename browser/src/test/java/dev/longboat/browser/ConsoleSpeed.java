@@ -177,8 +177,8 @@ final class ConsoleSpeed {
         System.out.printf("lbclient revert took %.1f s: %s", (System.nanoTime() - begun) / 1e9, said);
     }
 
-    /// Leaves the browser only the processor time that nobody else wants. It usually runs on another
-    /// machine, where drawing takes nothing from the server.
+    /// Leaves the browser only the processor time that nobody else wants. It usually runs on
+    /// another machine, where drawing takes nothing from the server.
     private static void letBrowserYield() {
         for (ProcessHandle process : ProcessHandle.current().descendants().toList()) {
             if (process.info().command().orElse("").endsWith("chromium")) {
