@@ -471,4 +471,23 @@ final class LeaseTest {
         assertThat(store.get(A)).isEmpty();
         assertThat(store.lease(longest.id())).isPresent();
     }
+
+    /// Long keys cost more of a transaction's allowance. A revocation that passed 4,000 of these at
+    /// once would be refused each time.
+    @Test
+    void longKeysThatHaveLeftALease_arePassedInSeveralRevocations() {
+        store.close();
+        store = open(StoreOptions.builder().ballastBytes(0).build());
+        Lease lease = store.grant(TTL);
+        for (int i = 0; i < 150; i++) {
+            Key former = Key.of(i + "k".repeat(64_000));
+            put(former, lease.id());
+            put(former, 0);
+        }
+        put(A, lease.id());
+
+        assertThat(endsWhole(lease, 1)).isFalse();
+        assertThat(endsWhole(lease, 1)).isTrue();
+        assertThat(store.get(A)).isEmpty();
+    }
 }

@@ -117,6 +117,9 @@ public final class LeaseRows {
         /// How many rows of one key are stepped over before a seek to the next key.
         private static final int STEPS_MAX = 8;
 
+        /// A key counts once more for every 1,024 bytes, as it does in what a transaction may cost.
+        private static final int LOOK_BYTES = 1024;
+
         private final RowCursor rows;
         private final long began;
         private final byte[] end;
@@ -145,14 +148,14 @@ public final class LeaseRows {
         /// @param holding tells whether the lease holds a key
         /// @param keysMax the most keys to return
         /// @param bytesMax the most bytes that the deletes of these keys take together
-        /// @param looksMax the most keys to look at
+        /// @param looksMax the most keys to look at; a long key counts as several
         public HeldKeys held(Holding holding, int keysMax, long bytesMax, int looksMax) throws IOException {
             List<Key> held = new ArrayList<>();
             long bytes = 0;
             int looks = 0;
             for (Optional<Key> next = next(); next.isPresent(); next = next()) {
                 Key key = next.get();
-                looks++;
+                looks += 1 + (KEY_OFFSET + key.size()) / LOOK_BYTES;
                 if (looks > looksMax) {
                     return new HeldKeys(held, true);
                 }
