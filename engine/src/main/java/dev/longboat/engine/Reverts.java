@@ -154,8 +154,9 @@ final class Reverts {
     /// @throws RevisionException when the revision before it cannot be read
     private List<byte[]> changedBy(long revision, int rowsMax) {
         if (revision < 2) { // A store begins at revision 1, and View takes 0 for the newest one.
-            throw RevisionException.trimmed(
-                    revision - 1, Math.max(1, store.state().reach().horizon()));
+            throw new InvalidRequestException(
+                    InvalidRequestException.Reason.NUMBER_OUT_OF_RANGE,
+                    "revision " + revision + " cannot be undone: the first change of a store has revision 2");
         }
         OpenStore.Beginning read = beginBefore(revision);
         try {

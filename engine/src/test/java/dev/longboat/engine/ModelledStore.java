@@ -154,7 +154,8 @@ final class ModelledStore implements AutoCloseable {
         long undone = model.revision() - samples.below(12);
         String author = RandomHistory.authorOf(undone);
         if (undone <= Math.max(1, model.horizon())) {
-            assertThatThrownBy(() -> store.undo(undone, author, _ -> {})).isInstanceOf(RevisionException.class);
+            assertThatThrownBy(() -> store.undo(undone, author, _ -> {}))
+                    .isInstanceOf(undone < 2 ? InvalidRequestException.class : RevisionException.class);
             return;
         }
         StoreModel.Outcome expected = model.undo(undone, author, clock.wallMillis());

@@ -113,7 +113,7 @@ final class StoreUndoTest {
         Undone done = store.undo(same, "", _ -> {});
 
         assertThat(done).isEqualTo(new Undone(0, 0, 1, 0, List.of()));
-        assertThatThrownBy(() -> store.undo(done.revision(), "", _ -> {})).isInstanceOf(RevisionException.class);
+        assertThatThrownBy(() -> store.undo(done.revision(), "", _ -> {})).isInstanceOf(InvalidRequestException.class);
         assertThat(value(B)).isEqualTo(2);
     }
 
@@ -196,7 +196,7 @@ final class StoreUndoTest {
         long changed = store.commit(Transaction.of(put(A, 1))).revision();
         store.commit(Transaction.of(put(B, 1)));
         store.trimTo(changed);
-        for (long revision : List.of(0L, 1L, changed, store.revision() + 1)) {
+        for (long revision : List.of(changed, store.revision() + 1)) {
             assertThatThrownBy(() -> store.undo(revision, "", _ -> {})).isInstanceOf(RevisionException.class);
         }
         assertThat(store.undo(changed + 1, "", _ -> {}).keys()).isEqualTo(1);
@@ -355,5 +355,11 @@ final class StoreUndoTest {
     void undo_ofAFutureRevision_namesThatRevision() {
         assertThatThrownBy(() -> store.undo(9999, "", _ -> {}))
                 .hasMessageStartingWith("revision 9999 is in the future");
+    }
+
+    @Test
+    void undo_ofTheRevisionAtWhichAStoreBegins_saysThatItIsNoChange() {
+        assertThatThrownBy(() -> store.undo(1, "", _ -> {}))
+                .hasMessage("revision 1 cannot be undone: the first change of a store has revision 2");
     }
 }
