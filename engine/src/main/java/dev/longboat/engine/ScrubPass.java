@@ -81,7 +81,7 @@ final class ScrubPass {
         for (ChainedSegment segment : live.segments()) {
             boolean last = segment.isOpen();
             int end = last && durable.segment() == segment.id() ? durable.offset() : segment.end();
-            if (end > JournalFiles.FIRST_FRAME_OFFSET) {
+            if (end >= JournalFiles.FIRST_FRAME_OFFSET) {
                 ChainedSegment read = new ChainedSegment(segment.id(), segment.generation(), end);
                 scrub(JournalFiles.nameOf(segment.id()), () -> verify(read));
             }

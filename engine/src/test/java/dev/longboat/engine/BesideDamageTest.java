@@ -9,6 +9,8 @@ import dev.longboat.api.Lease;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
+import dev.longboat.backup.Image;
+import dev.longboat.journal.JournalFiles;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
@@ -113,6 +115,35 @@ final class BesideDamageTest {
             assertThat(pairs.next().value().text()).isEqualTo("whole");
             assertThatThrownBy(() -> pairs.forEachRemaining(_ -> {})).isInstanceOf(CorruptionException.class);
             assertThatThrownBy(pairs::hasNext).isInstanceOf(CorruptionException.class);
+        }
+    }
+
+    /// Damages the segment that a start begins. It stays empty while the store is only read.
+    private void rotEmptySegment() {
+        store.put("a", "whole");
+        store.close();
+        store = open();
+        int segment = store.parts.journal().durable().segment();
+        disk.atRest().flipBit(JournalFiles.nameOf(segment), 0);
+    }
+
+    @Test
+    void rottenHeaderOfAnEmptySegment_isFound_beforeTheNextStartNeedsIt() {
+        rotEmptySegment();
+
+        store.scrub().start();
+
+        store.close();
+        store = open();
+        assertThat(store.get(Key.of("a"))).isPresent();
+    }
+
+    @Test
+    void rottenHeaderOfAnEmptySegment_holdsUpNoBackup() {
+        rotEmptySegment();
+
+        try (Image image = store.image()) {
+            assertThat(image.revision()).isEqualTo(store.revision());
         }
     }
 }

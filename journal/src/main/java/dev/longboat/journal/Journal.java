@@ -3,6 +3,7 @@ package dev.longboat.journal;
 import dev.longboat.disk.AlignedBuffers;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.Disk;
+import dev.longboat.disk.DiskFile;
 import dev.longboat.disk.DiskFullException;
 import dev.longboat.disk.ExhaustedException;
 import dev.longboat.disk.ForeignFormatException;
@@ -247,14 +248,24 @@ public final class Journal implements Closeable {
     }
 
     /// Writes all gathered frames and continues in a new segment, unless the present one has no
-    /// frames.
+    /// frames and a whole header.
     ///
     /// @throws DiskFullException when there is no room; the journal continues in the segment that
     ///     it has
     public void seal() throws IOException {
         sync();
-        if (active.writeOffset() > SegmentHeader.BYTES) {
+        if (active.writeOffset() > SegmentHeader.BYTES || !hasWholeHeader()) {
             roll();
+        }
+    }
+
+    private boolean hasWholeHeader() throws ExhaustedException {
+        try (DiskFile file = disk.openToRead(SegmentHeader.fileName(active.id()))) {
+            return SegmentHeader.isWhole(file);
+        } catch (ExhaustedException e) {
+            throw e;
+        } catch (IOException _) {
+            return false;
         }
     }
 
