@@ -146,4 +146,22 @@ final class BesideDamageTest {
             assertThat(image.revision()).isEqualTo(store.revision());
         }
     }
+
+    @Test
+    void valuesBehindARottenHeader_areRead() throws IOException {
+        store.put("a", "whole".repeat(20));
+        store.flush();
+        store.close();
+        store = open();
+        for (String segment : disk.list("journal")) {
+            disk.atRest().flipBit("journal/" + segment, 0);
+        }
+
+        assertThat(store.get(Key.of("a")).orElseThrow().value().text()).startsWith("whole");
+
+        store.scrub().start();
+        store.close();
+        store = open();
+        assertThat(store.get(Key.of("a")).orElseThrow().value().text()).startsWith("whole");
+    }
 }

@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 final class SegmentReaders implements Closeable {
     private static final float LOAD_FACTOR = 0.75f;
 
+    /// Stands for the generation of a segment whose header is damaged.
+    private static final int UNKNOWN = 0;
+
     private final Disk disk;
     private final UUID store;
     private final int openMax;
@@ -79,7 +82,7 @@ final class SegmentReaders implements Closeable {
     private void readUnverified(Pointer first, int length, ByteBuffer target) throws IOException {
         Reader reader = pin(first.segment());
         try {
-            if (reader.generation != first.generation()) {
+            if (reader.generation != first.generation() && reader.generation != UNKNOWN) {
                 throw damaged(first, "the segment is of generation " + reader.generation);
             }
             reader.file.readFully(target, first.offset());
@@ -161,11 +164,23 @@ final class SegmentReaders implements Closeable {
             throw missing;
         }
         try {
-            return new Reader(
-                    segment, file, SegmentHeader.read(file, store, segment).generation());
+            return new Reader(segment, file, generationOf(file, segment));
         } catch (IOException e) {
             file.close();
             throw e;
+        }
+    }
+
+    /// Returns the generation of a segment, or [#UNKNOWN]. Values can be read without a header,
+    /// because each pointer has the checksum of its bytes.
+    private int generationOf(DiskFile file, int segment) throws IOException {
+        try {
+            return SegmentHeader.read(file, store, segment).generation();
+        } catch (DamagedFileException e) {
+            if (SegmentHeader.isWhole(file)) {
+                throw e;
+            }
+            return UNKNOWN;
         }
     }
 
