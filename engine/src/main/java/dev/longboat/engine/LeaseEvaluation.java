@@ -136,7 +136,7 @@ final class LeaseEvaluation {
     }
 
     void end(long lease) {
-        view.revocations().ended(lease);
+        view.revocations().forget(lease);
         changed.put(lease, Optional.empty());
         added--;
         effects.add(LeaseRows.ended(lease, at));

@@ -2,6 +2,7 @@ package dev.longboat.engine;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.longboat.api.Commit;
+import dev.longboat.api.CorruptionException;
 import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.Lease;
 import dev.longboat.api.Operation;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class Lessor implements Leases.Listener {
     private static final long NANOS_PER_MILLI = 1_000_000;
     private static final long RETRY_NANOS = 500 * NANOS_PER_MILLI;
+    private static final long RETRY_NANOS_MAX = 3_600_000 * NANOS_PER_MILLI;
 
     /// The most leases that are revoked at once.
     private static final int BATCH = 256;
@@ -184,13 +186,19 @@ final class Lessor implements Leases.Listener {
             if (isGone(e.getCause())) {
                 return;
             }
-            pauseNanos = RETRY_NANOS;
+            pauseNanos = e.getCause() instanceof CorruptionException ? pauseAfterDamage(countdown) : RETRY_NANOS;
         }
         synchronized (this) {
             if (countdowns.get(countdown.lease.id()) == countdown) {
                 look(countdown, clock.monotonicNanos() + pauseNanos);
             }
         }
+    }
+
+    /// Returns a pause that doubles each time, because damage seldom passes, and each attempt costs
+    /// the writers something.
+    private synchronized long pauseAfterDamage(Countdown countdown) {
+        return Math.clamp(clock.monotonicNanos() - countdown.dueNanos, RETRY_NANOS, RETRY_NANOS_MAX);
     }
 
     /// Whether a revocation failed because the lease no longer exists.

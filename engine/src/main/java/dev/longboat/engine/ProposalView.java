@@ -140,23 +140,48 @@ final class ProposalView {
     /// Returns the next keys that a lease holds. Nothing in flight may touch the lease. There may
     /// be none, although others follow, when many keys were once attached to the lease and no
     /// longer are.
+    ///
+    /// @throws UnreadableException when only keys are left that cannot be read. The next call
+    ///     begins again, because the medium may recover
     HeldKeys heldKeys(Lease lease, int keysMax, long bytesMax) throws IOException {
+        HeldKeys held = search(set, lease, keysMax, bytesMax);
+        Optional<UnreadableException> damage = revocations.damage(lease.id());
+        if (held.more() || damage.isEmpty()) {
+            return held;
+        }
+        if (held.keys().isEmpty()) {
+            revocations.forget(lease.id());
+            throw damage.get();
+        }
+        return new HeldKeys(held.keys(), true);
+    }
+
+    private HeldKeys search(RowSource rows, Lease lease, int keysMax, long bytesMax) throws IOException {
         byte[] from = revocations.next(lease.id());
-        try (LeaseRows.Keys keys = new LeaseRows.Keys(set, base.began(), lease, from)) {
-            HeldKeys held = keys.held(
-                    key -> state(key)
-                            .live()
-                            .filter(live -> lease.holds(live.version()))
-                            .isPresent(),
-                    keysMax,
-                    bytesMax,
-                    HELD_LOOKS_MAX);
+        try (LeaseRows.Keys keys = new LeaseRows.Keys(rows, base.began(), lease, from)) {
+            HeldKeys held = keys.held(key -> holds(lease, key), keysMax, bytesMax, HELD_LOOKS_MAX);
             if (held.more()) {
                 revocations.passed(
                         lease.id(),
                         held.keys().isEmpty() ? keys.reached() : held.keys().getFirst());
             }
             return held;
+        }
+    }
+
+    /// Whether a lease holds a key. One whose row has rotted is skipped, so that the others end.
+    private boolean holds(Lease lease, Key key) throws IOException {
+        try {
+            return UnreadableException.unlessDamaged(() -> state(key))
+                    .live()
+                    .filter(live -> lease.holds(live.version()))
+                    .isPresent();
+        } catch (UnreadableException e) {
+            if (!e.isRot()) {
+                throw e; // A disk may take seconds to fail, and all writers would wait for each key.
+            }
+            revocations.skipped(lease.id(), e);
+            return false;
         }
     }
 

@@ -3,6 +3,7 @@ package dev.longboat.engine;
 import dev.longboat.api.Key;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /// Remembers where to continue with leases that are revoked one batch at a time, so that no batch
 /// looks again at keys that earlier batches have deleted. This is kept in memory alone: after a
@@ -12,6 +13,9 @@ final class Revocations {
 
     /// The first key that each lease may still hold, by the id of the lease.
     private final Map<Long, Key> next = new HashMap<>();
+
+    /// The damage at which keys were skipped that a lease may still hold, by the id of the lease.
+    private final Map<Long, UnreadableException> skipped = new HashMap<>();
 
     /// Returns the first key that a lease may still hold. No bytes stand for the first key of all.
     byte[] next(long lease) {
@@ -29,14 +33,26 @@ final class Revocations {
         next.computeIfPresent(lease, (_, from) -> from.compareTo(key) <= 0 ? from : key);
     }
 
-    /// Forgets a lease that is about to end.
-    void ended(long lease) {
+    /// Notes that keys of a lease were skipped because of damage.
+    void skipped(long lease, UnreadableException damage) {
+        skipped.put(lease, damage);
+    }
+
+    /// Returns why keys of a lease were skipped; empty when none were.
+    Optional<UnreadableException> damage(long lease) {
+        return Optional.ofNullable(skipped.get(lease));
+    }
+
+    /// Forgets a lease that is about to end, or whose revocation must begin again.
+    void forget(long lease) {
         next.remove(lease);
+        skipped.remove(lease);
     }
 
     /// Forgets everything, so that each revocation looks at all keys again. To be called when a
     /// batch was not committed after all.
     void clear() {
         next.clear();
+        skipped.clear();
     }
 }

@@ -164,4 +164,19 @@ final class BesideDamageTest {
         store = open();
         assertThat(store.get(Key.of("a")).orElseThrow().value().text()).startsWith("whole");
     }
+
+    @Test
+    void unreadableKey_holdsUpNoOtherKeyOfItsLease() throws IOException {
+        Lease lease = lock();
+        for (String key : List.of("a", "b", "c", "d", "e")) {
+            byte[] value = (key.equals("c") ? "rotten" : "whole").getBytes(StandardCharsets.UTF_8);
+            store.commit(Transaction.of(new Operation.Put(Key.of(key.repeat(300)), NewValue.of(value), lease.id())));
+        }
+        rot("tables/", "rotten");
+
+        assertThatThrownBy(() -> store.revoke(lease.id())).isInstanceOf(CorruptionException.class);
+
+        assertThat(store.get(LOCK)).isEmpty();
+        assertThat(store.lease(lease.id())).isPresent();
+    }
 }
