@@ -5,11 +5,9 @@ import dev.longboat.rows.Change;
 import dev.longboat.rows.LeaseRows;
 import dev.longboat.rows.VersionReader;
 import dev.longboat.table.Interest;
-import dev.longboat.table.MergingCursor;
 import dev.longboat.table.RowCursor;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -49,9 +47,8 @@ final class Leases {
         this.authors = authors;
     }
 
-    /// Reads the leases from the rows of a table set. If rows are damaged, the leases before and
-    /// after the damage are found, and those in between are lost, unless they are in newer runs.
-    /// The keys that a lost lease held stay until they are deleted.
+    /// Reads the leases from the rows of a table set. If rows are damaged, a lease is lost if its
+    /// newest row may be among them. The keys that a lost lease held stay until they are deleted.
     static Leases of(TableSet set, Authors authors) throws IOException {
         Leases leases = new Leases(authors);
         try (RowCursor rows = set.cursor()) {
@@ -60,10 +57,11 @@ final class Leases {
             } catch (UnreadableException e) {
                 LOGGER.log(
                         System.Logger.Level.ERROR,
-                        "some leases are lost, and the keys that hang on them do not end by themselves any more: "
+                        "some leases may be lost, and the keys that hang on those do not end by themselves any more: "
                                 + e.getMessage());
-                leases.readDownwards(rows);
-                leases.readNewer(set.runs());
+                for (SortedRun run : set.runs()) {
+                    leases.readAround(run, set);
+                }
             }
         }
         return leases;
@@ -83,49 +81,43 @@ final class Leases {
         return count;
     }
 
-    /// Reads the leases from the last one back to the damage. The newest row of each lease comes
-    /// last in this direction. So the lease at which the damage is met is lost, because its newest
-    /// row may be missing.
-    private void readDownwards(RowCursor rows) throws IOException {
-        try {
-            UnreadableException.unlessDamaged(() -> {
-                int count = 0;
-                Optional<Runnable> whole = Optional.empty();
-                byte[] last = {};
-                for (rows.seekBefore(LeaseRows.end(), Long.MAX_VALUE); isAtLease(rows); rows.previous()) {
-                    byte[] key = rows.key().clone();
-                    Change change = VersionReader.changeAt(rows);
-                    if (!Arrays.equals(key, last)) {
-                        whole.ifPresent(Runnable::run);
-                    }
-                    whole = Optional.of(() -> apply(key, change));
-                    last = key;
-                    count++;
+    /// Looks up each lease that a run names before and after its damage, if it has any. A lookup
+    /// asks the filter of a table first, so it seldom meets a damaged block that lacks the lease.
+    private void readAround(SortedRun run, TableSet set) throws IOException {
+        try (RowCursor rows = run.cursor(Interest.ALL)) {
+            boolean isWhole = succeeds(() -> {
+                for (rows.seek(LeaseRows.first(), Long.MAX_VALUE); isAtLease(rows); rows.next()) {
+                    lookUp(rows.key().clone(), set);
                 }
-                whole.ifPresent(Runnable::run);
-                return count;
             });
-        } catch (UnreadableException _) {
-            // This is the damage at which the first pass ended.
+            if (!isWhole) {
+                succeeds(() -> {
+                    for (rows.seekBefore(LeaseRows.end(), Long.MAX_VALUE); isAtLease(rows); rows.previous()) {
+                        lookUp(rows.key().clone(), set);
+                    }
+                });
+            }
         }
     }
 
-    /// Reads the leases of the runs that are newer than the damage, whatever their ids. No older
-    /// run can have ended them.
-    ///
-    /// @param runs the runs, newest first
-    private void readNewer(List<SortedRun> runs) throws IOException {
-        for (int count = runs.size() - 1; count > 0; count--) {
-            List<RowCursor> newer = new ArrayList<>();
-            for (SortedRun run : runs.subList(0, count)) {
-                newer.add(run.cursor(Interest.ALL));
-            }
-            try (RowCursor rows = new MergingCursor(newer)) {
-                UnreadableException.unlessDamaged(() -> readUpwards(rows));
-                return;
-            } catch (UnreadableException _) {
-                // The damage is in one of these runs.
-            }
+    private void lookUp(byte[] storedKey, TableSet set) throws IOException {
+        succeeds(() -> set.find(storedKey, Long.MAX_VALUE).ifPresent(newest -> apply(storedKey, newest)));
+    }
+
+    /// Reads rows that may be damaged.
+    private interface RowReading {
+        void run() throws IOException;
+    }
+
+    /// Runs a reading, and returns false if it has ended at damage.
+    private static boolean succeeds(RowReading reading) throws IOException {
+        try {
+            return UnreadableException.unlessDamaged(() -> {
+                reading.run();
+                return true;
+            });
+        } catch (UnreadableException _) {
+            return false;
         }
     }
 

@@ -16,8 +16,10 @@ import dev.longboat.rows.LeaseRows;
 import dev.longboat.rows.Reach;
 import dev.longboat.rows.RowSource;
 import dev.longboat.rows.VersionReader;
+import dev.longboat.table.Interest;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -31,6 +33,7 @@ final class ProposalView {
     private static final int HELD_LOOKS_MAX = 8 * Operation.Revoke.KEYS_MAX;
 
     private final Allowance allowance = new Allowance();
+    private final TableSet tables;
     private final RowSource set;
     private final VersionReader newest;
     private final VersionReader base;
@@ -48,6 +51,7 @@ final class ProposalView {
 
     ProposalView(TableSet set, AppliedState state, ValueReader values, InFlight inFlight, Revocations revocations) {
         this.revocations = revocations;
+        this.tables = set;
         this.set = new CountedRows(set, allowance);
         this.reach = state.reach();
         this.past = state.past();
@@ -144,7 +148,7 @@ final class ProposalView {
     /// @throws UnreadableException when only keys are left that cannot be read. The next call
     ///     begins again, because the medium may recover
     HeldKeys heldKeys(Lease lease, int keysMax, long bytesMax) throws IOException {
-        HeldKeys held = search(set, lease, keysMax, bytesMax);
+        HeldKeys held = searchAroundRot(lease, keysMax, bytesMax);
         Optional<UnreadableException> damage = revocations.damage(lease.id());
         if (held.more() || damage.isEmpty()) {
             return held;
@@ -154,6 +158,29 @@ final class ProposalView {
             throw damage.get();
         }
         return new HeldKeys(held.keys(), true);
+    }
+
+    /// Searches all rows. If some have rotted, it does without the runs in which a search cannot
+    /// even begin.
+    private HeldKeys searchAroundRot(Lease lease, int keysMax, long bytesMax) throws IOException {
+        try {
+            return UnreadableException.unlessDamaged(() -> search(set, lease, keysMax, bytesMax));
+        } catch (UnreadableException e) {
+            byte[] from = LeaseRows.ofLeasedKey(lease.id(), revocations.next(lease.id()));
+            List<SortedRun> whole = tables.runs().stream()
+                    .filter(run -> !e.isRot() || run.isReadableAt(from, Interest.changedFrom(lease.revision())))
+                    .toList();
+            if (whole.size() == tables.runs().size()) {
+                throw e;
+            }
+            revocations.skipped(lease.id(), e);
+            TableSet rest = new TableSet(tables.active(), tables.sealed(), whole);
+            try {
+                return search(new CountedRows(rest, allowance), lease, keysMax, bytesMax);
+            } finally {
+                rest.release();
+            }
+        }
     }
 
     private HeldKeys search(RowSource rows, Lease lease, int keysMax, long bytesMax) throws IOException {

@@ -90,4 +90,14 @@ record SortedRun(long id, List<LiveTable> tables) {
                 ? tables.getFirst().table().cursor(interest)
                 : new RunCursor(this, table -> table.table().cursor(interest));
     }
+
+    /// Whether a cursor can begin at a key.
+    boolean isReadableAt(byte[] storedKey, Interest interest) {
+        try (RowCursor rows = cursor(interest)) {
+            rows.seek(storedKey, Long.MAX_VALUE);
+            return true;
+        } catch (IOException _) {
+            return false;
+        }
+    }
 }

@@ -31,7 +31,8 @@ final class BesideDamageTest {
     private Store store = open();
 
     private Store open() {
-        return Store.open(new StorePorts(disk, clock, new SimRandomness(7), false), StoreOptions.tiny());
+        StoreOptions fewMerges = StoreOptions.tiny().toBuilder().mergeFanIn(4).build();
+        return Store.open(new StorePorts(disk, clock, new SimRandomness(7), false), fewMerges);
     }
 
     @AfterEach
@@ -178,5 +179,21 @@ final class BesideDamageTest {
 
         assertThat(store.get(LOCK)).isEmpty();
         assertThat(store.lease(lease.id())).isPresent();
+    }
+
+    /// The damaged block is where the newer table would tell of the lease and its keys.
+    @Test
+    void leaseThatIsOlderThanADamagedTable_outlivesARestart_andItsKeysEndInTime() throws IOException {
+        Lease lease = lock();
+        store.flush();
+        store.commit(Transaction.of(Operation.put("a", "rotten")).by("ann"));
+        rot("tables/", "rotten");
+        assertThat(store.get(LOCK)).isPresent();
+
+        assertThat(store.renew(lease.id())).contains(TTL);
+        clock.advance(TTL);
+        store.parts.lessor().step();
+
+        assertThat(store.get(LOCK)).isEmpty();
     }
 }

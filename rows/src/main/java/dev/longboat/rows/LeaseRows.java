@@ -68,7 +68,8 @@ public final class LeaseRows {
         return new Effect(ofLeasedKey(lease, key.bytes()), new Change.Delete(at), 0);
     }
 
-    static byte[] ofLeasedKey(long id, byte[] key) {
+    /// Returns the stored key of a leased key's row.
+    public static byte[] ofLeasedKey(long id, byte[] key) {
         return head(LEASED_KEY, id, key.length).put(key).array();
     }
 
