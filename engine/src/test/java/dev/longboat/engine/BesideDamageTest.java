@@ -9,6 +9,8 @@ import dev.longboat.api.Lease;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
+import dev.longboat.backup.Image;
+import dev.longboat.journal.JournalFiles;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
@@ -29,7 +31,8 @@ final class BesideDamageTest {
     private Store store = open();
 
     private Store open() {
-        return Store.open(new StorePorts(disk, clock, new SimRandomness(7), false), StoreOptions.tiny());
+        StoreOptions fewMerges = StoreOptions.tiny().toBuilder().mergeFanIn(4).build();
+        return Store.open(new StorePorts(disk, clock, new SimRandomness(7), false), fewMerges);
     }
 
     @AfterEach
@@ -114,5 +117,83 @@ final class BesideDamageTest {
             assertThatThrownBy(() -> pairs.forEachRemaining(_ -> {})).isInstanceOf(CorruptionException.class);
             assertThatThrownBy(pairs::hasNext).isInstanceOf(CorruptionException.class);
         }
+    }
+
+    /// Damages the segment that a start begins. It stays empty while the store is only read.
+    private void rotEmptySegment() {
+        store.put("a", "whole");
+        store.close();
+        store = open();
+        int segment = store.parts.journal().durable().segment();
+        disk.atRest().flipBit(JournalFiles.nameOf(segment), 0);
+    }
+
+    @Test
+    void rottenHeaderOfAnEmptySegment_isFound_beforeTheNextStartNeedsIt() {
+        rotEmptySegment();
+
+        store.scrub().start();
+
+        store.close();
+        store = open();
+        assertThat(store.get(Key.of("a"))).isPresent();
+    }
+
+    @Test
+    void rottenHeaderOfAnEmptySegment_holdsUpNoBackup() {
+        rotEmptySegment();
+
+        try (Image image = store.image()) {
+            assertThat(image.revision()).isEqualTo(store.revision());
+        }
+    }
+
+    @Test
+    void valuesBehindARottenHeader_areRead() throws IOException {
+        store.put("a", "whole".repeat(20));
+        store.flush();
+        store.close();
+        store = open();
+        for (String segment : disk.list("journal")) {
+            disk.atRest().flipBit("journal/" + segment, 0);
+        }
+
+        assertThat(store.get(Key.of("a")).orElseThrow().value().text()).startsWith("whole");
+
+        store.scrub().start();
+        store.close();
+        store = open();
+        assertThat(store.get(Key.of("a")).orElseThrow().value().text()).startsWith("whole");
+    }
+
+    @Test
+    void unreadableKey_holdsUpNoOtherKeyOfItsLease() throws IOException {
+        Lease lease = lock();
+        for (String key : List.of("a", "b", "c", "d", "e")) {
+            byte[] value = (key.equals("c") ? "rotten" : "whole").getBytes(StandardCharsets.UTF_8);
+            store.commit(Transaction.of(new Operation.Put(Key.of(key.repeat(300)), NewValue.of(value), lease.id())));
+        }
+        rot("tables/", "rotten");
+
+        assertThatThrownBy(() -> store.revoke(lease.id())).isInstanceOf(CorruptionException.class);
+
+        assertThat(store.get(LOCK)).isEmpty();
+        assertThat(store.lease(lease.id())).isPresent();
+    }
+
+    /// The damaged block is where the newer table would tell of the lease and its keys.
+    @Test
+    void leaseThatIsOlderThanADamagedTable_outlivesARestart_andItsKeysEndInTime() throws IOException {
+        Lease lease = lock();
+        store.flush();
+        store.commit(Transaction.of(Operation.put("a", "rotten")).by("ann"));
+        rot("tables/", "rotten");
+        assertThat(store.get(LOCK)).isPresent();
+
+        assertThat(store.renew(lease.id())).contains(TTL);
+        clock.advance(TTL);
+        store.parts.lessor().step();
+
+        assertThat(store.get(LOCK)).isEmpty();
     }
 }
