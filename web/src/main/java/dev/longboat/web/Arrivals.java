@@ -22,6 +22,9 @@ final class Arrivals {
     /// What the bytes take that are being decoded; the highest number while none are.
     private long newestBytes = Long.MAX_VALUE;
 
+    /// About the buffer of the decoder, which grows with the longest line and never shrinks.
+    private long bufferBytes;
+
     private boolean isOver;
 
     Arrivals(Account account) {
@@ -60,7 +63,16 @@ final class Arrivals {
         }
         decoding.run();
         newestBytes = Long.MAX_VALUE;
-        return heldBytes <= USUAL_HEAD_BYTES || account.room() > 0;
+        if (heldBytes <= USUAL_HEAD_BYTES) {
+            return true;
+        }
+        countBuffer(Math.clamp(heldBytes / 2, bufferBytes, Serving.HEAD_BYTES_MAX));
+        return account.room() > 0;
+    }
+
+    private void countBuffer(long bytes) {
+        account.take(bytes - bufferBytes);
+        bufferBytes = bytes;
     }
 
     /// Notes that a head, or a part of a body, has reached its request. If it comes straight from
@@ -75,5 +87,6 @@ final class Arrivals {
     void end() {
         isOver = true;
         passOn(heldBytes);
+        countBuffer(0);
     }
 }

@@ -29,7 +29,7 @@ import reactor.netty.http.server.HttpServerResponse;
 /// concurrent use.
 final class Serving {
     /// The longest first line of a request, and the longest rest of its head.
-    private static final int HEAD_BYTES_MAX = 256 << 10;
+    static final int HEAD_BYTES_MAX = 256 << 10;
 
     /// How many requests a client may have under way on one connection of HTTP/2.
     private static final int STREAMS_MAX = 100;

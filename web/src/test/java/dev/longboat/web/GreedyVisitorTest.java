@@ -3,10 +3,14 @@ package dev.longboat.web;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.Socket;
 import java.net.SocketException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -54,6 +58,20 @@ final class GreedyVisitorTest {
             assertThat(web.say(bytes)).isEmpty();
         } catch (SocketException _) {
             // The server has closed the connection before it had read everything.
+        }
+    }
+
+    /// The decoder keeps a buffer as long as the longest line that it has read.
+    @Test
+    void longLine_isCountedAsLongAsItsConnectionLasts() throws IOException {
+        try (Socket socket = web.connect()) {
+            BufferedReader answers = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
+            for (String header : List.of("x".repeat(250_000), "x")) {
+                socket.getOutputStream()
+                        .write(("HEAD /health/live HTTP/1.1\r\na: " + header + "\r\n\r\n").getBytes(UTF_8));
+                assertThat(answers.lines().takeWhile(line -> !line.isEmpty())).contains("HTTP/1.1 200 OK");
+            }
+            assertThat(web.budget().bytesOfConnections()).isBetween(150_000L, 300_000L);
         }
     }
 }
