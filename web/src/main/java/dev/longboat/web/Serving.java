@@ -120,7 +120,7 @@ final class Serving {
         Reply reply = new Reply(request, response, channel, connection.account(), times.unread());
         Body body = new Body(connection.account());
         boolean hasRoom = body.tryHold(headBytes);
-        if (!hasRoom && headBytes > Arrivals.USUAL_HEAD_BYTES) {
+        if (!hasRoom && !connection.tryKeepWithoutRoom(channel, headBytes)) {
             var _ = channel.close(); // A refusal would keep the head until the body has come.
             return Mono.empty();
         }
@@ -134,7 +134,9 @@ final class Serving {
                     body.release();
                     response.status(failure instanceof RejectedExecutionException ? UNAVAILABLE : REQUEST_TIMEOUT);
                     return Mono.empty();
-                });
+                })
+                .doOnTerminate(() -> request.withConnection(
+                        exchange -> connection.awaitDeparture(exchange, headBytes, times.unread())));
     }
 
     private static Channel channel(HttpServerRequest request) {

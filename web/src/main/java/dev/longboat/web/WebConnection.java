@@ -8,6 +8,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ServerChannel;
+import io.netty.handler.ssl.ApplicationProtocolNames;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.AttributeKey;
 import io.netty.util.concurrent.Future;
@@ -17,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
+import reactor.netty.Connection;
 import reactor.netty.NettyPipeline;
 
 /// A connection of a visitor. It ends if the head of a request does not arrive in time. With
@@ -26,10 +28,12 @@ import reactor.netty.NettyPipeline;
 /// turns.
 final class WebConnection extends ChannelInboundHandlerAdapter {
     private static final AttributeKey<WebConnection> KEY = AttributeKey.valueOf("dev.longboat.web-connection");
+    private static final int STREAMS_WITHOUT_ROOM_MAX = 4;
 
     private final Channel channel;
     private final Account account;
     private final Arrivals arrivals;
+    private final HeaderBlock headerBlock;
     private final Turns reading;
     private final Turns longWork;
     private final Turns reverts;
@@ -38,6 +42,8 @@ final class WebConnection extends ChannelInboundHandlerAdapter {
     /// Whether a request is being answered, so that what arrives is not a new head.
     private boolean isServed;
 
+    private int streamsWithoutRoom;
+
     /// Closes the connection when the head has not arrived in time; null if none is arriving.
     private @Nullable Future<?> end;
 
@@ -45,6 +51,7 @@ final class WebConnection extends ChannelInboundHandlerAdapter {
         this.channel = channel;
         this.account = account;
         this.arrivals = new Arrivals(account);
+        this.headerBlock = new HeaderBlock(account);
         this.reading = new Turns(threads.reading(), account);
         this.longWork = new Turns(threads.longWork(), account);
         this.reverts = new Turns(threads.reverts(), account);
@@ -60,6 +67,7 @@ final class WebConnection extends ChannelInboundHandlerAdapter {
         channel.attr(KEY).set(connection);
         var _ = channel.closeFuture().addListener(_ -> {
             connection.arrivals.end();
+            connection.headerBlock.end();
             account.close();
         });
         if (channel.pipeline().get(NettyPipeline.SslHandler) == null) {
@@ -80,17 +88,18 @@ final class WebConnection extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object bytes) {
         if (!isServed && end == null) {
-            end = ctx.executor()
-                    .schedule(
-                            () -> {
-                                var _ = channel.close();
-                            },
-                            headMax.toMillis(),
-                            TimeUnit.MILLISECONDS);
+            end = closeAfter(headMax);
         }
-        if (!arrivals.add((ByteBuf) bytes, () -> ctx.fireChannelRead(bytes))) {
+        ByteBuf raw = (ByteBuf) bytes;
+        boolean hasRoom = !channel.isOpen() || !speaksHttp2() || headerBlock.add(raw);
+        if (!arrivals.add(raw, () -> ctx.fireChannelRead(raw)) || !hasRoom) {
             var _ = channel.close();
         }
+    }
+
+    private boolean speaksHttp2() {
+        SslHandler tls = channel.pipeline().get(SslHandler.class);
+        return tls != null && ApplicationProtocolNames.HTTP_2.equals(tls.applicationProtocol());
     }
 
     /// Notes that the head of a request is complete.
@@ -118,6 +127,41 @@ final class WebConnection extends ChannelInboundHandlerAdapter {
     /// Notes that a request has been answered.
     void answered(Channel stream) {
         isServed = !stream.equals(channel);
+    }
+
+    /// Whether a head for which there is no room may stay until it has been answered, so that its
+    /// sender learns why. A few short ones may.
+    boolean tryKeepWithoutRoom(Channel stream, long headBytes) {
+        if (headBytes > Arrivals.USUAL_HEAD_BYTES || streamsWithoutRoom == STREAMS_WITHOUT_ROOM_MAX) {
+            return false;
+        }
+        if (!stream.equals(channel)) {
+            streamsWithoutRoom++;
+            var _ = stream.closeFuture().addListener(_ -> streamsWithoutRoom--);
+        }
+        return true;
+    }
+
+    /// Counts a head until the end of its answer has left, because Reactor Netty keeps it so long.
+    /// If the client does not take that in time, the connection ends: closing a stream of HTTP/2
+    /// would leave its last frame in the queue.
+    void awaitDeparture(Connection exchange, long headBytes, Duration unreadMax) {
+        Future<?> cutOff = closeAfter(unreadMax);
+        account.take(headBytes);
+        var _ = exchange.onTerminate()
+                .onErrorComplete()
+                .doFinally(_ -> {
+                    cutOff.cancel(false);
+                    account.give(headBytes);
+                })
+                .subscribe();
+    }
+
+    private Future<?> closeAfter(Duration time) {
+        Runnable closing = () -> {
+            var _ = channel.close();
+        };
+        return channel.eventLoop().schedule(closing, time.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     Account account() {

@@ -17,6 +17,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -67,6 +68,17 @@ final class OpenWeb implements AutoCloseable {
     /// @param requests runs each request
     OpenWeb(Path directory, Map<String, Site> sites, long budgetBytes, WebTimes times, ExecutorService requests)
             throws IOException {
+        this(directory, sites, budgetBytes, times, requests, Optional.empty());
+    }
+
+    OpenWeb(
+            Path directory,
+            Map<String, Site> sites,
+            long budgetBytes,
+            WebTimes times,
+            ExecutorService requests,
+            Optional<SslContext> encryption)
+            throws IOException {
         this.requests = requests;
         budget = new ByteBudget(budgetBytes);
         store = Store.open(directory.resolve("data"), StoreOptions.tiny());
@@ -82,7 +94,7 @@ final class OpenWeb implements AutoCloseable {
                 NioServerSocketChannel::new,
                 _ -> true,
                 budget,
-                Optional.empty(),
+                encryption,
                 Set.of("db1"));
         WebContent content =
                 new WebContent(health, () -> metrics, () -> sites, new Visitors(access, _ -> Optional.empty()));

@@ -1,0 +1,200 @@
+package dev.longboat.web;
+
+import static io.netty.handler.codec.http2.Http2FrameTypes.CONTINUATION;
+import static io.netty.handler.codec.http2.Http2FrameTypes.HEADERS;
+import static io.netty.handler.codec.http2.Http2FrameTypes.PING;
+import static io.netty.handler.codec.http2.Http2FrameTypes.RST_STREAM;
+import static io.netty.handler.codec.http2.Http2FrameTypes.SETTINGS;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import dev.longboat.certs.Authority;
+import dev.longboat.certs.KeyedCertificate;
+import io.netty.handler.ssl.ApplicationProtocolConfig;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Strangers write frames of HTTP/2 by hand, to make the server hold the heads of requests (W6).
+final class GreedyHttp2Test {
+    private static final Duration HOUR = Duration.ofHours(1);
+    private static final int END_STREAM = 1;
+    private static final int END_HEADERS = 4;
+
+    /// `GET https://db1/health/live`, as HPACK writes it.
+    private static final String HEALTH = "\202\207\1\3db1\4\14/health/live";
+
+    /// A hundred headers of a hundred bytes.
+    private static final String BALLAST = ("\0\1a\144" + "x".repeat(100)).repeat(100);
+
+    private final Path directory;
+
+    GreedyHttp2Test(@TempDir Path directory) {
+        this.directory = directory;
+    }
+
+    @Test
+    void unfinishedSecondHead_forWhichThereIsNoRoom_endsItsConnection() throws Exception {
+        try (OpenWeb web = open(HOUR);
+                Socket socket = connect(web)) {
+            send(socket, HEADERS, END_STREAM | END_HEADERS, 1, HEALTH);
+            await(socket, HEADERS);
+            web.budget().open().take(web.budget().bytesMax());
+            assertThatIOException()
+                    .isThrownBy(() -> {
+                        send(socket, HEADERS, END_STREAM, 3, HEALTH);
+                        for (int i = 0; i < 20; i++) {
+                            send(socket, CONTINUATION, 0, 3, BALLAST);
+                        }
+                        await(socket, HEADERS);
+                    })
+                    .isNotInstanceOf(SocketTimeoutException.class);
+        }
+    }
+
+    @Test
+    void headInSeveralFrames_isNotCountedOnceItIsAnswered() throws Exception {
+        try (OpenWeb web = open(HOUR);
+                Socket socket = connect(web)) {
+            send(socket, HEADERS, END_STREAM, 1, HEALTH);
+            send(socket, CONTINUATION, 0, 1, BALLAST);
+            send(socket, CONTINUATION, END_HEADERS, 1, "");
+            await(socket, HEADERS);
+            assertThat(heldBytes(web, socket)).isZero();
+        }
+    }
+
+    @Test
+    void headsWhoseAnswersCannotLeave_areCounted_untilTheirStreamsEnd() throws Exception {
+        try (OpenWeb web = open(HOUR);
+                Socket socket = connect(web)) {
+            closeWindows(socket);
+            for (int stream = 1; stream < 20; stream += 2) {
+                send(socket, HEADERS, END_STREAM | END_HEADERS, stream, HEALTH + BALLAST);
+                await(socket, HEADERS);
+            }
+            assertThat(heldBytes(web, socket)).isGreaterThan(10L * BALLAST.length());
+            for (int stream = 1; stream < 20; stream += 2) {
+                send(socket, RST_STREAM, 0, stream, "\0\0\0\10");
+            }
+            assertThat(heldBytes(web, socket)).isZero();
+        }
+    }
+
+    @Test
+    void shortAnswerThatCannotLeave_endsItsConnection() throws Exception {
+        try (OpenWeb web = open(Duration.ofMillis(1));
+                Socket socket = connect(web)) {
+            closeWindows(socket);
+            send(socket, HEADERS, END_STREAM | END_HEADERS, 1, HEALTH);
+            assertThatIOException().isThrownBy(() -> await(socket, PING)).isNotInstanceOf(SocketTimeoutException.class);
+        }
+    }
+
+    @Test
+    void manyShortHeadsWithoutRoom_areNotKeptForTheirRefusals() throws Exception {
+        try (OpenWeb web = open(HOUR);
+                Socket socket = connect(web)) {
+            web.budget().open().take(web.budget().bytesMax());
+            for (int stream = 1; stream < 100; stream += 2) {
+                send(socket, HEADERS, END_HEADERS, stream, HEALTH);
+            }
+            await(socket, RST_STREAM);
+        }
+    }
+
+    /// Allows the server to send no byte of any body.
+    private static void closeWindows(Socket socket) throws IOException {
+        send(socket, SETTINGS, 0, 0, "\0\4\0\0\0\0");
+    }
+
+    @Test
+    void requestThatIsResetBeforeItsBody_leavesNothingCounted() throws Exception {
+        try (OpenWeb web = open(HOUR);
+                Socket socket = connect(web)) {
+            send(socket, HEADERS, END_HEADERS, 1, HEALTH + BALLAST);
+            assertThat(heldBytes(web, socket)).isPositive();
+            send(socket, RST_STREAM, 0, 1, "\0\0\0\10");
+            assertThat(heldBytes(web, socket)).isZero();
+        }
+    }
+
+    /// Returns what is counted once the event loop has dealt with everything that was sent.
+    private static long heldBytes(OpenWeb web, Socket socket) throws IOException {
+        for (int i = 0; i < 10; i++) {
+            send(socket, PING, 0, 0, "12345678");
+            await(socket, PING);
+        }
+        return web.budget().bytesOfConnections();
+    }
+
+    private OpenWeb open(Duration unread) throws IOException {
+        Instant made = Instant.parse("2026-01-01T00:00:00Z");
+        KeyedCertificate own = Authority.create("test", made).server(List.of("db1"), made);
+        SslContext encryption = SslContextBuilder.forServer(own.key(), own.chain())
+                .applicationProtocolConfig(new ApplicationProtocolConfig(
+                        ApplicationProtocolConfig.Protocol.ALPN,
+                        ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
+                        ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
+                        "h2"))
+                .build();
+        WebTimes times = new WebTimes(HOUR, HOUR, HOUR, HOUR, unread, HOUR);
+        return new OpenWeb(
+                directory,
+                Map.of(),
+                8 << 20,
+                times,
+                Executors.newVirtualThreadPerTaskExecutor(),
+                Optional.of(encryption));
+    }
+
+    private static Socket connect(OpenWeb web) throws Exception {
+        SSLContext trusting = SSLContext.getInstance("TLS");
+        trusting.init(null, InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);
+        SSLSocket socket = (SSLSocket) trusting.getSocketFactory().createSocket(web.connect(), "db1", 0, true);
+        SSLParameters parameters = socket.getSSLParameters();
+        parameters.setApplicationProtocols(new String[] {"h2"});
+        socket.setSSLParameters(parameters);
+        socket.getOutputStream().write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(ISO_8859_1));
+        send(socket, SETTINGS, 0, 0, "");
+        return socket;
+    }
+
+    private static void send(Socket socket, byte type, int flags, int stream, String payload) throws IOException {
+        byte[] frame = new byte[9 + payload.length()];
+        ByteBuffer.wrap(frame)
+                .putInt((payload.length() << 8) + type)
+                .put((byte) flags)
+                .putInt(stream)
+                .put(payload.getBytes(ISO_8859_1));
+        socket.getOutputStream().write(frame);
+    }
+
+    /// Reads frames until one has this type.
+    private static void await(Socket socket, byte type) throws IOException {
+        DataInputStream frames = new DataInputStream(socket.getInputStream());
+        int lengthAndType;
+        do {
+            lengthAndType = frames.readInt();
+            frames.skipNBytes(5L + (lengthAndType >>> 8));
+        } while ((byte) lengthAndType != type);
+    }
+}
