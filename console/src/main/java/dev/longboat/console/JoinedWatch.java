@@ -7,6 +7,7 @@ import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
 import dev.longboat.engine.Watch;
 import dev.longboat.grpc.Account;
+import dev.longboat.grpc.RefusedException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -18,8 +19,19 @@ import java.util.concurrent.TimeUnit;
 /// happens in all of them, in the order of revisions and each revision whole. Confined to one
 /// thread at a time. It must be closed.
 final class JoinedWatch implements AutoCloseable {
+    /// The bytes of events that never count as an overdraft.
+    private static final long USUAL_BYTES = 64 << 10;
+
     private final Semaphore signals = new Semaphore(0);
     private final List<Part> parts = new ArrayList<>();
+    private final Account account;
+    private final Semaphore overdraft;
+    private boolean hasOverdraft;
+
+    private JoinedWatch(Account account, Semaphore overdraft) {
+        this.account = account;
+        this.overdraft = overdraft;
+    }
 
     /// One of the ranges. Confined to one thread at a time.
     private static final class Part implements AutoCloseable {
@@ -90,9 +102,11 @@ final class JoinedWatch implements AutoCloseable {
     ///
     /// @param from the first revision to tell
     /// @param account counts the events that wait to be told
+    /// @param overdraft has a permit for each watch that may hold more than it has room for
     /// @throws dev.longboat.api.RevisionException when the revision is too old to begin with
-    static JoinedWatch open(GuardedStore store, List<KeyRange> ranges, long from, Account account) {
-        JoinedWatch joined = new JoinedWatch();
+    static JoinedWatch open(
+            GuardedStore store, List<KeyRange> ranges, long from, Account account, Semaphore overdraft) {
+        JoinedWatch joined = new JoinedWatch(account, overdraft);
         try {
             for (KeyRange range : ranges) {
                 WatchQuery query = WatchQuery.of(range).from(from).withPrevious();
@@ -112,8 +126,36 @@ final class JoinedWatch implements AutoCloseable {
         if (known.isPresent()) {
             return known;
         }
-        parts.forEach(Part::fill);
+        for (Part part : parts) {
+            part.fill();
+            checkRoom();
+        }
         return take();
+    }
+
+    /// A revision is read whole, so its size is known only when it is in memory.
+    ///
+    /// @throws RefusedException when there is no room for it, and another watch has the overdraft
+    private void checkRoom() {
+        if (hasOverdraft || account.room() > 0 || !holdsMuch()) {
+            return;
+        }
+        hasOverdraft = overdraft.tryAcquire();
+        if (!hasOverdraft) {
+            parts.forEach(Part::letGo);
+            throw new RefusedException(account.refusal());
+        }
+    }
+
+    private boolean holdsMuch() {
+        return parts.stream().mapToLong(part -> part.heldBytes).sum() > USUAL_BYTES;
+    }
+
+    private void releaseOverdraft() {
+        if (hasOverdraft && !holdsMuch()) {
+            hasOverdraft = false;
+            overdraft.release();
+        }
     }
 
     /// Returns the next event, if all parts know everything up to its revision.
@@ -133,6 +175,7 @@ final class JoinedWatch implements AutoCloseable {
     /// Lets go of the batches whose events have all been told.
     void releaseTold() {
         parts.stream().filter(Part::isTold).forEach(Part::letGo);
+        releaseOverdraft();
     }
 
     /// Whether all events have been told that are in memory.
@@ -151,5 +194,6 @@ final class JoinedWatch implements AutoCloseable {
     @Override
     public void close() {
         parts.forEach(Part::close);
+        releaseOverdraft();
     }
 }

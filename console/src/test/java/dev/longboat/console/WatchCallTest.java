@@ -2,6 +2,7 @@ package dev.longboat.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
@@ -118,5 +119,27 @@ final class WatchCallTest {
     void streamWhoseRoomIsTakenWhileItWaits_isRefused() {
         Caller late = page.waitingFor(2, () -> console.budget.open().take(console.budget.bytesMax()));
         assertThatThrownBy(() -> late.follow("/watch", 1, "from_revision", 2)).isInstanceOf(RefusedException.class);
+    }
+
+    /// Each of the two finds room to begin, and together they would take all that is left.
+    @Test
+    void revisionBeyondTheShareOfAConnection_isHeldForOneStreamAtATime() throws Exception {
+        Operation[] puts = IntStream.range(0, 1000)
+                .mapToObj(i -> Operation.put("many/" + i, "v"))
+                .toArray(Operation[]::new);
+        long revision = console.store.commit(Transaction.of(puts)).revision();
+        console.budget.open().take(console.budget.bytesMax() - 900_000);
+        Caller second = console.anybody();
+        List<Boolean> refused = new ArrayList<>();
+        EventSink slow = new EventSink(1000, () -> {
+            if (page.account().bytesHeld() > 0) {
+                refused.add(
+                        catchThrowable(() -> second.follow("/watch", 1, "from_revision", revision))
+                                instanceof RefusedException);
+            }
+        });
+        assertThat(page.follow(slow, "/watch", "from_revision", revision)).hasSize(1000);
+        assertThat(refused).containsOnly(true);
+        assertThat(second.follow("/watch", 1000, "from_revision", revision)).hasSize(1000);
     }
 }
