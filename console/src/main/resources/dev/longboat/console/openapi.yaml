@@ -520,7 +520,7 @@ components:
 
     Since:
       type: string
-      description: What has become of the key since; missing if it has the same value now.
+      description: What has become of the key since; missing if it has the same value now and has gained no lease.
       enum: [created, changed, deleted]
 
     Moment:
@@ -664,7 +664,7 @@ components:
             The revision that was read. As `unchanged_since` it makes sure that exactly this is done, or nothing.
         stamp_ms: {type: integer}
         created: {type: integer, description: How many keys would exist again.}
-        changed: {type: integer, description: How many keys would have another value again.}
+        changed: {type: integer, description: How many keys would have another value again or lose a lease.}
         deleted: {type: integer, description: How many keys would be deleted.}
         unknown:
           type: integer

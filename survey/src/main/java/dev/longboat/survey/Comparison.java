@@ -89,6 +89,9 @@ record Comparison(GuardedSnapshot then, GuardedSnapshot now) implements AutoClos
         if (after.isEmpty()) {
             return Optional.of(Since.DELETED);
         }
+        if (before.get().version().lease() == 0 && after.get().version().lease() != 0) {
+            return Optional.of(Since.CHANGED);
+        }
         return isSame(before.get(), after.get(), comparedBytesMax) ? Optional.empty() : Optional.of(Since.CHANGED);
     }
 

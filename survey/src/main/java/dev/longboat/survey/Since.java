@@ -4,7 +4,7 @@ package dev.longboat.survey;
 public enum Since {
     /// It exists now, and did not then.
     CREATED,
-    /// It has another value now.
+    /// It has another value now, or a lease where it had none. A revert takes back both.
     CHANGED,
     /// It existed then, and does not now.
     DELETED

@@ -13,8 +13,10 @@ import dev.longboat.access.Right;
 import dev.longboat.access.Rights;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Retention;
+import dev.longboat.api.Revert;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.Sweep;
 import dev.longboat.api.Tally;
@@ -281,6 +283,22 @@ final class SurveyTest {
                 assertThat(first.next()).isPresent();
                 assertThat(survey.keys(new byte[0], filter, first.next(), 10).rows())
                         .hasSize(1);
+            }
+        }
+    }
+
+    /// A revert would write this key again, so the list must not say that it is as it was.
+    @Test
+    void keyThatWasGivenATimeToLive_isDifferentNow() {
+        try (Store store = openLarge()) {
+            store.put("a", "1");
+            long then = store.revision();
+            store.commit(Transaction.of(new Operation.Put(Key.of("a"), NewValue.of(new byte[] {'1'}), 7, 60_000)));
+            Revert revert = new Revert(KeyRange.all(), then, false, 0);
+            assertThat(Preview.of(everything(store), revert, 10).items()).hasSize(1);
+            try (Survey survey = Survey.of(everything(store), then)) {
+                assertThat(survey.key(Key.of("a")).orElseThrow().since()).contains(Since.CHANGED);
+                assertThat(keys(survey, "", new KeyFilter("", false, true))).hasSize(1);
             }
         }
     }
