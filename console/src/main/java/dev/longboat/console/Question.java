@@ -35,26 +35,47 @@ record Question(Request request, Map<String, String> parameters) {
             "POST /session", List.of("name", "password"),
             "DELETE /access/token", List.of("id"));
 
-    static Question of(Request request) {
-        if (request.method().equals("GET")) {
-            return new Question(request, request.query());
-        }
-        Question change = new Question(request, Json.fields(request.body()));
-        change.checkNothingIsIgnored();
-        return change;
-    }
+    /// The parameters in the address of each call that reads.
+    static final Map<String, List<String>> QUERIES = Map.ofEntries(
+            Map.entry("GET /moment", List.of("at", "step", "key", "key_base64", "prefix", "prefix_base64")),
+            Map.entry(
+                    "GET /timeline",
+                    List.of("from_ms", "to_ms", "parts", "key", "key_base64", "prefix", "prefix_base64")),
+            Map.entry("GET /large-changes", List.of("limit")),
+            Map.entry("GET /tree", List.of("at", "open", "deleted", "exact")),
+            Map.entry(
+                    "GET /entries",
+                    List.of("prefix", "prefix_base64", "at", "search", "deleted", "differs", "from", "exact")),
+            Map.entry("GET /value", List.of("key", "key_base64", "at")),
+            Map.entry("GET /value/raw", List.of("key", "key_base64", "at")),
+            Map.entry("GET /history", List.of("key", "key_base64", "at", "before", "limit")),
+            Map.entry("GET /revert", List.of("key", "key_base64", "prefix", "prefix_base64", "at", "keep_newer")),
+            Map.entry("GET /status", List.of("at", "exact")),
+            Map.entry("GET /slow", List.of("over_ms")),
+            Map.entry("GET /audit", List.of("at", "before")),
+            Map.entry(
+                    "GET /watch", List.of("key", "key_base64", "prefix", "prefix_base64", "from_revision", "recent")));
 
-    /// Refuses a change with a parameter that would have no effect. It may be a misspelled
-    /// condition, without which the caller does not want the change.
-    private void checkNothingIsIgnored() {
+    static Question of(Request request) {
         String route = request.method() + " " + request.path();
-        if (!request.query().isEmpty()) {
+        boolean isRead = request.method().equals("GET");
+        if (!isRead && !request.query().isEmpty()) {
             throw Json.malformed("the parameters of " + route + " belong in a JSON body, not in the address");
         }
-        List<String> known = FIELDS.getOrDefault(route, List.of());
+        Question question = new Question(request, isRead ? request.query() : Json.fields(request.body()));
+        question.checkNothingIsIgnored(route, (isRead ? QUERIES : FIELDS).getOrDefault(route, List.of()));
+        return question;
+    }
+
+    /// Refuses a parameter that would have no effect. It may be a misspelled condition or moment,
+    /// without which the caller wants neither the change nor the answer.
+    private void checkNothingIsIgnored(String route, List<String> known) {
         for (String name : parameters.keySet()) {
             if (!known.contains(name)) {
                 throw Json.malformed(route + " has no field " + name + "; its fields are " + known);
+            }
+            if (has(name + BASE64)) {
+                throw Json.malformed("give " + name + " or " + name + BASE64 + ", not both");
             }
         }
         if (bytes("prefix").isPresent() && bytes("key").isPresent()) {

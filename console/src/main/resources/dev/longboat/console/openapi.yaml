@@ -12,8 +12,8 @@ info:
       everything that the store remembers stands for the oldest revision that can be read.
     - **Times** are in milliseconds since 1970, and their names end in `_ms`.
     - **Fields that say nothing are missing**: `deleted`, for example, is there only when it is true.
-    - **Parameters** of a `GET` stand in the address, those of other methods in a JSON object. These other methods
-      refuse unknown fields, and parameters in the address.
+    - **Parameters** of a `GET` stand in the address, those of other methods in a JSON object. Unknown ones are
+      refused, and so are parameters in the address of other methods.
     - **Rights.** Lists and counts leave out what the caller may not read. If he names it, he is refused.
     - Answers about the store have an `ETag` that changes with every write. Whoever sends it back in
       `If-None-Match` gets a `304` at no cost as long as nothing was written.

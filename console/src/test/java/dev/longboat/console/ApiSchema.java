@@ -51,6 +51,20 @@ final class ApiSchema {
                 .propertyNames());
     }
 
+    /// Returns the names of the parameters that the address of a call may have.
+    List<String> queryParameters(String route) {
+        String[] methodAndPath = route.toLowerCase(Locale.ROOT).split(" ", 2);
+        JsonNode call = file.path("paths").path(methodAndPath[1]).path(methodAndPath[0]);
+        return call.path("parameters")
+                .valueStream()
+                .map(given -> given.has("$ref")
+                        ? file.at(given.path("$ref").asString().substring(1))
+                        : given)
+                .filter(parameter -> parameter.path("in").asString().equals("query"))
+                .map(parameter -> parameter.path("name").asString())
+                .toList();
+    }
+
     /// Returns what is wrong with an answer to a call that went well.
     ///
     /// @param type the type of the content, such as `application/json`

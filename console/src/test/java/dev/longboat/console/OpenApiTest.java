@@ -72,6 +72,16 @@ final class OpenApiTest {
         }
     }
 
+    /// Tests invariant I3.
+    @Test
+    void file_hasExactlyTheParametersThatAddressesMayHave() {
+        for (String route : schema.routes()) {
+            assertThat(schema.queryParameters(route))
+                    .as(route)
+                    .isEqualTo(Question.QUERIES.getOrDefault(route, List.of()));
+        }
+    }
+
     /// Tests invariants I3 and I4.
     @Test
     void everyAnswer_hasExactlyTheFieldsOfItsSchema() throws Exception {
@@ -232,5 +242,24 @@ final class OpenApiTest {
         assertThatThrownBy(() -> page.ask("DELETE", "/value", Map.of("if_revision", "1"), body))
                 .hasMessageContaining("not in the address");
         assertThat(console.store.revision()).isEqualTo(2);
+    }
+
+    /// The answer would be to another question than the one that was meant.
+    @Test
+    void read_withAParameterThatWouldBeIgnored_isRefused() {
+        Caller page = console.anybody();
+        put("a", "1");
+        put("a", "2");
+        assertThatThrownBy(() -> page.get("/value", "key", "a", "rev", 2))
+                .hasMessageContaining("GET /value has no field rev");
+        assertThatThrownBy(() -> page.get("/revert", "key", "a", "prefix", "b", "at", "r1"))
+                .hasMessageContaining("not both");
+    }
+
+    @Test
+    void keyAsTextAndInBase64_isRefused() {
+        put("b", "1");
+        assertThatThrownBy(() -> console.anybody().send("DELETE", "/value", "key", "a", "key_base64", "Yg=="))
+                .hasMessageContaining("not both");
     }
 }
