@@ -89,9 +89,9 @@ function Compared({ event, before, now, address, place, seen }) {
 
   const revert = () =>
     attempt(async () => {
-      const { revision } = await post('/revert', { key, at: place, unchanged_since: seen });
+      const { revision, unknown } = await post('/revert', { key, at: place, unchanged_since: seen });
       go({ at: '' });
-      tell({ message: text.history.reverted(revision), undo: revision });
+      tell({ message: unknown > 0 ? text.history.unreadable : text.history.reverted(revision), undo: revision });
     });
   const command = isNow ? keyCommand('history', key) : keyCommand('revert', key, '--at-rev', place.slice(1));
   return html`

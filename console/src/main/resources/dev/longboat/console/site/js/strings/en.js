@@ -218,6 +218,7 @@ export default {
     ],
     revert: 'Bring this value back',
     deleteAgain: 'Delete it again',
+    unreadable: 'Not brought back: the store can no longer read this version.',
     reverted: (revision) =>
       revision ? `Brought back at revision ${number(revision)}.` : 'This is the value now. Nothing has changed.',
   },

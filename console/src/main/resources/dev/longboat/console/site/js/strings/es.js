@@ -224,6 +224,7 @@ export default {
     ],
     revert: 'Recuperar este valor',
     deleteAgain: 'Eliminarla de nuevo',
+    unreadable: 'No se ha recuperado: el almacén ya no puede leer esta versión.',
     reverted: (revision) =>
       revision ? `Recuperado en la revisión ${number(revision)}.` : 'Ya tiene este valor. No ha cambiado nada.',
   },

@@ -224,6 +224,7 @@ export default {
     ],
     revert: 'Recuperar este valor',
     deleteAgain: 'Excluir de novo',
+    unreadable: 'Não foi recuperado: o armazenamento não consegue mais ler esta versão.',
     reverted: (revision) =>
       revision ? `Recuperado na revisão ${number(revision)}.` : 'Ela já tem este valor. Nada mudou.',
   },
