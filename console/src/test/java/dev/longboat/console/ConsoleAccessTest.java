@@ -12,6 +12,7 @@ import dev.longboat.access.Role;
 import dev.longboat.access.UnauthenticatedException;
 import dev.longboat.api.KeyRange;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.testkit.SimClock;
 import dev.longboat.web.Site;
 import java.nio.file.Path;
 import java.util.List;
@@ -79,18 +80,22 @@ final class ConsoleAccessTest {
     }
 
     /// Strangers on the same machine try passwords, so that the next one there has to wait.
+    /// The clock stands still, so that the wait does not run out on a slow machine.
     @Test
-    void whoeverShowsAnEarlierLogin_doesNotWaitForStrangers() {
-        Caller root = console.root();
-        for (int i = 0; i < 5; i++) {
-            assertThatThrownBy(() -> logIn(console.anybody(), "wrong")).isInstanceOf(UnauthenticatedException.class);
+    void whoeverShowsAnEarlierLogin_doesNotWaitForStrangers(@TempDir Path directory) {
+        try (OpenConsole still = new OpenConsole(directory, StoreOptions.tiny(), new SimClock())) {
+            Caller root = still.root();
+            for (int i = 0; i < 5; i++) {
+                assertThatThrownBy(() -> still.access.login("root", "wrong", 0, Caller.ORIGIN, Optional.empty()))
+                        .isInstanceOf(UnauthenticatedException.class);
+            }
+            assertThat(logIn(root, "the password of root").at("/user")).isEqualTo("root");
+            assertThatThrownBy(() ->
+                            still.access.login("root", "the password of root", 0, Caller.ORIGIN, Optional.empty()))
+                    .isInstanceOfSatisfying(
+                            UnauthenticatedException.class,
+                            refusal -> assertThat(refusal.waitMillis()).isPositive());
         }
-        assertThat(logIn(root, "the password of root").at("/user")).isEqualTo("root");
-        assertThatThrownBy(
-                        () -> console.access.login("root", "the password of root", 0, Caller.ORIGIN, Optional.empty()))
-                .isInstanceOfSatisfying(
-                        UnauthenticatedException.class,
-                        refusal -> assertThat(refusal.waitMillis()).isPositive());
     }
 
     private static Told logIn(Caller caller, String password) {

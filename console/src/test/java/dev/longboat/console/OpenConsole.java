@@ -37,10 +37,10 @@ final class OpenConsole implements AutoCloseable {
         this(directory, options, Clock.system());
     }
 
-    /// @param running tells when the server started, and how long it has run
+    /// @param running tells when the server started, how long it has run, and who must wait
     OpenConsole(Path directory, StoreOptions options, Clock running) {
         store = Store.open(directory.resolve("data"), options);
-        access = Access.open(store, Clock.system());
+        access = Access.open(store, running);
         resources = new DoorResources(
                 access,
                 new DoorStatistics(running),
