@@ -29,7 +29,7 @@ import reactor.netty.http.server.HttpServerResponse;
 /// concurrent use.
 final class Serving {
     /// The longest first line of a request, and the longest rest of its head.
-    private static final int HEAD_BYTES_MAX = 256 << 10;
+    static final int HEAD_BYTES_MAX = 256 << 10;
 
     /// How many requests a client may have under way on one connection of HTTP/2.
     private static final int STREAMS_MAX = 100;
@@ -120,7 +120,7 @@ final class Serving {
         Reply reply = new Reply(request, response, channel, connection.account(), times.unread());
         Body body = new Body(connection.account());
         boolean hasRoom = body.tryHold(headBytes);
-        if (!hasRoom && headBytes > Arrivals.USUAL_HEAD_BYTES) {
+        if (!hasRoom && !connection.tryKeepWithoutRoom(channel, headBytes)) {
             var _ = channel.close(); // A refusal would keep the head until the body has come.
             return Mono.empty();
         }
@@ -134,7 +134,9 @@ final class Serving {
                     body.release();
                     response.status(failure instanceof RejectedExecutionException ? UNAVAILABLE : REQUEST_TIMEOUT);
                     return Mono.empty();
-                });
+                })
+                .doOnTerminate(() -> request.withConnection(
+                        exchange -> connection.awaitDeparture(exchange, headBytes, times.unread())));
     }
 
     private static Channel channel(HttpServerRequest request) {
