@@ -1,6 +1,7 @@
 package dev.longboat.certs;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +40,8 @@ public record KeyedCertificate(PrivateKey key, List<X509Certificate> chain) {
         return read;
     }
 
-    /// Writes both files. Each is replaced atomically, the key first. Neither is synced.
+    /// Writes both files, which are durable when it returns. Each is replaced atomically, the key
+    /// first, so a power cut never leaves the new certificate without its key.
     public void write(Path certificate, Path key) throws IOException {
         replace(key, PemKey.text("PRIVATE KEY", this.key.getEncoded()), true);
         replace(
@@ -61,9 +63,17 @@ public record KeyedCertificate(PrivateKey key, List<X509Certificate> chain) {
             if (!secret) {
                 Files.setPosixFilePermissions(made, PosixFilePermissions.fromString("rw-r--r--"));
             }
+            sync(made);
             Files.move(made, whole, StandardCopyOption.ATOMIC_MOVE);
+            sync(directory);
         } finally {
             Files.deleteIfExists(made);
+        }
+    }
+
+    private static void sync(Path path) throws IOException {
+        try (FileChannel channel = FileChannel.open(path)) {
+            channel.force(true);
         }
     }
 

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -41,7 +42,8 @@ final class OwnCertificates {
         this.authority = authority;
     }
 
-    /// Finds what an earlier start has made, and makes what is missing.
+    /// Finds what an earlier start has made, and makes what is missing. The authority exists once
+    /// its certificate does. A key without one is from a start that was cut off, and is replaced.
     ///
     /// @param data the directory of the store, which must be open
     /// @param hosts the names and addresses by which clients may call the server
@@ -63,6 +65,9 @@ final class OwnCertificates {
                         + " new; clients must then trust the new authority");
             }
         } else {
+            try (FileChannel parent = FileChannel.open(data)) {
+                parent.force(true); // The files are only as durable as the name of their directory.
+            }
             authority = Authority.create("Longboat authority", Instant.now());
             authority.own().write(certificate, key);
         }
