@@ -290,6 +290,9 @@ public final class Access implements AutoCloseable {
         } else {
             requireAdmin(by, "make this token");
         }
+        if (!isOn()) {
+            throw RefusedChangeException.invalid("there are no users yet, so nobody needs a token");
+        }
         StoredUser owner = tokens.owner(name);
         CreatedToken created = tokens.create(by.name(), owner, note, tokens.expires(ttlMillis), false);
         trail.note(by, "token", "made " + created.about().id() + " for " + name);

@@ -35,6 +35,8 @@ final class AccessTest extends AccessGround {
         assertThat(store.revision()).isEqualTo(1);
         assertThat(refused(() -> access.login("root", "correct horse", 0, HOST, Optional.empty())))
                 .isEqualTo(RefusedChangeException.Reason.INVALID);
+        assertThatThrownBy(() -> access.createToken(stranger(), Optional.empty(), "", 0))
+                .hasMessageContaining("there are no users yet");
     }
 
     @Test
