@@ -59,8 +59,8 @@ jmh: build ## the microbenchmarks; make jmh ARGS=TableBench
 sim: ## run the engine's seeded proofs at length; make sim COUNT=1000, make sim SEED=42
 	@SEED='$(SEED)' COUNT='$(COUNT)' BASE='$(BASE)' THREADS='$(THREADS)' TEST='$(TEST)' scripts/sim
 
-mutants: ## plant bugs in the engine and its disk, and print which proof finds each, and how fast
-	@TEST=MutantsTest scripts/sim
+mutants: ## plant bugs in the engine, its disk and its guards, and print which proof finds each, and how fast
+	@ROOM=access TEST=MutantsTest,AccessMutantsTest scripts/sim
 
 fuzz: ## coverage-guided fuzzing of every decoder, SECONDS=60 each; make fuzz TARGET=engine/ENTRY
 	@SECONDS_EACH='$(or $(SECONDS),60)' TARGET='$(TARGET)' scripts/fuzz

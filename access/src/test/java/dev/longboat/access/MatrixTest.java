@@ -104,8 +104,8 @@ final class MatrixTest {
                             use.method() + " (" + use.what() + ") by " + role + " was refused, but changed something");
                 }
             }
+            assertThat(wrong).isEmpty();
         }
-        assertThat(wrong).isEmpty();
         System.out.printf("%,d cases, %,d of them refused%n", cases, refused);
         assertThat(cases).isGreaterThan(5000);
         assertThat(refused).isBetween(cases / 4, cases * 3 / 4);

@@ -41,6 +41,14 @@ final class RightsTest {
     }
 
     @Test
+    void aRange_endsAtItsEnd_andIsNoPrefix() {
+        Rights rights = GrantedSpans.of(Right.READ, Span.range("b", "bm")).rights();
+        assertThat(rights.allow(Right.READ, KeyRange.prefix("b"))).isFalse();
+        assertThat(rights.allow(Right.READ, Key.of("bm"))).isFalse();
+        assertThat(rights.allow(Right.READ, Key.of("bl"))).isTrue();
+    }
+
+    @Test
     void higherRights_helpToCoverARange() {
         Rights rights = GrantedSpans.of(Right.READ, Span.range("a", "b"))
                 .and(Right.ADMIN, Span.range("b", "c"))

@@ -1,7 +1,10 @@
 package dev.longboat.engine;
 
-/// Mistakes in the code of the store, each with the proof that must find it. Immutable.
+import dev.longboat.testkit.MutantLoader;
+import dev.longboat.testkit.Mutation;
+import java.util.Set;
 
+/// Mistakes in the code of the store, each with the proof that must find it. Immutable.
 enum Mutant {
     ENTRY_IS_APPLIED_BEFORE_ITS_SYNC(
             StoreProof.CRASHES, Mutation.dropped("engine.SoloReplicator", "commit", "EntryLog.sync")),
@@ -153,6 +156,12 @@ enum Mutant {
 
     /// Runs the proof on code that has this mistake.
     void prove() throws ReflectiveOperationException {
-        new MutantLoader(mutation).task(proof).run();
+        loader(mutation).task(proof).run();
+    }
+
+    /// Returns a loader of the rooms of the store, with these mistakes in them.
+    static MutantLoader loader(Mutation... mutations) {
+        Set<String> rooms = Set.of("journal", "table", "api", "rows", "manifest", "backup", "engine");
+        return new MutantLoader(rooms, MutantParts.class, mutations);
     }
 }

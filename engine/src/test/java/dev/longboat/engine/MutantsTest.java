@@ -1,10 +1,8 @@
 package dev.longboat.engine;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
+import static dev.longboat.testkit.Mutants.verdict;
 
-import java.util.concurrent.CompletionException;
-import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import dev.longboat.testkit.MutantLoader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -16,18 +14,18 @@ final class MutantsTest {
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
     void plantedBug_isFound(StoreBug bug) {
-        kills(bug, StoreProof.CRASHES, () -> StoreCrashTest.cutSeeds(bug, 6));
+        System.out.println(verdict(bug, StoreProof.CRASHES, () -> StoreCrashTest.cutSeeds(bug, 6)));
     }
 
     @ParameterizedTest
     @EnumSource
     void mutant_isFound(Mutant mutant) {
-        kills(mutant, mutant.proof(), mutant::prove);
+        System.out.println(verdict(mutant, mutant.proof(), mutant::prove));
     }
 
     @Test
     void houseWithoutMistake_isProved() throws ReflectiveOperationException {
-        MutantLoader loader = new MutantLoader();
+        MutantLoader loader = Mutant.loader();
         loader.task(StoreProof.LINKS).run();
         loader.task(StoreProof.MODEL).run();
         loader.task(StoreProof.MERGES).run();
@@ -35,17 +33,5 @@ final class MutantsTest {
         loader.task(StoreProof.WATCHES).run();
         loader.task(StoreProof.LEASES).run();
         loader.task(StoreProof.COMPRESSION).run();
-    }
-
-    private static void kills(Enum<?> mistake, StoreProof proof, ThrowingCallable proving) {
-        long start = System.nanoTime();
-        Throwable death = catchThrowable(proving);
-        long millis = (System.nanoTime() - start) / 1_000_000;
-        assertThat(death).describedAs("what %s made of %s", proof, mistake).isNotNull();
-        System.out.printf(
-                "%-44s killed by %-11s in %,6d ms: %.120s%n",
-                mistake, proof, millis, String.valueOf(death.getMessage()).replace('\n', ' '));
-        assertThat(death instanceof CompletionException ? death.getCause() : death)
-                .isInstanceOf(AssertionError.class);
     }
 }

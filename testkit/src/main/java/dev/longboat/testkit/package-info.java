@@ -9,7 +9,8 @@
 /// failing case short. [GoldenScripts] and [GoldenText] compare output with committed files. A
 /// [History] records the calls of clients and the answers. [Linearizability] decides whether a
 /// single copy that does one call at a time could have given these answers. A [SequentialModel]
-/// describes such a copy: one key, or a whole store.
+/// describes such a copy: one key, or a whole store. A [MutantLoader] plants a [Mutation] in
+/// compiled code, and [Mutants] checks that a proof finds it.
 ///
 /// **Files.** Only those of tests: `src/test/resources/seeds/<test>.txt`, golden scripts and texts.
 ///

@@ -1,41 +1,39 @@
-package dev.longboat.engine;
+package dev.longboat.testkit;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.constant.ClassDesc;
 import java.lang.reflect.Field;
 import java.util.List;
 import java.util.Set;
 
-/// Loads the classes of the journal, the tables and the engine again, with their tests, and makes
-/// mistakes in them. The classes of the disk and the testkit stay those of the running test. Safe
-/// for concurrent use.
-final class MutantLoader extends ClassLoader {
-    private static final Set<String> ROOMS = Set.of(
-            "dev.longboat.journal.",
-            "dev.longboat.table.",
-            "dev.longboat.api.",
-            "dev.longboat.rows.",
-            "dev.longboat.manifest.",
-            "dev.longboat.backup.",
-            "dev.longboat.engine.");
-
+/// Loads the classes of some rooms again, with their tests, and makes mistakes in them. All other
+/// classes stay those of the running test. Safe for concurrent use.
+public final class MutantLoader extends ClassLoader {
+    private final Set<String> rooms;
+    private final ClassDesc parts;
     private final List<Mutation> mutations;
 
-    MutantLoader(Mutation... mutations) {
-        super(MutantLoader.class.getClassLoader());
+    /// Makes a loader for the rooms with these names.
+    ///
+    /// @param parts has the wrong methods that [Mutation#replaced] calls
+    public MutantLoader(Set<String> rooms, Class<?> parts, Mutation... mutations) {
+        super(parts.getClassLoader());
+        this.rooms = Set.copyOf(rooms);
+        this.parts = ClassDesc.of(parts.getName());
         this.mutations = List.of(mutations);
     }
 
     /// Returns a proof that runs on the mutated classes.
-    Runnable task(StoreProof proof) throws ReflectiveOperationException {
-        Field constant = loadClass(StoreProof.class.getName()).getDeclaredField(proof.name());
+    public <P extends Enum<P> & Runnable> Runnable task(P proof) throws ReflectiveOperationException {
+        Field constant = loadClass(proof.getDeclaringClass().getName()).getDeclaredField(proof.name());
         constant.setAccessible(true);
         return (Runnable) constant.get(null);
     }
 
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-        if (ROOMS.stream().noneMatch(name::startsWith)) {
+        if (rooms.stream().noneMatch(room -> name.startsWith("dev.longboat." + room + "."))) {
             return super.loadClass(name, resolve);
         }
         synchronized (getClassLoadingLock(name)) {
@@ -56,7 +54,7 @@ final class MutantLoader extends ClassLoader {
         }
         for (Mutation mutation : mutations) {
             if (mutation.className().equals(name)) {
-                bytes = mutation.apply(bytes);
+                bytes = mutation.apply(bytes, parts);
             }
         }
         return defineClass(name, bytes, 0, bytes.length);

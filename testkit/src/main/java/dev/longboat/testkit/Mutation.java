@@ -1,4 +1,4 @@
-package dev.longboat.engine;
+package dev.longboat.testkit;
 
 import com.google.errorprone.annotations.Immutable;
 import java.lang.classfile.ClassFile;
@@ -24,13 +24,13 @@ import java.util.List;
 /// @param call the call in this method that it concerns: `Manifest.sync`
 /// @param kind what happens to the call
 @Immutable
-record Mutation(String type, String method, String call, Kind kind) {
+public record Mutation(String type, String method, String call, Kind kind) {
     /// What happens to a call.
-    enum Kind {
+    public enum Kind {
         /// The call is not made. If it has a result, that is zero or null.
         DROPPED,
 
-        /// A static method of [MutantParts] with the same name is called instead. It gets the
+        /// A static method of the wrong parts with the same name is called instead. It gets the
         /// object and the arguments.
         REPLACED,
 
@@ -38,17 +38,18 @@ record Mutation(String type, String method, String call, Kind kind) {
         NOT_LOOKED_AT
     }
 
-    private static final ClassDesc PARTS = ClassDesc.of("dev.longboat.engine.MutantParts");
-
-    static Mutation dropped(String type, String method, String call) {
+    /// Returns the mistake of leaving a call out.
+    public static Mutation dropped(String type, String method, String call) {
         return new Mutation(type, method, call, Kind.DROPPED);
     }
 
-    static Mutation replaced(String type, String method, String call) {
+    /// Returns the mistake of calling a wrong method.
+    public static Mutation replaced(String type, String method, String call) {
         return new Mutation(type, method, call, Kind.REPLACED);
     }
 
-    static Mutation notLookedAt(String type, String method, String call) {
+    /// Returns the mistake of ignoring what a call answers.
+    public static Mutation notLookedAt(String type, String method, String call) {
         return new Mutation(type, method, call, Kind.NOT_LOOKED_AT);
     }
 
@@ -60,8 +61,8 @@ record Mutation(String type, String method, String call, Kind kind) {
     ///
     /// @throws IllegalStateException when there is no such call, so that the mutation is out of
     ///     date
-    byte[] apply(byte[] classFile) {
-        Rewriting rewriting = new Rewriting();
+    byte[] apply(byte[] classFile, ClassDesc parts) {
+        Rewriting rewriting = new Rewriting(parts);
         ClassFile context = ClassFile.of();
         byte[] mutant = context.transformClass(
                 context.parse(classFile),
@@ -75,8 +76,13 @@ record Mutation(String type, String method, String call, Kind kind) {
 
     /// Rewrites the calls in one method. Confined to the test's thread.
     private final class Rewriting implements CodeTransform {
+        private final ClassDesc parts;
         private int places;
         private boolean branchIsNext;
+
+        Rewriting(ClassDesc parts) {
+            this.parts = parts;
+        }
 
         @Override
         public void accept(CodeBuilder code, CodeElement element) {
@@ -126,7 +132,7 @@ record Mutation(String type, String method, String call, Kind kind) {
                     MethodTypeDesc wanted = isStatic
                             ? type
                             : type.insertParameterTypes(0, invoke.owner().asSymbol());
-                    code.invokestatic(PARTS, invoke.name().stringValue(), wanted);
+                    code.invokestatic(parts, invoke.name().stringValue(), wanted);
                 }
                 case NOT_LOOKED_AT -> {
                     code.with(invoke);
