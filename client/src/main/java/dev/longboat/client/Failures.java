@@ -75,18 +75,16 @@ final class Failures {
         if (unsafe.isPresent()) { // No call begins before the connection is safe.
             return of(Code.UNAVAILABLE, channel.authority() + ": " + unsafe.get(), rich, effect, false, thrown);
         }
-        String message = message(status.getCode(), rich, thrown);
+        Code code = status.getCode();
+        String message = message(code, rich, thrown);
         if (!serverSpoke && message.startsWith("HTTP status code ")) { // The headers and the page follow.
             message = "a web server answered, with "
                     + message.lines().findFirst().orElseThrow() + "; is this the port of the console, or of a proxy?";
+            if (code == Code.PERMISSION_DENIED || code == Code.UNAUTHENTICATED) {
+                code = Code.FAILED_PRECONDITION; // The address is wrong, not the user or the rights.
+            }
         }
-        return of(
-                status.getCode(),
-                serverSpoke ? message : channel.authority() + ": " + message,
-                rich,
-                effect,
-                sent,
-                thrown);
+        return of(code, serverSpoke ? message : channel.authority() + ": " + message, rich, effect, sent, thrown);
     }
 
     /// Returns the exception for an operation that the server refused within a session.

@@ -76,6 +76,7 @@ final class EncryptionTest {
                 ManagedChannelBuilder.forTarget("localhost:8080").usePlaintext().build();
         try {
             assertThat(Failures.of(answer.asRuntimeException(), Effect.WRITE, true, channel))
+                    .isInstanceOf(LongboatException.InvalidRequest.class)
                     .hasMessageContainingAll("HTTP status code 403", "console")
                     .hasMessageNotContaining("\n");
         } finally {
