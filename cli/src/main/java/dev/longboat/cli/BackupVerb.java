@@ -50,7 +50,7 @@ final class BackupVerb implements Verb {
                 return receiving;
             });
             BackupCatalogue catalogue = directory.received().orElseThrow();
-            Facts facts = new Facts()
+            Facts facts = Facts.listingDamage()
                     .text("store_id", catalogue.store().toString().replace("-", ""))
                     .number("revision", catalogue.revision())
                     .text("taken", Instant.ofEpochMilli(catalogue.takenMillis()).toString())

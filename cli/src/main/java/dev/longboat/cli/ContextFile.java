@@ -81,7 +81,7 @@ record ContextFile(String current, List<LoginContext> contexts) {
             ServerUrl url = ServerUrl.parse(URL, fields.getOrDefault(URL, ""));
             return new LoginContext(
                     name,
-                    url.server(),
+                    url.servers(),
                     fields.getOrDefault(AUTHORITY, ""),
                     url.user(),
                     new Login(
@@ -109,7 +109,7 @@ record ContextFile(String current, List<LoginContext> contexts) {
             for (LoginContext context : contexts) {
                 yaml.writeName(context.name());
                 yaml.writeStartObject();
-                yaml.writeStringProperty(URL, new ServerUrl(context.user(), context.server()).toString());
+                yaml.writeStringProperty(URL, new ServerUrl(context.user(), context.servers()).toString());
                 yaml.writeStringProperty(AUTHORITY, context.authority());
                 yaml.writeStringProperty(TOKEN, context.token());
                 yaml.writeStringProperty(TOKEN_ID, context.login().id());

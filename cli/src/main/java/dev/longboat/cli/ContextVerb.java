@@ -63,7 +63,7 @@ final class ContextVerb implements LocalVerb {
             Object expires = each.token().isEmpty()
                     ? ""
                     : Instant.ofEpochMilli(each.login().expiresMillis());
-            rows.row(each.name(), contexts.isCurrent(each), each.server().toString(), each.user(), expires);
+            rows.row(each.name(), contexts.isCurrent(each), each.servers().toString(), each.user(), expires);
         }
         call.report().records(new Facts(), rows);
     }

@@ -95,16 +95,17 @@ final class Contexts {
     /// Returns the context of a user at a server.
     Optional<LoginContext> of(Endpoint server, String user) {
         return all.values().stream()
-                .filter(context ->
-                        context.server().equals(server) && context.user().equals(user))
+                .filter(context -> context.isFor(server) && context.user().equals(user))
                 .findFirst();
     }
 
     /// Returns the authority that a server must have: that of the chosen context, or of another one
-    /// with the same server. Empty if none is known.
-    String authority(Optional<LoginContext> chosen, Endpoint server) {
-        return Stream.concat(chosen.stream(), all.values().stream())
-                .filter(context -> context.server().equals(server))
+    /// with the same server. A server without one must have that of the others in its list, so that
+    /// their failure never leads to plaintext. Empty if none is known.
+    String authority(Optional<LoginContext> chosen, Endpoint server, Servers list) {
+        return Stream.concat(Stream.of(server), list.all().stream())
+                .flatMap(each ->
+                        Stream.concat(chosen.stream(), all.values().stream()).filter(context -> context.isFor(each)))
                 .map(LoginContext::authority)
                 .filter(authority -> !authority.isEmpty())
                 .findFirst()

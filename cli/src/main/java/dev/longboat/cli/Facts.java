@@ -9,6 +9,18 @@ import java.util.List;
 /// The result of an administrative verb: named facts, in order. Confined to the main thread.
 final class Facts {
     private final List<StatFields.Field> fields = new ArrayList<>();
+    private boolean listsDamage;
+
+    /// Returns facts of a verb that looks for damage. Programs get a list of it, even an empty one.
+    static Facts listingDamage() {
+        Facts facts = new Facts();
+        facts.listsDamage = true;
+        return facts;
+    }
+
+    boolean listsDamage() {
+        return listsDamage;
+    }
 
     Facts text(String name, String value) {
         fields.add(StatFields.text(name, value));

@@ -4,7 +4,6 @@ import dev.longboat.certs.Certificates;
 import dev.longboat.client.Endpoint;
 import java.io.Console;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
@@ -34,8 +33,10 @@ final class FirstTrust {
     /// the user has confirmed it. Empty if the server speaks plaintext, and is on this machine or
     /// the user has agreed.
     ///
+    /// @param servers all that will get the token of this login
     /// @throws IOException if the server cannot be reached
-    String authority(Call call, Endpoint server, Duration patience) throws IOException {
+    String authority(Call call, Servers servers, Duration patience) throws IOException {
+        Endpoint server = call.target().server();
         String expected = fingerprint == null ? "" : normal(fingerprint);
         List<X509Certificate> chain = ServerChain.of(server, patience);
         if (chain.isEmpty()) {
@@ -43,8 +44,8 @@ final class FirstTrust {
                 throw new UsageException(
                         "%s speaks plaintext, so it has no authority with this fingerprint; nothing was sent", server);
             }
-            if (!InetAddress.getByName(server.host()).isLoopbackAddress()) {
-                call.say("%s speaks plaintext: others on the network can read the password", server);
+            if (!servers.areLoopback()) {
+                call.say("%s speaks plaintext: others on the network can read the password", servers);
                 confirm(call, console(call), call.here().words().told("Send it anyway? (yes/no) "));
             }
             return "";

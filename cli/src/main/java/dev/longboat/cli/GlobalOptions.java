@@ -47,7 +47,8 @@ final class GlobalOptions {
             names = "--url",
             paramLabel = "URL",
             scope = ScopeType.INHERIT,
-            description = "The server, and who you are there: longboat://[USER@]HOST[:PORT]. Environment: LONGBOAT_URL;"
+            description = "The server, and who you are there: longboat://[USER@]HOST[:PORT]. Of several hosts with"
+                    + " commas between them, the first that can be reached is used. Environment: LONGBOAT_URL;"
                     + " LONGBOAT_CA, LONGBOAT_CERT and LONGBOAT_KEY name PEM files for TLS.")
     private @Nullable String url;
 
@@ -124,7 +125,7 @@ final class GlobalOptions {
         return Optional.ofNullable(context);
     }
 
-    /// Returns the server, and who the user is there. A context's token is only for the server of
+    /// Returns the server, and who the user is there. A context's token is only for the servers of
     /// that context, so that no other server ever gets it.
     Target target() {
         if (context != null && isNamed()) {
@@ -132,17 +133,18 @@ final class GlobalOptions {
                     "--context already says which server; leave --url, --endpoint, --host and --port out");
         }
         Contexts contexts = Contexts.of(env);
-        Optional<LoginContext> chosen = context != null ? Optional.of(contexts.named(context)) : named(contexts, url());
-        Endpoint server = server(chosen);
-        String authority = authority(contexts, chosen, server);
+        Servers servers = context != null ? contexts.named(context).servers() : servers(contexts);
+        Endpoint server = servers.firstReachable(clientOptions().deadline());
+        Optional<LoginContext> chosen = chosen(contexts, url(), server);
+        String authority = authority(contexts, chosen, server, servers);
+        boolean certified = env("LONGBOAT_CERT") != null;
         if (variablesSayWho()) {
             String token = env("LONGBOAT_TOKEN");
-            return new Target(server, authority, token == null ? "" : token(token), Optional.empty());
+            return new Target(server, authority, token == null ? "" : token(token), certified, Optional.empty());
         }
-        return chosen.filter(
-                        known -> known.server().equals(server) && !known.token().isEmpty())
-                .map(known -> new Target(server, authority, known.token(), Optional.of(known)))
-                .orElseGet(() -> new Target(server, authority, "", Optional.empty()));
+        Optional<LoginContext> login =
+                chosen.filter(known -> known.isFor(server) && !known.token().isEmpty());
+        return new Target(server, authority, login.map(LoginContext::token).orElse(""), certified, login);
     }
 
     /// Returns whether a token or a certificate of the environment says who the user is, instead of
@@ -160,13 +162,18 @@ final class GlobalOptions {
             throw new UsageException("the URL already says which server; leave the options for it out");
         }
         Contexts contexts = Contexts.of(env);
-        Optional<LoginContext> chosen = context != null ? contexts.find(context) : named(contexts, given.or(this::url));
-        Endpoint server = given.map(ServerUrl::server).orElseGet(() -> isNamed() ? endpoint() : server(chosen));
-        return new Target(
-                server,
-                authority(contexts, chosen, server),
-                "",
-                chosen.filter(known -> known.server().equals(server)));
+        Servers servers = loginServers(contexts, given);
+        Endpoint server = servers.firstReachable(clientOptions().deadline());
+        Optional<LoginContext> chosen = chosen(contexts, given.or(this::url), server);
+        String authority = authority(contexts, chosen, server, servers);
+        return new Target(server, authority, "", false, chosen.filter(known -> known.isFor(server)));
+    }
+
+    /// Returns all servers for which a login counts.
+    ///
+    /// @param given the URL that the verb itself names
+    Servers loginServers(Contexts contexts, Optional<ServerUrl> given) {
+        return given.map(ServerUrl::servers).orElseGet(() -> servers(contexts));
     }
 
     /// Returns the URL that the option or the variable gives, unless something else has precedence.
@@ -178,18 +185,22 @@ final class GlobalOptions {
         return variable == null ? Optional.empty() : Optional.of(ServerUrl.parse("LONGBOAT_URL", variable));
     }
 
-    /// Returns the context of the user that a URL names, else the one in use.
-    private static Optional<LoginContext> named(Contexts contexts, Optional<ServerUrl> url) {
-        return url.filter(it -> !it.user().isEmpty())
-                .map(it -> contexts.of(it.server(), it.user()))
-                .orElseGet(contexts::current);
+    /// Returns the context of the user that a URL names, unless `--context` names another.
+    private Optional<LoginContext> chosen(Contexts contexts, Optional<ServerUrl> url, Endpoint server) {
+        return url.filter(it -> context == null && !it.user().isEmpty())
+                .map(it -> contexts.of(server, it.user()))
+                .orElseGet(() -> inUse(contexts));
+    }
+
+    private Optional<LoginContext> inUse(Contexts contexts) {
+        return context != null ? contexts.find(context) : contexts.current();
     }
 
     /// Returns the authority that a server must have, in the PEM form; empty for plaintext.
-    private String authority(Contexts contexts, Optional<LoginContext> chosen, Endpoint server) {
+    private String authority(Contexts contexts, Optional<LoginContext> chosen, Endpoint server, Servers list) {
         String file = env("LONGBOAT_CA");
         if (file == null) {
-            return contexts.authority(chosen, server);
+            return contexts.authority(chosen, server, list);
         }
         try {
             return String.join(
@@ -202,15 +213,15 @@ final class GlobalOptions {
         }
     }
 
-    /// Returns the server of a context, unless something with precedence names another.
-    private Endpoint server(Optional<LoginContext> chosen) {
+    /// Returns the servers of the context, unless something with precedence names others.
+    private Servers servers(Contexts contexts) {
         boolean fromVariables = env("LB_ENDPOINT") != null
                 || env("LB_HOST") != null
                 || env("LB_PORT") != null
                 || env("LONGBOAT_URL") != null;
         return isNamed() || (context == null && fromVariables)
-                ? endpoint()
-                : chosen.map(LoginContext::server).orElseGet(this::endpoint);
+                ? namedServers()
+                : inUse(contexts).map(LoginContext::servers).orElseGet(this::namedServers);
     }
 
     /// Returns whether options name the server.
@@ -226,15 +237,15 @@ final class GlobalOptions {
         return token;
     }
 
-    /// Returns the address of the server that options or variables name.
-    Endpoint endpoint() {
+    /// Returns the servers that options or variables name.
+    private Servers namedServers() {
         if (url != null && (endpoint != null || host != null || port != null)) {
             throw new UsageException("--url already says what --endpoint, --host and --port would");
         }
-        Optional<ServerUrl> named = url();
-        if (named.isPresent()) {
-            return named.get().server();
-        }
+        return url().map(ServerUrl::servers).orElseGet(() -> Servers.of(endpoint()));
+    }
+
+    private Endpoint endpoint() {
         if (endpoint != null && (host != null || port != null)) {
             throw new UsageException("--endpoint already says what --host and --port would");
         }

@@ -56,4 +56,25 @@ final class GrantedKeys {
     static String right(Grant grant) {
         return grant.right().name().toLowerCase(Locale.ROOT);
     }
+
+    /// Returns a grant as the option that gives it: `--read prefix:app/`.
+    static String option(Grant grant) {
+        return "--" + right(grant) + " " + shown(grant.keys());
+    }
+
+    /// Returns whether two grants give the same right on the same keys. Their words may differ: a
+    /// server that was given `range:a..b` calls it `prefix:a`.
+    static boolean areSame(Grant one, Grant other) {
+        return one.right() == other.right() && stored(one.keys()).equals(stored(other.keys()));
+    }
+
+    private static dev.longboat.api.KeyRange stored(KeyRange keys) {
+        return switch (keys) {
+            case KeyRange.Prefix(Key prefix) -> dev.longboat.api.KeyRange.prefix(prefix.bytes());
+            case KeyRange.Between(Key from, Key to) ->
+                to.size() == 0
+                        ? dev.longboat.api.KeyRange.from(from.bytes())
+                        : dev.longboat.api.KeyRange.between(from.bytes(), to.bytes());
+        };
+    }
 }

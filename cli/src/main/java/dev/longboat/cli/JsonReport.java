@@ -97,9 +97,12 @@ final class JsonReport implements Report {
         document(json -> fields(json, StatFields.of(stat, zone)));
     }
 
-    /// Damage is always written as a list, even if there is none.
     @Override
     public void facts(Facts facts) throws IOException {
+        if (!facts.listsDamage()) {
+            document(json -> fields(json, facts.fields()));
+            return;
+        }
         document(json -> {
             fields(
                     json,

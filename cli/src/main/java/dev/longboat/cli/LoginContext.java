@@ -6,12 +6,12 @@ import dev.longboat.client.Login;
 /// A server, and who the user is there. Immutable.
 ///
 /// @param name      the name that the user gave it, such as `production`
-/// @param server    the address of the server
+/// @param servers   the addresses that the login named
 /// @param authority the PEM certificate of the authority that must have signed the server's;
 ///     empty for plaintext
 /// @param user      the name of the user at the server
 /// @param login     the last login; [#ENDED] after a logout
-record LoginContext(String name, Endpoint server, String authority, String user, Login login) {
+record LoginContext(String name, Servers servers, String authority, String user, Login login) {
     static final Login ENDED = new Login("", "", 0);
 
     /// The token of the login; empty after a logout.
@@ -19,8 +19,13 @@ record LoginContext(String name, Endpoint server, String authority, String user,
         return login.token();
     }
 
+    /// Returns whether the login named this server.
+    boolean isFor(Endpoint server) {
+        return servers.all().contains(server);
+    }
+
     LoginContext loggedOut() {
-        return new LoginContext(name, server, authority, user, ENDED);
+        return new LoginContext(name, servers, authority, user, ENDED);
     }
 
     /// Returns the context as text, without its token.

@@ -74,12 +74,12 @@ final class LoginVerb implements Verb {
     }
 
     /// Returns the options of a client that speaks only with the right server.
-    private ClientOptions trusting(Call call) throws IOException {
+    private ClientOptions trusting(Call call, Servers servers) throws IOException {
         ClientOptions options = call.options().clientOptions(call.target());
         if (!firstTrust.isGiven() && !options.tls().authorities().isEmpty()) {
             return options;
         }
-        String authority = firstTrust.authority(call, call.target().server(), options.deadline());
+        String authority = firstTrust.authority(call, servers, options.deadline());
         return options.withTrust(authority.getBytes(StandardCharsets.US_ASCII));
     }
 
@@ -88,10 +88,11 @@ final class LoginVerb implements Verb {
         Duration lasting = ttl == null ? Duration.ZERO : TimeoutConverter.time("--ttl", ttl);
         Contexts contexts = Contexts.of(call.here().env());
         Endpoint server = call.target().server();
+        Servers servers = call.options().loginServers(contexts, given());
         String name = name(call);
         ClientOptions options;
         try {
-            options = trusting(call);
+            options = trusting(call, servers);
         } catch (UnknownHostException _) {
             call.say(
                     "this machine does not know the name %s; write an address of the server in its place",
@@ -112,8 +113,8 @@ final class LoginVerb implements Verb {
         String context = call.options()
                 .context()
                 .or(() -> contexts.of(server, name).map(LoginContext::name))
-                .orElse(name + "@" + server);
-        contexts.put(new LoginContext(context, server, options.tls().authorities(), name, login));
+                .orElse(name + "@" + servers);
+        contexts.put(new LoginContext(context, servers, options.tls().authorities(), name, login));
         contexts.use(context);
         contexts.save();
         call.report()

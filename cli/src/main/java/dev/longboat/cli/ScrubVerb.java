@@ -43,7 +43,7 @@ final class ScrubVerb implements Verb {
         }
         ScrubReport.Action wanted = ScrubReport.Action.valueOf(action.name().toUpperCase(Locale.ROOT));
         ScrubReport report = call.client().scrub(wanted, rate);
-        Facts facts = new Facts()
+        Facts facts = Facts.listingDamage()
                 .said("state", state(report.state()))
                 .number("passes", report.passes())
                 .text("file", report.file())

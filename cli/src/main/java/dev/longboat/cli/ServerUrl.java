@@ -1,12 +1,10 @@
 package dev.longboat.cli;
 
-import dev.longboat.client.Endpoint;
-
-/// A server and perhaps a user, written as `longboat://[USER@]HOST[:PORT]`. Immutable.
+/// Servers and perhaps a user, written as `longboat://[USER@]HOST[:PORT],…`. Immutable.
 ///
-/// @param user   the name of the user; empty for none
-/// @param server the address of the server
-record ServerUrl(String user, Endpoint server) {
+/// @param user    the name of the user; empty for none
+/// @param servers the addresses to try
+record ServerUrl(String user, Servers servers) {
     private static final String SCHEME = "longboat://";
 
     /// Returns whether a text is meant as a URL.
@@ -23,7 +21,7 @@ record ServerUrl(String user, Endpoint server) {
         String bare = rest.endsWith("/") ? rest.substring(0, rest.length() - 1) : rest;
         int at = bare.lastIndexOf('@');
         try {
-            return new ServerUrl(at < 0 ? "" : bare.substring(0, at), Endpoint.parse(bare.substring(at + 1)));
+            return new ServerUrl(at < 0 ? "" : bare.substring(0, at), Servers.parse(bare.substring(at + 1)));
         } catch (IllegalArgumentException _) {
             throw new UsageException("%s: a server is longboat://[USER@]HOST[:PORT], and not '%s'", place, text);
         }
@@ -31,6 +29,6 @@ record ServerUrl(String user, Endpoint server) {
 
     @Override
     public String toString() {
-        return SCHEME + (user.isEmpty() ? "" : user + "@") + server;
+        return SCHEME + (user.isEmpty() ? "" : user + "@") + servers;
     }
 }

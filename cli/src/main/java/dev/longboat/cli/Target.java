@@ -11,10 +11,12 @@ import java.util.Optional;
 /// @param authority the authority that the server must have, a certificate in the PEM form; empty
 ///     for plaintext
 /// @param token     the token that is sent with each call; empty for none
+/// @param certified whether the client has a certificate of its own
 /// @param context   the context from which the token comes; empty if it does not come from one
-record Target(Endpoint server, String authority, String token, Optional<LoginContext> context) {
+record Target(Endpoint server, String authority, String token, boolean certified, Optional<LoginContext> context) {
     /// Stands for no server. Runs that use only this machine have it.
-    static final Target NONE = new Target(new Endpoint("localhost", Endpoint.PORT_DEFAULT), "", "", Optional.empty());
+    static final Target NONE =
+            new Target(new Endpoint("localhost", Endpoint.PORT_DEFAULT), "", "", false, Optional.empty());
 
     /// Returns these options for a client that trusts no other server, and says who the user is.
     ClientOptions known(ClientOptions options) {
@@ -24,6 +26,10 @@ record Target(Endpoint server, String authority, String token, Optional<LoginCon
 
     /// Returns what to say when the server does not know who the user is.
     Phrase unknownUser() {
+        if (token.isEmpty() && certified) { // TLS silently leaves out a certificate of a foreign authority.
+            return Phrase.of(
+                    "LONGBOAT_CERT does not log you in; it must be a valid certificate from an authority of this server");
+        }
         if (token.isEmpty()) {
             return Phrase.of("log in first: lbclient login USER; programs set LONGBOAT_TOKEN");
         }

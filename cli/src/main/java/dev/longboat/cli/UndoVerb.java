@@ -3,6 +3,7 @@ package dev.longboat.cli;
 import dev.longboat.client.Undone;
 import java.io.IOException;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Parameters;
 
 /// Implements `lbclient undo`. Confined to the main thread.
@@ -20,7 +21,19 @@ import picocli.CommandLine.Parameters;
             "  lbclient timeline --large  (which revisions changed many keys)"
         })
 final class UndoVerb implements Verb {
-    @Parameters(index = "0", paramLabel = "REVISION", description = "The revision whose changes are taken back.")
+    /// Reads `33`, or `r33` as the console writes it. Immutable.
+    static final class Revision implements ITypeConverter<Long> {
+        @Override
+        public Long convert(String text) {
+            return Long.valueOf(text.startsWith("r") ? text.substring(1) : text);
+        }
+    }
+
+    @Parameters(
+            index = "0",
+            paramLabel = "REVISION",
+            converter = Revision.class,
+            description = "The revision whose changes are taken back.")
     private long revision;
 
     @Override

@@ -5,8 +5,10 @@ import dev.longboat.client.User;
 import dev.longboat.client.WhoAmI;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,7 +29,8 @@ import picocli.CommandLine.Parameters;
             "  lbclient user add root --roles root    (asks for the password)",
             "  lbclient user add app --roles app --no-password",
             "  lbclient user set ada --roles ops,app  (all the roles that ada has from now on)",
-            "  lbclient user set ada --new-password",
+            "  lbclient user grant-role ada audit",
+            "  lbclient user passwd ada",
             "  lbclient user set ada --end-certificates",
             "  lbclient user remove ada",
             "  lbclient user list"
@@ -37,15 +40,31 @@ final class UserVerb implements Verb {
     enum Action {
         add,
         set,
+        passwd,
+        grant_role,
+        revoke_role,
+        get,
+        list,
         remove,
-        list
+        delete;
+
+        @Override
+        public String toString() {
+            return name().replace('_', '-');
+        }
     }
 
-    @Parameters(index = "0", paramLabel = "ACTION", description = "add, set, remove or list.")
+    @Parameters(
+            index = "0",
+            paramLabel = "ACTION",
+            description = "add, set, passwd, grant-role, revoke-role, get, list, or remove (also delete).")
     private Action action = Action.list;
 
     @Parameters(index = "1", arity = "0..1", paramLabel = "NAME", description = "The name of the user.")
     private @Nullable String name;
+
+    @Parameters(index = "2", arity = "0..1", paramLabel = "ROLE", description = "The role to grant or revoke.")
+    private @Nullable String role;
 
     @Option(
             names = "--roles",
@@ -70,19 +89,24 @@ final class UserVerb implements Verb {
     @Override
     public ExitCode run(Call call) throws IOException {
         AccessCalls access = call.client().access();
-        if (action == Action.list) {
-            list(call, access);
-            return ExitCode.OK;
+        if (role != null && action != Action.grant_role && action != Action.revoke_role) {
+            throw new UsageException("%s takes no %s", action, role);
         }
+        return switch (action) {
+            case add -> add(call, access, name());
+            case set, passwd -> set(call, access, name());
+            case grant_role, revoke_role -> changeRole(call, access, name());
+            case get -> get(call, access, name());
+            case list -> list(call, access);
+            case remove, delete -> access.deleteUser(name()) ? ExitCode.OK : missing(call, name());
+        };
+    }
+
+    private String name() {
         if (name == null) {
             throw new UsageException("missing: %s", "NAME");
         }
-        return switch (action) {
-            case add -> add(call, access, name);
-            case set -> set(call, access, name);
-            case remove -> access.deleteUser(name) ? ExitCode.OK : missing(call, name);
-            case list -> ExitCode.OK;
-        };
+        return name;
     }
 
     private ExitCode add(Call call, AccessCalls access, String user) throws IOException {
@@ -103,7 +127,7 @@ final class UserVerb implements Verb {
     }
 
     private ExitCode set(Call call, AccessCalls access, String user) throws IOException {
-        boolean changesPassword = newPassword || password.isGiven();
+        boolean changesPassword = action == Action.passwd || newPassword || password.isGiven();
         boolean changesUser = roles != null || changesPassword;
         if (noPassword || !(changesUser || endCertificates)) {
             throw new UsageException(
@@ -125,11 +149,33 @@ final class UserVerb implements Verb {
         return ExitCode.OK;
     }
 
+    private ExitCode changeRole(Call call, AccessCalls access, String user) {
+        if (role == null) {
+            throw new UsageException("missing: %s", "ROLE");
+        }
+        Optional<User> found = find(access, user);
+        if (found.isEmpty()) {
+            return missing(call, user);
+        }
+        Set<String> held = new LinkedHashSet<>(found.get().roles());
+        if (action == Action.grant_role) {
+            held.add(role);
+        } else if (!held.remove(role)) {
+            call.say("the user %s does not have the role %s", user, role);
+            return ExitCode.NOT_FOUND;
+        }
+        access.putUser(user, Optional.empty(), Optional.of(List.copyOf(held)));
+        return ExitCode.OK;
+    }
+
+    private static Optional<User> find(AccessCalls access, String user) {
+        return access.users().stream().filter(each -> each.name().equals(user)).findFirst();
+    }
+
     /// Returns whether there is such a user. Users who may not list the others know at least that
     /// they exist themselves.
     private static boolean exists(AccessCalls access, WhoAmI caller, String user) {
-        return caller.user().equals(user)
-                || access.users().stream().anyMatch(each -> each.name().equals(user));
+        return caller.user().equals(user) || find(access, user).isPresent();
     }
 
     private static ExitCode missing(Call call, String user) {
@@ -140,18 +186,28 @@ final class UserVerb implements Verb {
     private static List<String> names(String joined) {
         return Arrays.stream(joined.split(","))
                 .map(String::strip)
-                .filter(role -> !role.isEmpty())
+                .filter(each -> !each.isEmpty())
                 .toList();
     }
 
-    private void list(Call call, AccessCalls access) throws IOException {
+    private static ExitCode get(Call call, AccessCalls access, String user) throws IOException {
+        Optional<User> found = find(access, user);
+        return found.isPresent() ? show(call, List.of(found.get())) : missing(call, user);
+    }
+
+    private ExitCode list(Call call, AccessCalls access) throws IOException {
         if (name != null) {
             throw new UsageException("list takes no %s", name);
         }
+        return show(call, access.users());
+    }
+
+    private static ExitCode show(Call call, List<User> shown) throws IOException {
         Records users = new Records("users", "user", "roles", "password");
-        for (User user : access.users()) {
+        for (User user : shown) {
             users.row(user.name(), String.join(",", user.roles()), user.hasPassword());
         }
         call.report().records(new Facts(), users);
+        return ExitCode.OK;
     }
 }

@@ -38,7 +38,7 @@ final class VerifyVerb implements LocalVerb {
         }
         BackupCatalogue catalogue = FinishedBackup.at(backup).verify();
         boolean sound = catalogue.damaged().isEmpty();
-        Facts facts = new Facts()
+        Facts facts = Facts.listingDamage()
                 .said("verdict", verdict(sound))
                 .text("store_id", catalogue.store().toString().replace("-", ""))
                 .number("revision", catalogue.revision())
@@ -51,7 +51,7 @@ final class VerifyVerb implements LocalVerb {
 
     private static ExitCode verifyData(Call call, Path directory) throws IOException {
         StoreReport report = StoreVerifier.verify(directory, _ -> {});
-        Facts facts = new Facts().said("verdict", verdict(report.isSound()));
+        Facts facts = Facts.listingDamage().said("verdict", verdict(report.isSound()));
         if (report.isSound()) {
             facts.number("revision", report.revision());
         }

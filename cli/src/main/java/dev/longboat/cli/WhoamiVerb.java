@@ -18,7 +18,9 @@ final class WhoamiVerb implements Verb {
         for (Grant grant : known.grants()) {
             grants.row(GrantedKeys.right(grant), GrantedKeys.shown(grant.keys()));
         }
-        if (known.user().isEmpty()) {
+        if (known.user().isEmpty() && known.grants().isEmpty() && call.target().certified()) {
+            call.here().say(call.target().unknownUser());
+        } else if (known.user().isEmpty()) {
             call.say(
                     known.grants().isEmpty()
                             ? "you are not logged in at this server"

@@ -28,9 +28,10 @@
 /// - L3. Raw output of one value is exactly its bytes.
 /// - L4. Every sentence is translated into every language. What programs read is always in English.
 /// - L5. Each line of a shell is one command, whether it is typed, pasted or read from a pipe.
-/// - L6. A token goes only to the server that gave it, and only its owner can read it on the disk.
+/// - L6. A token goes only to the servers that its login named, and only its owner can read it.
 /// - L7. At a server with TLS, nothing secret is sent before its authority is confirmed: by a
 ///   fingerprint, by the user, or by an earlier login.
+/// - L8. A command sends its calls to only one of a list of [Servers], whatever becomes of them.
 ///
 /// **Map.** Each type once, by what it is there for.
 /// - One run: LbClient, Surroundings, ProcessArguments, GlobalOptions, Verb, LocalVerb, Call,
@@ -45,7 +46,8 @@
 /// - Operating a server: PingVerb, StatVerb, StatFields, SlowVerb, TopVerb, TopPage, ScrubVerb,
 ///   BackupVerb, BackupReceiver, RestoreVerb, VerifyVerb.
 /// - Logging in: LoginVerb, LogoutVerb, WhoamiVerb, ContextVerb, Contexts, ContextFile,
-///   ContextException, LoginContext, Target, ServerUrl, FirstTrust, ServerChain, PasswordOption.
+///   ContextException, LoginContext, Target, ServerUrl, Servers, FirstTrust, ServerChain,
+///   PasswordOption.
 /// - Users and certificates: UserVerb, RoleVerb, TokenVerb, AuditVerb, CertVerb, GrantedKeys.
 /// - Output: Report, OutputFormat, TableReport, JsonReport, CsvReport, RawReport, Paper, Facts,
 ///   Records, Columns, Detail, Bars, ByteCount, ShownText, ValueView, ProgressLine, LiveScreen.

@@ -155,6 +155,8 @@ final class AdminVerbsTest {
         awaitPasses(1);
         assertThat(served.lbclient("scrub")).isZero();
         assertThat(served.out()).contains("state=idle").contains("passes=1").contains("findings=0");
+        assertThat(served.lbclient("scrub", "-o", "json")).isZero();
+        assertThat(served.out()).contains("\"damage\":[]");
         Path segment = directory.resolve("data/journal/00000001.seg");
         flip(segment, Files.readString(segment, StandardCharsets.ISO_8859_1).indexOf("longlong"));
         assertThat(served.lbclient("scrub", "start")).isIn(0, 11);

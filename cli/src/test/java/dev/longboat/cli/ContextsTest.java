@@ -16,11 +16,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Logins come back as they were kept. Only their owner can read them, and a token goes to no other
-/// server than the one that gave it (L6).
+/// server than those that its login named (L6).
 final class ContextsTest {
+    private static final Endpoint SERVER = Endpoint.parse("[::1]:7");
     private static final LoginContext ADA = new LoginContext(
             "my: \"home\" é",
-            Endpoint.parse("[::1]:7"),
+            Servers.of(SERVER),
             "-----BEGIN\nEND-----\n",
             "ada",
             new Login("lbt_secret", "3f0c", 1_700_000_000_000L));
@@ -90,21 +91,22 @@ final class ContextsTest {
     @Test
     void token_goesOnlyToTheServerThatGaveIt() {
         String home = env.getOrDefault("HOME", "");
-        assertThat(target(env)).isEqualTo(new Target(ADA.server(), ADA.authority(), "lbt_secret", Optional.of(ADA)));
+        assertThat(target(env)).isEqualTo(new Target(SERVER, ADA.authority(), "lbt_secret", false, Optional.of(ADA)));
         assertThat(target(Map.of("HOME", home, "LB_ENDPOINT", "[::1]:7")).token())
                 .isEqualTo("lbt_secret");
         assertThat(target(Map.of("HOME", home, "LB_ENDPOINT", "elsewhere:7")).token())
                 .isEmpty();
         assertThat(target(Map.of("HOME", home, "LONGBOAT_TOKEN", "lbt_other\n")))
-                .isEqualTo(new Target(ADA.server(), ADA.authority(), "lbt_other", Optional.empty()));
+                .isEqualTo(new Target(SERVER, ADA.authority(), "lbt_other", false, Optional.empty()));
     }
 
     /// The server lets a token win, so none goes with a certificate.
     @Test
     void certificateOfTheEnvironment_takesThePlaceOfTheLogin() {
         String home = env.getOrDefault("HOME", "");
-        Target nobody = new Target(ADA.server(), ADA.authority(), "", Optional.empty());
+        Target nobody = new Target(SERVER, ADA.authority(), "", true, Optional.empty());
         assertThat(target(Map.of("HOME", home, "LONGBOAT_CERT", "root.crt"))).isEqualTo(nobody);
+        assertThat(nobody.unknownUser().toString()).contains("LONGBOAT_CERT", "authority");
         Map<String, String> both = Map.of("HOME", home, "LONGBOAT_CERT", "root.crt", "LONGBOAT_TOKEN", "lbt_other");
         assertThat(target(both).token()).isEqualTo("lbt_other");
     }
@@ -113,5 +115,12 @@ final class ContextsTest {
     @Test
     void secrets_areInNoText() {
         assertThat(ADA + " " + target(env)).doesNotContain("lbt_secret");
+    }
+
+    @Test
+    void strangerInAList_getsNoToken_andMustHaveTheAuthorityOfTheOthers() {
+        String url = "longboat://ada@[::1]:7,elsewhere";
+        assertThat(target(Map.of("HOME", env.getOrDefault("HOME", ""), "LONGBOAT_URL", url)))
+                .isEqualTo(new Target(Endpoint.parse("elsewhere"), ADA.authority(), "", false, Optional.empty()));
     }
 }

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.TestFactory;
 /// (L1, L2, L3). Golden scripts run against a server in memory, and small parts are tested alone.
 final class LbClientTest {
     /// The scripts show both outputs separately (L1), every exit code (L2), and missing newlines
-    /// (L3).
+    /// (L3). A write whose answer is lost goes to no second server (L8).
     @TestFactory
     Stream<DynamicTest> scripts() throws IOException {
         return GoldenScripts.in("cli", CliScript::new);
@@ -140,9 +140,9 @@ final class LbClientTest {
     void addressOfAService_isNoPort() {
         GlobalOptions options = new GlobalOptions();
         options.env(Map.of("LB_PORT", "tcp://10.0.0.7:50051", "LB_HOST", "here"));
-        assertThat(options.endpoint()).hasToString("here:50051");
+        assertThat(options.target().server()).hasToString("here:50051");
         options.env(Map.of("LB_PORT", "50052"));
-        assertThat(options.endpoint()).hasToString("localhost:50052");
+        assertThat(options.target().server()).hasToString("localhost:50052");
     }
 
     /// This program makes no such role, but others can.

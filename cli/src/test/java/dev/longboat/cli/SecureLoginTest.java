@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.ZoneOffset;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -33,14 +34,16 @@ final class SecureLoginTest {
     Path folder;
 
     private final ByteArrayOutputStream said = new ByteArrayOutputStream();
+    private final Map<String, String> env = new HashMap<>();
 
     private ExitCode run(String... arguments) {
         said.reset();
+        env.put("HOME", folder.toString());
         Surroundings here = new Surroundings(
                 new ByteArrayInputStream("secret\n".getBytes(StandardCharsets.UTF_8)),
                 new ByteArrayOutputStream(),
                 new PrintStream(said, true, StandardCharsets.UTF_8),
-                Map.of("HOME", folder.toString()),
+                env,
                 false,
                 false,
                 false,
@@ -140,6 +143,25 @@ final class SecureLoginTest {
             assertThat(run("login", "longboat://ada@0.0.0.0:" + server.getPort(), "--password-file=-"))
                     .isEqualTo(ExitCode.USAGE);
             assertThat(said()).contains("speaks plaintext").contains("nothing was sent");
+            assertThat(run("login", "longboat://ada@127.0.0.1:" + server.getPort() + ",192.0.2.1", "--password-file=-"))
+                    .isEqualTo(ExitCode.USAGE);
+            assertThat(said()).contains("speaks plaintext");
+        } finally {
+            server.shutdownNow();
+        }
+    }
+
+    @Test
+    void certificate_mustBeForTheHostOfTheListThatIsReached() throws IOException {
+        assertThat(cert("ca")).isEqualTo(ExitCode.OK);
+        assertThat(cert("server", "localhost")).isEqualTo(ExitCode.OK);
+        env.put("LONGBOAT_CA", folder.resolve("authority.crt").toString());
+        Server server = start();
+        try {
+            run("whoami", "--url=longboat://localhost:1,127.0.0.1:" + server.getPort());
+            assertThat(said()).contains("is not for this name or address");
+            run("whoami", "--url=longboat://127.0.0.1:1,localhost:" + server.getPort());
+            assertThat(said()).contains("Method not found"); // The call came through.
         } finally {
             server.shutdownNow();
         }
