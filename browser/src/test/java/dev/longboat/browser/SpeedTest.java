@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
@@ -26,8 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Measures the console over a million keys with ten versions each, on the server that `make` has
-/// built. It prints the times and judges none. `make console-test TEST=ConsoleSpeed` runs it.
-final class ConsoleSpeed {
+/// built. It prints the times and judges none. `make console-test TEST=SpeedTest` runs it.
+final class SpeedTest {
     private static final int KEYS = 1_000_000;
     private static final int VERSIONS = 10;
     private static final int KEYS_AT_ONCE = 100;
@@ -100,7 +99,7 @@ final class ConsoleSpeed {
     }
 
     @Test
-    void measure(@TempDir Path directory) throws IOException {
+    void largeStore_isShownWhole_andTimesArePrinted(@TempDir Path directory) throws IOException {
         int port = Ports.free();
         ServerSettings settings = ServerSettings.below(directory)
                 .launcher(Path.of("../bin/lbserver"))
@@ -136,7 +135,7 @@ final class ConsoleSpeed {
     }
 
     private static void fill(LongboatClient client) {
-        List<String> keys = IntStream.range(0, KEYS).mapToObj(ConsoleSpeed::key).toList();
+        List<String> keys = IntStream.range(0, KEYS).mapToObj(SpeedTest::key).toList();
         for (int version = 1; version <= VERSIONS; version++) {
             String value = "{\"reading\": " + version + "}";
             try (ExecutorService writers = Executors.newFixedThreadPool(CLIENTS)) {
@@ -211,10 +210,11 @@ final class ConsoleSpeed {
         LongAdder operations = new LongAdder();
         try (ExecutorService clients = Executors.newFixedThreadPool(CLIENTS)) {
             for (int i = 0; i < CLIENTS; i++) {
+                Random random = new Random(before.toMillis() + i);
                 clients.execute(() -> {
                     while (System.nanoTime() < end) {
-                        client.get(key(ThreadLocalRandom.current().nextInt(KEYS)));
-                        client.put(key(ThreadLocalRandom.current().nextInt(KEYS)), "{}");
+                        client.get(key(random.nextInt(KEYS)));
+                        client.put(key(random.nextInt(KEYS)), "{}");
                         operations.add(2);
                     }
                 });
