@@ -42,13 +42,17 @@ final class Follower implements HonestGuest {
 
     @Override
     public void act() {
+        boolean isBeginning = watch.isEmpty();
         try {
             follow(watch.orElseGet(this::begin));
         } catch (LongboatException e) {
             watch.ifPresent(Watch::close);
             watch = Optional.empty();
             // A watch that reads too slowly has to begin anew, because the past may be trimmed.
-            boolean mayEnd = e.reason().equals("REVISION_TRIMMED") || ended.getAsBoolean();
+            // So has one whose first list is overtaken, in a store that keeps few versions.
+            boolean mayEnd = e.reason().equals("REVISION_TRIMMED")
+                    || (isBeginning && e.reason().equals("VERSION_FORGOTTEN"))
+                    || ended.getAsBoolean();
             complaints.expectAnswer(mayEnd, "a watch that is read goes on", e);
         }
     }

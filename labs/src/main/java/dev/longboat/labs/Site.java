@@ -11,6 +11,8 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
 
 /// An `lbserver` with all its doors open, to which guests connect. Safe for concurrent use.
 ///
@@ -29,7 +31,25 @@ record Site(ServerProcess process, int textPort, int httpPort, ServerSettings se
         arguments.addAll(List.of("--text-port=" + textPort, "--http-port=" + httpPort));
         ServerProcess process =
                 ServerProcess.start(settings.arguments(arguments.toArray(String[]::new)), Key.of("first read"));
+        try {
+            awaitReady(process, settings);
+        } catch (IOException e) {
+            process.close();
+            throw e;
+        }
         return new Site(process, textPort, httpPort, settings);
+    }
+
+    /// Waits until the server has written its start screen. gRPC answers a moment before HTTP does.
+    private static void awaitReady(ServerProcess process, ServerSettings settings) throws IOException {
+        Pattern ready = Pattern.compile("ready on .*:" + process.port());
+        long end = System.nanoTime() + ServerProcess.START_MAX.toNanos();
+        while (!ready.matcher(Files.readString(settings.log())).find()) {
+            if (!process.isAlive() || System.nanoTime() > end) {
+                throw new IOException("the server never said that it is ready");
+            }
+            LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
+        }
     }
 
     /// Returns the address at which the server answers gRPC.

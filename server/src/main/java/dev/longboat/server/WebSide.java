@@ -115,8 +115,8 @@ final class WebSide implements AutoCloseable {
     /// @param tls encrypts every connection; empty for clear text
     /// @param calls measures the calls of the doors once somebody asks for metrics
     record Prepared(ServerConfig config, DoorResources resources, Store store, Optional<Tls> tls, CallTimer calls) {
-        /// Starts to listen, unless HTTP is off. This comes when the doors are ready, and what
-        /// speaks HTTP is loaded when the first visitor comes, so no start waits for it.
+        /// Starts to listen, unless HTTP is off. This comes when the doors are ready. On the usual
+        /// port, what speaks HTTP is loaded when the first visitor comes, so that no start waits.
         ///
         /// @param doors the addresses of the doors
         /// @param network the event loops and the places of connections, which all ports share
@@ -130,7 +130,9 @@ final class WebSide implements AutoCloseable {
                 return startOnUsualPort(doors, network);
             }
             WebSide web = new WebSide(this, doors.withPort(port), network);
-            var _ = web.metrics(); // Whoever chooses the port wants every call to be measured.
+            // Whoever chooses the port wants every call measured, and the first probe answered in time.
+            var _ = web.metrics();
+            web.door.load();
             return Optional.of(web);
         }
 

@@ -78,6 +78,11 @@ public final class WebDoor implements AutoCloseable {
         return door;
     }
 
+    /// Loads what speaks HTTP now, so that no visitor waits for it. A failure is logged.
+    public void load() {
+        var _ = serving().handle((_, _) -> true).join();
+    }
+
     private void add(Channel channel) {
         open.add(channel);
         var _ = channel.closeFuture().addListener(_ -> open.remove(channel));
