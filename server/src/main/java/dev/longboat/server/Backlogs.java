@@ -1,14 +1,16 @@
 package dev.longboat.server;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /// Limits the bytes that have arrived and that no call has asked for yet. HTTP/2 limits them for
 /// each stream, but gRPC does not limit their sum. They are in no account, because an honest client
 /// that is faster than the disk has them too, and must not be refused for that. So nothing happens
-/// until all connections together have too many. Then the one that has most loses a call. Safe for
+/// until all connections together have too many. Then those that have most lose calls. Safe for
 /// concurrent use.
 final class Backlogs {
     private final long bytesMax;
@@ -19,18 +21,39 @@ final class Backlogs {
     @GuardedBy("this")
     private long bytesTotal;
 
+    @GuardedBy("this")
+    private boolean isRecounting;
+
     Backlogs(long bytesMax) {
         this.bytesMax = bytesMax;
     }
 
     /// Notes how many bytes wait in a connection now.
-    ///
-    /// @return the connection that must make room; empty if there is enough
-    synchronized Optional<Http2Streams> note(Http2Streams connection, long waiting) {
+    synchronized void note(Http2Streams connection, long waiting) {
         Long before = waiting == 0 ? bytes.remove(connection) : bytes.put(connection, waiting);
         bytesTotal += waiting - (before == null ? 0 : before);
-        return bytesTotal <= bytesMax
-                ? Optional.empty()
-                : bytes.entrySet().stream().max(Map.Entry.comparingByValue()).map(Map.Entry::getKey);
+    }
+
+    /// Makes room if too many bytes wait. All connections count theirs again first, because they
+    /// tell when bytes arrive, but not when they are taken.
+    synchronized void check() {
+        if (bytesTotal > bytesMax && !isRecounting) {
+            isRecounting = true;
+            var _ = CompletableFuture.allOf(
+                            bytes.keySet().stream().map(Http2Streams::recount).toArray(CompletableFuture<?>[]::new))
+                    .whenComplete((_, _) -> makeRoom());
+        }
+    }
+
+    private synchronized void makeRoom() {
+        isRecounting = false;
+        long excess = bytesTotal - bytesMax;
+        List<Map.Entry<Http2Streams, Long>> longestFirst = bytes.entrySet().stream()
+                .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
+                .toList();
+        for (int i = 0; excess > 0; i++) {
+            longestFirst.get(i).getKey().shed(excess);
+            excess -= longestFirst.get(i).getValue();
+        }
     }
 }

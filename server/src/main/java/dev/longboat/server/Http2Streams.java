@@ -15,10 +15,9 @@ import io.netty.handler.codec.http2.Http2FrameListenerDecorator;
 import io.netty.handler.codec.http2.Http2RemoteFlowController;
 import io.netty.handler.codec.http2.Http2Stream;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 
 /// The streams of one HTTP/2 connection in Netty. Safe for concurrent use.
@@ -81,7 +80,8 @@ final class Http2Streams implements StreamControl {
             uncounted += data.readableBytes();
             if (uncounted > UNCOUNTED_BYTES_MAX) {
                 uncounted = 0;
-                countBacklog().ifPresent(Http2Streams::makeRoom);
+                countBacklog();
+                backlogs.check();
             }
             return super.onDataRead(from, id, data, padding, isLast);
         }
@@ -152,22 +152,32 @@ final class Http2Streams implements StreamControl {
         });
     }
 
-    /// @return the connection that must make room; empty if there is enough
-    private Optional<Http2Streams> countBacklog() {
-        return backlogs.note(this, open().stream().mapToLong(this::bytesWaiting).sum());
+    private void countBacklog() {
+        long waiting = open().stream().mapToLong(this::bytesWaiting).sum();
+        backlogs.note(this, context.channel().isOpen() ? waiting : 0);
     }
 
-    /// Ends the call for which most bytes wait, unless they have been taken since they were
-    /// counted. It ends by an error, because gRPC would not notice a plain reset.
-    private void makeRoom() {
+    /// Tells the [Backlogs] soon how many bytes wait.
+    CompletableFuture<Void> recount() {
+        return CompletableFuture.runAsync(this::countBacklog, context.executor());
+    }
+
+    /// Ends the calls for which most bytes wait, until that frees this many. They end by an error,
+    /// because gRPC would not notice a plain reset.
+    void shed(long bytes) {
         context.executor().execute(() -> {
-            if (countBacklog().equals(Optional.of(this))) {
-                int longest = Collections.max(open(), Comparator.comparingInt(this::bytesWaiting))
-                        .id();
-                handler.onError(
-                        context,
-                        false,
-                        Http2Exception.streamError(longest, Http2Error.CANCEL, "too many requests wait"));
+            List<Http2Stream> longestFirst = open();
+            longestFirst.sort(Comparator.comparingInt(this::bytesWaiting).reversed());
+            long left = bytes;
+            for (Http2Stream stream : longestFirst) {
+                int waiting = bytesWaiting(stream);
+                if (left > 0 && waiting > 0) {
+                    left -= waiting;
+                    handler.onError(
+                            context,
+                            false,
+                            Http2Exception.streamError(stream.id(), Http2Error.CANCEL, "too many requests wait"));
+                }
             }
         });
     }

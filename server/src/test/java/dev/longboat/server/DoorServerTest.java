@@ -424,4 +424,35 @@ final class DoorServerTest {
                     .isTrue();
         }
     }
+
+    /// Tests invariant G3. The first caller has no calls any more when the second begins.
+    @Test
+    void backlogThatIsGone_costsNobodyACall() throws IOException {
+        try (SlowReader first = new SlowReader(port, 0);
+                SlowReader second = new SlowReader(port, 0)) {
+            assertThat(sendBacklog(first, 2)).isZero();
+            first.cancel(1);
+            first.cancel(3);
+            first.catchUp();
+
+            assertThat(sendBacklog(second, 4)).isZero();
+        }
+    }
+
+    /// Lets 3 MiB wait for each of some sessions, and returns how many of them the server ends.
+    private static int sendBacklog(SlowReader caller, int sessions) throws IOException {
+        List<SessionRequest> more = List.of(
+                SessionRequest.newBuilder().setGet(request("k".repeat(16_000))).build());
+        int resets = caller.catchUp();
+        for (int stream = 1; stream < 2 * sessions; stream += 2) {
+            caller.begin(stream, LongboatGrpc.getSessionMethod());
+            caller.send(stream, withoutOperations(1));
+            caller.send(stream, withoutOperations(2001));
+            for (int i = 0; i < 200; i++) {
+                caller.send(stream, more);
+            }
+            resets += caller.catchUp();
+        }
+        return resets;
+    }
 }

@@ -96,6 +96,26 @@ final class SlowReader implements AutoCloseable {
         out.write(frame.array(), 0, frame.position());
     }
 
+    /// Sends a part of a request in a frame of its own.
+    void sendPart(int stream, byte[] part) throws IOException {
+        sendParts(stream, part, 1);
+    }
+
+    /// Sends the same part many times, each in a frame of its own.
+    void sendParts(int stream, byte[] part, int count) throws IOException {
+        ByteBuffer frames = ByteBuffer.allocate(count * (9 + part.length));
+        while (frames.hasRemaining()) {
+            frames.putInt(part.length << 8 | DATA).put((byte) 0).putInt(stream).put(part);
+        }
+        out.write(frames.array());
+    }
+
+    /// Sends a frame of a kind that HTTP/2 does not know, and that servers must pass over.
+    void sendFiller(int bytes) throws IOException {
+        head(bytes, 99, 0, CONNECTION);
+        out.write(new byte[bytes]);
+    }
+
     /// Waits until the server has seen everything that was sent, and agrees to its settings.
     ///
     /// @return how many streams it has reset meanwhile
@@ -121,6 +141,11 @@ final class SlowReader implements AutoCloseable {
     private static void text(ByteArrayOutputStream headers, String text) {
         headers.write(text.length());
         headers.writeBytes(text.getBytes(StandardCharsets.US_ASCII));
+    }
+
+    void cancel(int stream) throws IOException {
+        head(4, RESET, 0, stream);
+        out.writeInt(8); // CANCEL
     }
 
     void grant(int stream, int bytes) throws IOException {
