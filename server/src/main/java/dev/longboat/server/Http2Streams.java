@@ -28,6 +28,7 @@ final class Http2Streams implements StreamControl {
     private final ChannelHandlerContext context;
     private final Http2ConnectionHandler handler;
     private final Grants grants;
+    private final FrameCopies copies;
     private final Backlogs backlogs;
 
     private Http2Streams(ChannelHandlerContext context, Http2ConnectionHandler handler, Backlogs backlogs) {
@@ -35,6 +36,7 @@ final class Http2Streams implements StreamControl {
         this.context = context;
         this.handler = handler;
         this.grants = new Grants(handler.connection(), handler.decoder().frameListener());
+        this.copies = new FrameCopies(handler.connection(), grants);
     }
 
     /// Counts the bytes that the client allows to be sent beyond the first window, which Netty does
@@ -71,13 +73,13 @@ final class Http2Streams implements StreamControl {
         private int uncounted;
 
         Arrivals() {
-            super(grants);
+            super(copies);
         }
 
         @Override
         public int onDataRead(ChannelHandlerContext from, int id, ByteBuf data, int padding, boolean isLast)
                 throws Http2Exception {
-            uncounted += data.readableBytes();
+            uncounted += data.readableBytes() + (isLast ? 0 : FrameCopies.FRAME_BYTES);
             if (uncounted > UNCOUNTED_BYTES_MAX) {
                 uncounted = 0;
                 countBacklog();
@@ -183,7 +185,7 @@ final class Http2Streams implements StreamControl {
     }
 
     private int bytesWaiting(Http2Stream stream) {
-        return handler.connection().local().flowController().unconsumedBytes(stream);
+        return handler.connection().local().flowController().unconsumedBytes(stream) + copies.overhead(stream);
     }
 
     private List<Http2Stream> open() {

@@ -124,4 +124,45 @@ final class GreedyCallersTest {
                     .allMatch(pair -> pair.getValue().equals(value));
         }
     }
+
+    /// Each byte comes in a buffer that is full of other things. This needs no credentials.
+    @Test
+    void hoardOfSingleBytes_keepsNoBuffers() throws IOException {
+        try (SlowReader greedy = new SlowReader(server.port(), 0)) {
+            for (int stream = 1; stream < 40; stream += 2) {
+                greedy.begin(stream, AccessGrpc.getWhoAmIMethod());
+                greedy.sendPart(stream, new byte[] {0, 0, 0, 4, 0}); // A request of 1 KiB follows.
+                for (int i = 0; i < 900; i++) {
+                    greedy.sendPart(stream, new byte[1]);
+                    greedy.sendFiller(16_000);
+                }
+                assertThat(call(KeyValueGrpc.getSetMethod(), longSet())).isEqualTo(Status.Code.OK);
+            }
+            assertThat(greedy.catchUp()).isZero();
+        }
+    }
+
+    private static SetRequest longSet() {
+        return SetRequest.newBuilder()
+                .setKey("k")
+                .setValue(ByteString.copyFrom(new byte[MIB]))
+                .build();
+    }
+
+    /// Each frame is some objects on the heap. This needs no credentials.
+    @Test
+    void hoardOfShortFrames_isLimited() throws IOException {
+        try (SlowReader one = new SlowReader(server.port(), 0);
+                SlowReader other = new SlowReader(server.port(), 0)) {
+            for (SlowReader greedy : List.of(one, other)) {
+                for (int stream = 1; stream < 2000; stream += 2) {
+                    greedy.begin(stream, AccessGrpc.getWhoAmIMethod());
+                    greedy.sendPart(stream, new byte[] {0, 0, 0, 4, 0}); // A request of 1 KiB follows.
+                    greedy.sendParts(stream, new byte[1], 990);
+                }
+                greedy.catchUp();
+            }
+            assertThat(call(KeyValueGrpc.getSetMethod(), longSet())).isEqualTo(Status.Code.OK);
+        }
+    }
 }
