@@ -1,5 +1,6 @@
 package dev.longboat.grpc;
 
+import com.google.protobuf.MessageLite;
 import dev.longboat.access.GuardedStore;
 import io.grpc.BindableService;
 import io.grpc.Metadata;
@@ -12,6 +13,7 @@ import io.grpc.Status;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /// Wraps services that we did not write, such as health and reflection. Like our own calls, theirs
@@ -68,9 +70,9 @@ public final class ForeignCalls {
     /// call's event loop.
     private static final class Requests<Q> extends ServerCall.Listener<Received<Q>> {
         private final ServerCall.Listener<Q> service;
-        private final UnderWay call;
+        private final ForeignCall<Q, ?> call;
 
-        Requests(ServerCall.Listener<Q> service, UnderWay call) {
+        Requests(ServerCall.Listener<Q> service, ForeignCall<Q, ?> call) {
             this.service = service;
             this.call = call;
         }
@@ -90,16 +92,19 @@ public final class ForeignCalls {
 
         @Override
         public void onReady() {
+            call.giveBack();
             service.onReady();
         }
 
         @Override
         public void onCancel() {
+            call.end();
             service.onCancel();
         }
 
         @Override
         public void onComplete() {
+            call.end();
             service.onComplete();
         }
     }
@@ -111,11 +116,26 @@ public final class ForeignCalls {
         private final MethodDescriptor<Q, A> method;
         private final Admission admission;
         private final AtomicBoolean closed = new AtomicBoolean();
+        private final Account account;
+
+        /// The bytes of answers that have not left yet, taken from the account.
+        private final AtomicLong bytesLeaving = new AtomicLong();
 
         ForeignCall(ServerCall<?, A> call, MethodDescriptor<Q, A> method, Admission admission) {
             this.call = call;
             this.method = method;
             this.admission = admission;
+            this.account = CallMeter.account(call);
+            call.setOnReadyThreshold(1); // So the call is ready when everything has left.
+        }
+
+        void giveBack() {
+            account.give(bytesLeaving.getAndSet(0));
+        }
+
+        void end() {
+            closed.set(true);
+            giveBack();
         }
 
         @Override
@@ -147,7 +167,15 @@ public final class ForeignCalls {
 
         @Override
         public void sendMessage(A message) {
-            if (!closed.get()) {
+            int bytes = ((MessageLite) message).getSerializedSize();
+            if (!account.tryTake(bytes)) {
+                cutOff(account.refusal());
+                return;
+            }
+            bytesLeaving.addAndGet(bytes);
+            if (closed.get()) {
+                giveBack();
+            } else {
                 call.sendMessage(message);
             }
         }
@@ -161,7 +189,7 @@ public final class ForeignCalls {
 
         @Override
         public long position() {
-            return closed.get() ? LEAVING : AT_REST;
+            return closed.get() ? LEAVING : bytesLeaving.get() > 0 ? UNREAD : AT_REST;
         }
 
         @Override

@@ -455,4 +455,26 @@ final class DoorServerTest {
         }
         return resets;
     }
+
+    /// Tests invariants G3 and G8. Each of these answers has more than 10 kB.
+    @Test
+    void reflectionThatNobodyReads_isCounted_andCutOff() throws IOException {
+        ServerReflectionRequest request = ServerReflectionRequest.newBuilder()
+                .setFileContainingSymbol(LongboatGrpc.SERVICE_NAME)
+                .build();
+        try (SlowReader silent = new SlowReader(port, 0)) {
+            for (int i = 0; i < 100; i++) {
+                silent.begin(2 * i + 1, ServerReflectionGrpc.getServerReflectionInfoMethod());
+                silent.send(2 * i + 1, List.of(request, request, request));
+            }
+            silent.catchUp();
+            assertThat(budget.bytesOfConnections()).isGreaterThan(100 * 10_000);
+
+            Patience patience = new Patience(budget, Duration.ofSeconds(2), Duration.ofSeconds(1));
+            await().until(() -> {
+                IntStream.range(0, 20).forEach(_ -> patience.look());
+                return budget.bytesOfConnections() == 0;
+            });
+        }
+    }
 }
