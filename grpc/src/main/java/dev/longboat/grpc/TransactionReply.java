@@ -21,8 +21,12 @@ import java.util.Optional;
 ///
 /// An answer is at most 8 MiB. A transaction that only read is refused if its answer would be
 /// longer. A transaction that changed something is done, so its answer is cut to fit: first values
-/// are left out, then ranges end early and say so. Confined to one thread.
+/// are left out, then ranges end early and say so. The keys that its operations name are never left
+/// out, and can make it longer. Confined to one thread.
 final class TransactionReply {
+    /// The room for those keys and everything else together. Our clients take 16 MiB.
+    private static final int WITH_KEYS_BYTES_MAX = 15 << 20;
+
     private final Commit commit;
     private long bytesLeft;
 
@@ -35,7 +39,27 @@ final class TransactionReply {
     ///
     /// @param bytesMax the room that there is for the answer; 8 MiB if the transaction only read
     static Reply of(Transaction transaction, Commit commit, long bytesMax) {
-        return new TransactionReply(commit, bytesMax).transaction(transaction, commit.succeeded(), commit.results());
+        long room = Math.min(bytesMax, WITH_KEYS_BYTES_MAX - (commit.changed() ? keyBytes(transaction) : 0));
+        return new TransactionReply(commit, room).transaction(transaction, commit.succeeded(), commit.results());
+    }
+
+    /// Returns the most bytes that the keys of the operations take in the answer.
+    private static long keyBytes(Transaction transaction) {
+        return Math.max(keyBytes(transaction.getThenList()), keyBytes(transaction.getOtherwiseList()));
+    }
+
+    private static long keyBytes(List<Operation> operations) {
+        long bytes = 0;
+        for (Operation operation : operations) {
+            bytes += switch (operation.getKindCase()) {
+                case SET -> 2L * operation.getSet().getKey().size(); // The new and the previous version.
+                case DELETE -> operation.getDelete().getKey().size();
+                case GET -> operation.getGet().getKey().size();
+                case TRANSACTION -> keyBytes(operation.getTransaction());
+                case RANGE, DELETE_RANGE, KIND_NOT_SET -> 0;
+            };
+        }
+        return bytes;
     }
 
     /// Returns whether the answer contains a value that must be read from disk.

@@ -28,28 +28,35 @@ import dev.longboat.grpc.ReaderPool;
 import dev.longboat.proto.v1.GetRequest;
 import dev.longboat.proto.v1.GetResponse;
 import dev.longboat.proto.v1.GetStreamResponse;
+import dev.longboat.proto.v1.KeyValue;
 import dev.longboat.proto.v1.LongboatGrpc;
 import dev.longboat.proto.v1.RangeRequest;
 import dev.longboat.proto.v1.SessionRequest;
+import dev.longboat.proto.v1.SetRequest;
+import dev.longboat.proto.v1.SetResponse;
 import dev.longboat.proto.v1.WatchRequest;
 import dev.longboat.proto.v1.WatchResponse;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
+import io.grpc.Server;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.health.v1.HealthGrpc;
 import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.NettyServerBuilder;
 import io.grpc.reflection.v1.ServerReflectionGrpc;
 import io.grpc.reflection.v1.ServerReflectionRequest;
+import io.grpc.stub.StreamObserver;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -395,21 +402,28 @@ final class DoorServerTest {
         await().until(() -> budget.bytesHeld() == 0);
     }
 
-    /// Tests invariant K2. The answer names each key twice, and is longer than the client takes.
+    /// Tests invariant K2. This server answers with a value that is longer than the client takes.
     @Test
-    void writeWhoseAnswerTheTransportRefuses_isNotToldAsUndone() {
-        List<String> keys =
-                IntStream.range(0, 90).mapToObj(i -> i + "k".repeat(65_000)).toList();
-        keys.forEach(key -> store.put(key, "old"));
-        Transaction puts = Transaction.of(Stream.concat(Stream.of("long"), keys.stream())
-                .map(key -> Operation.put(key, "new").returningPrevious())
-                .toArray(Operation[]::new));
-        try (LongboatClient client =
-                LongboatClient.connect("127.0.0.1:" + port, ClientOptions.DEFAULTS.deadline(Duration.ofMinutes(1)))) {
-            Throwable told = catchThrowable(() -> client.commit(puts));
-
-            assertThat(store.get("long").orElseThrow().value().size()).isEqualTo(3);
-            assertThat(told).isInstanceOf(LongboatException.OutcomeUnknown.class);
+    void writeWhoseAnswerTheTransportRefuses_isNotToldAsUndone() throws IOException {
+        Server wordy = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                .addService(new LongboatGrpc.LongboatImplBase() {
+                    @Override
+                    public void set(SetRequest request, StreamObserver<SetResponse> answer) {
+                        answer.onNext(SetResponse.newBuilder()
+                                .setPrevious(KeyValue.newBuilder().setValue(ByteString.copyFrom(new byte[17 * MIB])))
+                                .build());
+                        answer.onCompleted();
+                    }
+                })
+                .build()
+                .start();
+        try (LongboatClient client = LongboatClient.connect(
+                "127.0.0.1:" + wordy.getPort(), ClientOptions.DEFAULTS.deadline(Duration.ofMinutes(1)))) {
+            assertThat(catchThrowable(() -> client.put("key", "new")))
+                    .isInstanceOf(LongboatException.OutcomeUnknown.class)
+                    .hasMessageContaining("exceeds maximum size");
+        } finally {
+            wordy.shutdownNow();
         }
     }
 
@@ -475,6 +489,21 @@ final class DoorServerTest {
                 IntStream.range(0, 20).forEach(_ -> patience.look());
                 return budget.bytesOfConnections() == 0;
             });
+        }
+    }
+
+    /// The answer names each key twice, so it has no room for the long value.
+    @Test
+    void writeOfManyLongKeys_isAnswered() {
+        List<String> keys =
+                IntStream.range(0, 90).mapToObj(i -> i + "k".repeat(65_000)).toList();
+        keys.forEach(key -> store.put(key, "old"));
+        Transaction puts = Transaction.of(Stream.concat(Stream.of("long"), keys.stream())
+                .map(key -> Operation.put(key, "new").returningPrevious())
+                .toArray(Operation[]::new));
+        try (LongboatClient client =
+                LongboatClient.connect("127.0.0.1:" + port, ClientOptions.DEFAULTS.deadline(Duration.ofMinutes(1)))) {
+            assertThat(client.commit(puts).results()).hasSize(91);
         }
     }
 }
