@@ -56,6 +56,11 @@ final class Encryption {
         return found;
     }
 
+    /// Whether bytes have arrived that are not TLS. That can happen in the middle of a call, too.
+    static boolean isGarbled(@Nullable Throwable thrown) {
+        return thrown != null && (thrown instanceof NotSslRecordException || isGarbled(thrown.getCause()));
+    }
+
     private static Optional<String> one(Throwable thrown, String message) {
         return Optional.ofNullable(
                 switch (thrown) {

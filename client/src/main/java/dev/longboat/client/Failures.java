@@ -71,7 +71,9 @@ final class Failures {
         if (!serverSpoke && channel.isShutdown()) {
             return local(Code.CANCELLED, "the client is closed", effect, sent);
         }
-        Optional<String> unsafe = serverSpoke ? Optional.empty() : Encryption.fault(thrown);
+        Optional<String> unsafe = serverSpoke || (sent && effect == Effect.WRITE && Encryption.isGarbled(thrown))
+                ? Optional.empty()
+                : Encryption.fault(thrown);
         if (unsafe.isPresent()) { // No call begins before the connection is safe.
             return of(Code.UNAVAILABLE, channel.authority() + ": " + unsafe.get(), rich, effect, false, thrown);
         }

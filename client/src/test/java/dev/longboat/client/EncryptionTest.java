@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
 import io.grpc.Status;
+import io.netty.handler.ssl.NotSslRecordException;
 import java.nio.charset.StandardCharsets;
 import java.security.KeyStore;
 import java.security.cert.CertificateExpiredException;
@@ -78,6 +79,21 @@ final class EncryptionTest {
             assertThat(Failures.of(answer.asRuntimeException(), Effect.WRITE, true, channel))
                     .hasMessageContainingAll("HTTP status code 403", "console")
                     .hasMessageNotContaining("\n");
+        } finally {
+            channel.shutdownNow();
+        }
+    }
+
+    /// Tests invariant K2. Netty says this of every record whose head is damaged, not only of the
+    /// first.
+    @Test
+    void writeWhoseAnswerIsGarbled_isNotToldAsUndone() {
+        Status garbled = Status.UNAVAILABLE.withCause(new NotSslRecordException());
+        ManagedChannel channel =
+                ManagedChannelBuilder.forTarget("localhost:1").usePlaintext().build();
+        try {
+            assertThat(Failures.of(garbled.asRuntimeException(), Effect.WRITE, true, channel))
+                    .isInstanceOf(LongboatException.OutcomeUnknown.class);
         } finally {
             channel.shutdownNow();
         }
