@@ -21,9 +21,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// Makes, finds and revokes tokens. A user has at most [#OF_A_USER_MAX] of them. Those that have
-/// expired are removed when the user gets a new one. If there are still too many, a login takes the
-/// key of the oldest one, so that the user can always log in. Safe for concurrent use.
+/// Makes, finds and revokes tokens. A user has at most [#OF_A_USER_MAX] of them, and one login more
+/// if all are for programs. One that has expired is removed only when its place is needed, because
+/// the clock may be wrong. If none has expired, a login takes the place of the oldest login, so
+/// that the user can always log in. Safe for concurrent use.
 final class Tokens {
     static final int OF_A_USER_MAX = 200;
     private static final int NOTE_BYTES_MAX = 200;
@@ -84,7 +85,7 @@ final class Tokens {
         Set<Key> unusable = new HashSet<>();
         while (true) {
             List<StoredToken> held = read(AccessKeys.tokens(name));
-            List<StoredToken> leaving = leaving(held, login);
+            List<StoredToken> leaving = leaving(held, login).stream().toList();
             if (!leaving.isEmpty()) {
                 remove(author, leaving);
                 continue;
@@ -120,19 +121,22 @@ final class Tokens {
         }
     }
 
-    /// Returns the tokens that must leave before a user gets another one.
-    private List<StoredToken> leaving(List<StoredToken> held, boolean login) {
-        long now = clock.wallMillis();
-        List<StoredToken> expired =
-                held.stream().filter(token -> token.isExpired(now)).toList();
-        if (!expired.isEmpty() || held.size() < OF_A_USER_MAX) {
-            return expired;
+    /// Returns the token that must leave before a user gets another one, if any must.
+    private Optional<StoredToken> leaving(List<StoredToken> held, boolean login) {
+        if (held.size() < OF_A_USER_MAX) {
+            return Optional.empty();
         }
-        return List.of(held.stream()
-                .filter(token -> login && token.login())
-                .min(Comparator.comparingLong(token -> token.about().createdMillis()))
-                .orElseThrow(() -> RefusedChangeException.invalid(
-                        "a user has at most " + OF_A_USER_MAX + " tokens: revoke some of them")));
+        long now = clock.wallMillis();
+        Optional<StoredToken> expired = held.stream()
+                .filter(token -> token.isExpired(now))
+                .min(Comparator.comparingLong(token -> token.about().expiresMillis()));
+        if (expired.isEmpty() && !login) {
+            throw RefusedChangeException.invalid(
+                    "a user has at most " + OF_A_USER_MAX + " tokens: revoke some of them");
+        }
+        return expired.or(() -> held.stream()
+                .filter(StoredToken::login)
+                .min(Comparator.comparingLong(token -> token.about().createdMillis())));
     }
 
     /// Removes tokens, unless one of them has changed meanwhile.

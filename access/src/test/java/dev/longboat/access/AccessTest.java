@@ -537,4 +537,24 @@ final class AccessTest extends AccessGround {
                 .isInstanceOf(UnauthenticatedException.class)
                 .hasMessageContaining("has expired");
     }
+
+    @Test
+    void aUserWhoseTokensAreAllForPrograms_canStillLogIn() {
+        Principal root = root();
+        for (int i = 0; i < Tokens.OF_A_USER_MAX; i++) {
+            access.createToken(root, Optional.empty(), "", 0);
+        }
+        assertThat(login("root", "correct horse")).isEqualTo(root);
+        assertThat(login("root", "correct horse")).isEqualTo(root);
+        assertThat(access.tokens(root, Optional.empty())).hasSize(Tokens.OF_A_USER_MAX + 1);
+    }
+
+    @Test
+    void aUserWhoLogsInWhileTheClockIsAhead_keepsTheirTokens() {
+        String token = access.createToken(root(), Optional.empty(), "", HOUR).token();
+        clock.stepWall(Duration.ofDays(3650));
+        login("root", "correct horse");
+        clock.stepWall(Duration.ofDays(-3650));
+        assertThat(shown(token).principal().name()).isEqualTo("root");
+    }
 }
