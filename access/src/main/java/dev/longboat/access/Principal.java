@@ -9,12 +9,19 @@ import dev.longboat.api.LeaseRights;
 /// @param name the name of a user; empty when nobody is known
 /// @param isProgram whether he shows a token that was made for a program. It does not let him deal
 ///     with the password and the tokens of its user, so whoever finds it cannot keep the access
-public record Principal(String name, Rights rights, boolean isProgram) implements LeaseRights {
+/// @param since the revision at which the user was made. Older leases with this name belong to an
+///     earlier user
+public record Principal(String name, Rights rights, boolean isProgram, long since) implements LeaseRights {
     /// Anybody who comes to a store without users.
     public static final Principal EVERYBODY = new Principal("", Rights.ALL);
 
     /// A caller without credentials, where these are needed.
     public static final Principal NOBODY = new Principal("", Rights.NONE);
+
+    /// Makes a principal whose name nobody has had before.
+    public Principal(String name, Rights rights, boolean isProgram) {
+        this(name, rights, isProgram, 0);
+    }
 
     Principal(String name, Rights rights) {
         this(name, rights, false);
@@ -38,7 +45,8 @@ public record Principal(String name, Rights rights, boolean isProgram) implement
     /// Whether the lease is his own, or he is an administrator.
     @Override
     public boolean mayUse(Lease lease) {
-        return (!name.isEmpty() && lease.author().equals(name)) || rights.allowOnAll(Right.ADMIN);
+        return (!name.isEmpty() && lease.author().equals(name) && lease.revision() >= since)
+                || rights.allowOnAll(Right.ADMIN);
     }
 
     @Override

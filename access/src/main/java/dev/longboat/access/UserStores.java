@@ -20,8 +20,9 @@ record UserStores(
         Map<String, GuardedStore> programs = new HashMap<>();
         for (StoredUser user : people.users().values()) {
             Rights rights = sums.computeIfAbsent(user.roles(), people::rights);
-            own.put(user.name(), noted(store, trail, new Principal(user.name(), rights)));
-            programs.put(user.name(), noted(store, trail, new Principal(user.name(), rights, true)));
+            own.put(user.name(), noted(store, trail, new Principal(user.name(), rights, false, user.createRevision())));
+            programs.put(
+                    user.name(), noted(store, trail, new Principal(user.name(), rights, true, user.createRevision())));
         }
         Principal stranger = people.isAny() ? Principal.NOBODY : Principal.EVERYBODY;
         GuardedStore guest = own.get(StoredUser.GUEST);

@@ -9,7 +9,10 @@ import static org.awaitility.Awaitility.await;
 import dev.longboat.api.CorruptionException;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.NewValue;
+import dev.longboat.api.Operation;
 import dev.longboat.api.ResourceExhaustedException;
+import dev.longboat.api.Transaction;
 import dev.longboat.disk.Randomness;
 import dev.longboat.engine.Snapshot;
 import dev.longboat.testkit.SimRandomness;
@@ -556,5 +559,23 @@ final class AccessTest extends AccessGround {
         login("root", "correct horse");
         clock.stepWall(Duration.ofDays(-3650));
         assertThat(shown(token).principal().name()).isEqualTo("root");
+    }
+
+    @Test
+    void aUserWhoIsMadeAgain_inheritsNoLeases() {
+        Principal root = root();
+        access.putRole(root, new Role("shop", List.of(new Grant(Right.WRITE, KeyRange.prefix("shop/")))));
+        user(root, "eva", "shop");
+        certified("eva").commit(Transaction.of(new Operation.Grant(7, HOUR)));
+        access.putUser(root, "eva", Optional.of("another password"), Optional.empty());
+        assertThat(certified("eva").renew(7)).isPresent();
+        access.deleteUser(root, "eva");
+        user(root, "eva", "shop");
+        GuardedStore another = new GuardedStore(store, login("eva", "password of eva"));
+        assertThat(another.leases(0, 10)).isEmpty();
+        assertThatThrownBy(() -> another.renew(7)).isInstanceOf(DeniedException.class);
+        another.commit(Transaction.of(
+                new Operation.Grant(8, HOUR), new Operation.Put(Key.of("shop/1"), NewValue.of(new byte[1]), 8)));
+        assertThat(another.renew(8)).isPresent();
     }
 }
