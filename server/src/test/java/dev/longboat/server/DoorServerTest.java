@@ -25,31 +25,40 @@ import dev.longboat.grpc.DoorStatistics;
 import dev.longboat.grpc.Draining;
 import dev.longboat.grpc.Patience;
 import dev.longboat.grpc.ReaderPool;
+import dev.longboat.proto.v1.AccessGrpc;
 import dev.longboat.proto.v1.GetRequest;
 import dev.longboat.proto.v1.GetResponse;
 import dev.longboat.proto.v1.GetStreamResponse;
+import dev.longboat.proto.v1.KeyValue;
+import dev.longboat.proto.v1.LoginRequest;
 import dev.longboat.proto.v1.LongboatGrpc;
 import dev.longboat.proto.v1.RangeRequest;
 import dev.longboat.proto.v1.SessionRequest;
+import dev.longboat.proto.v1.SetRequest;
+import dev.longboat.proto.v1.SetResponse;
 import dev.longboat.proto.v1.WatchRequest;
 import dev.longboat.proto.v1.WatchResponse;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
+import io.grpc.Server;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.health.v1.HealthGrpc;
 import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.NettyServerBuilder;
 import io.grpc.reflection.v1.ServerReflectionGrpc;
 import io.grpc.reflection.v1.ServerReflectionRequest;
+import io.grpc.stub.StreamObserver;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -395,21 +404,28 @@ final class DoorServerTest {
         await().until(() -> budget.bytesHeld() == 0);
     }
 
-    /// Tests invariant K2. The answer names each key twice, and is longer than the client takes.
+    /// Tests invariant K2. This server answers with a value that is longer than the client takes.
     @Test
-    void writeWhoseAnswerTheTransportRefuses_isNotToldAsUndone() {
-        List<String> keys =
-                IntStream.range(0, 90).mapToObj(i -> i + "k".repeat(65_000)).toList();
-        keys.forEach(key -> store.put(key, "old"));
-        Transaction puts = Transaction.of(Stream.concat(Stream.of("long"), keys.stream())
-                .map(key -> Operation.put(key, "new").returningPrevious())
-                .toArray(Operation[]::new));
-        try (LongboatClient client =
-                LongboatClient.connect("127.0.0.1:" + port, ClientOptions.DEFAULTS.deadline(Duration.ofMinutes(1)))) {
-            Throwable told = catchThrowable(() -> client.commit(puts));
-
-            assertThat(store.get("long").orElseThrow().value().size()).isEqualTo(3);
-            assertThat(told).isInstanceOf(LongboatException.OutcomeUnknown.class);
+    void writeWhoseAnswerTheTransportRefuses_isNotToldAsUndone() throws IOException {
+        Server wordy = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                .addService(new LongboatGrpc.LongboatImplBase() {
+                    @Override
+                    public void set(SetRequest request, StreamObserver<SetResponse> answer) {
+                        answer.onNext(SetResponse.newBuilder()
+                                .setPrevious(KeyValue.newBuilder().setValue(ByteString.copyFrom(new byte[17 * MIB])))
+                                .build());
+                        answer.onCompleted();
+                    }
+                })
+                .build()
+                .start();
+        try (LongboatClient client = LongboatClient.connect(
+                "127.0.0.1:" + wordy.getPort(), ClientOptions.DEFAULTS.deadline(Duration.ofMinutes(1)))) {
+            assertThat(catchThrowable(() -> client.put("key", "new")))
+                    .isInstanceOf(LongboatException.OutcomeUnknown.class)
+                    .hasMessageContaining("exceeds maximum size");
+        } finally {
+            wordy.shutdownNow();
         }
     }
 
@@ -423,5 +439,84 @@ final class DoorServerTest {
             assertThat(call.read(1, TimeUnit.MINUTES).hasFileDescriptorResponse())
                     .isTrue();
         }
+    }
+
+    /// Tests invariant G3. The first caller has no calls any more when the second begins.
+    @Test
+    void backlogThatIsGone_costsNobodyACall() throws IOException {
+        try (SlowReader first = new SlowReader(port, 0);
+                SlowReader second = new SlowReader(port, 0)) {
+            assertThat(sendBacklog(first, 2)).isZero();
+            first.cancel(1);
+            first.cancel(3);
+            first.catchUp();
+
+            assertThat(sendBacklog(second, 4)).isZero();
+        }
+    }
+
+    /// Lets 3 MiB wait for each of some sessions, and returns how many of them the server ends.
+    private static int sendBacklog(SlowReader caller, int sessions) throws IOException {
+        List<SessionRequest> more = List.of(
+                SessionRequest.newBuilder().setGet(request("k".repeat(16_000))).build());
+        int resets = caller.catchUp();
+        for (int stream = 1; stream < 2 * sessions; stream += 2) {
+            caller.begin(stream, LongboatGrpc.getSessionMethod());
+            caller.send(stream, withoutOperations(1));
+            caller.send(stream, withoutOperations(2001));
+            for (int i = 0; i < 200; i++) {
+                caller.send(stream, more);
+            }
+            resets += caller.catchUp();
+        }
+        return resets;
+    }
+
+    /// Tests invariants G3 and G8. Each of these answers has more than 10 kB.
+    @Test
+    void reflectionThatNobodyReads_isCounted_andCutOff() throws IOException {
+        ServerReflectionRequest request = ServerReflectionRequest.newBuilder()
+                .setFileContainingSymbol(LongboatGrpc.SERVICE_NAME)
+                .build();
+        try (SlowReader silent = new SlowReader(port, 0)) {
+            for (int i = 0; i < 100; i++) {
+                silent.begin(2 * i + 1, ServerReflectionGrpc.getServerReflectionInfoMethod());
+                silent.send(2 * i + 1, List.of(request, request, request));
+            }
+            silent.catchUp();
+            assertThat(budget.bytesOfConnections()).isGreaterThan(100 * 10_000);
+
+            Patience patience = new Patience(budget, Duration.ofSeconds(2), Duration.ofSeconds(1));
+            await().until(() -> {
+                IntStream.range(0, 20).forEach(_ -> patience.look());
+                return budget.bytesOfConnections() == 0;
+            });
+        }
+    }
+
+    /// The answer names each key twice, so it has no room for the long value.
+    @Test
+    void writeOfManyLongKeys_isAnswered() {
+        List<String> keys =
+                IntStream.range(0, 90).mapToObj(i -> i + "k".repeat(65_000)).toList();
+        keys.forEach(key -> store.put(key, "old"));
+        Transaction puts = Transaction.of(Stream.concat(Stream.of("long"), keys.stream())
+                .map(key -> Operation.put(key, "new").returningPrevious())
+                .toArray(Operation[]::new));
+        try (LongboatClient client =
+                LongboatClient.connect("127.0.0.1:" + port, ClientOptions.DEFAULTS.deadline(Duration.ofMinutes(1)))) {
+            assertThat(client.commit(puts).results()).hasSize(91);
+        }
+    }
+
+    /// This request has 8 kB on the wire, and needs no credentials.
+    @Test
+    void longCompressedLogin_isNotUnpacked() {
+        var access = AccessGrpc.newBlockingStub(connect()).withCompression("gzip");
+        LoginRequest.Builder login = LoginRequest.newBuilder().setUser("eva");
+        assertThatThrownBy(() -> access.login(login.build())).hasMessageContaining("no users yet");
+        assertThatThrownBy(() ->
+                        access.login(login.setPassword("p".repeat(8_000_000)).build()))
+                .hasMessageContaining("send it uncompressed");
     }
 }
