@@ -3,6 +3,8 @@ package dev.longboat.grpc;
 import dev.longboat.access.Access;
 import dev.longboat.access.CertifiedUser;
 import io.grpc.Attributes;
+import io.grpc.Codec;
+import io.grpc.DecompressorRegistry;
 import io.grpc.ServerBuilder;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Function;
@@ -48,6 +50,8 @@ public record DoorResources(
     /// @param <S> the kind of server
     public <S extends ServerBuilder<?>> S prepare(S server, Function<Attributes, StreamControl> streams) {
         CallMeter.meter(server, budget, streams);
+        // A compressed request would let a few bytes make a thousand times the work for an event loop.
+        server.decompressorRegistry(DecompressorRegistry.emptyInstance().with(Codec.Identity.NONE, false));
         return server;
     }
 }

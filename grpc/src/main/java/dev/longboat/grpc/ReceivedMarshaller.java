@@ -24,35 +24,24 @@ import java.util.function.Function;
 public final class ReceivedMarshaller<T> implements MethodDescriptor.Marshaller<Received<T>> {
     private static final int BUFFER_BYTES_MAX = 4096;
 
-    /// The length to which a compressed request may unpack if strangers can send it.
-    private static final int UNPACKED_BYTES_MAX = 4096;
-
     private final Decoder<T> decoder;
     private final int bytesMax;
     private final ListItems items;
-    private final boolean isForStrangers;
 
     /// @param bytesMax the longest message that is read
     public ReceivedMarshaller(Decoder<T> decoder, int bytesMax) {
-        this(decoder, bytesMax, new ListItems(Empty.getDefaultInstance()), false);
+        this(decoder, bytesMax, new ListItems(Empty.getDefaultInstance()));
     }
 
-    private ReceivedMarshaller(Decoder<T> decoder, int bytesMax, ListItems items, boolean isForStrangers) {
+    private ReceivedMarshaller(Decoder<T> decoder, int bytesMax, ListItems items) {
         this.decoder = decoder;
         this.bytesMax = bytesMax;
         this.items = items;
-        this.isForStrangers = isForStrangers;
     }
 
     /// Returns this marshaller for a generated method, which tells what lists its requests have.
     ReceivedMarshaller<T> of(MethodDescriptor<?, ?> generated) {
-        return new ReceivedMarshaller<>(decoder, bytesMax, new ListItems(prototype(generated)), isForStrangers);
-    }
-
-    /// Returns this marshaller for requests that need no credentials. It unpacks only short ones,
-    /// because compression lets a few bytes make a thousand times the work for an event loop.
-    ReceivedMarshaller<T> forStrangers() {
-        return new ReceivedMarshaller<>(decoder, bytesMax, items, true);
+        return new ReceivedMarshaller<>(decoder, bytesMax, new ListItems(prototype(generated)));
     }
 
     /// Returns an empty request of a generated method.
@@ -92,11 +81,7 @@ public final class ReceivedMarshaller<T> implements MethodDescriptor.Marshaller<
                 int bytes = stream.available();
                 return bytes > bytesMax ? tooLong(bytes) : decoded(stream, bytes);
             }
-            boolean mustBeShort = isForStrangers && !(stream instanceof KnownLength);
-            byte[] all = stream.readNBytes((mustBeShort ? UNPACKED_BYTES_MAX : bytesMax) + 1);
-            if (mustBeShort && all.length > UNPACKED_BYTES_MAX) {
-                throw new IOException("it has more than " + UNPACKED_BYTES_MAX + " bytes, so send it uncompressed");
-            }
+            byte[] all = stream.readNBytes(bytesMax + 1);
             return all.length > bytesMax ? tooLong(all.length) : decoded(new ByteArrayInputStream(all), all.length);
         } catch (RefusedException e) {
             return unreadable(e.failure());

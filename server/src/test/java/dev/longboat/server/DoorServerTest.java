@@ -25,12 +25,10 @@ import dev.longboat.grpc.DoorStatistics;
 import dev.longboat.grpc.Draining;
 import dev.longboat.grpc.Patience;
 import dev.longboat.grpc.ReaderPool;
-import dev.longboat.proto.v1.AccessGrpc;
 import dev.longboat.proto.v1.GetRequest;
 import dev.longboat.proto.v1.GetResponse;
 import dev.longboat.proto.v1.GetStreamResponse;
 import dev.longboat.proto.v1.KeyValue;
-import dev.longboat.proto.v1.LoginRequest;
 import dev.longboat.proto.v1.LongboatGrpc;
 import dev.longboat.proto.v1.RangeRequest;
 import dev.longboat.proto.v1.SessionRequest;
@@ -509,14 +507,13 @@ final class DoorServerTest {
         }
     }
 
-    /// This request has 8 kB on the wire, and needs no credentials.
+    /// This request has 8 kB on the wire.
     @Test
-    void longCompressedLogin_isNotUnpacked() {
-        var access = AccessGrpc.newBlockingStub(connect()).withCompression("gzip");
-        LoginRequest.Builder login = LoginRequest.newBuilder().setUser("eva");
-        assertThatThrownBy(() -> access.login(login.build())).hasMessageContaining("no users yet");
-        assertThatThrownBy(() ->
-                        access.login(login.setPassword("p".repeat(8_000_000)).build()))
-                .hasMessageContaining("send it uncompressed");
+    void compressedRequest_isRefusedUnread() {
+        var door = LongboatGrpc.newBlockingStub(connect()).withCompression("gzip");
+        GetRequest get = GetRequest.newBuilder()
+                .setKey(ByteString.copyFrom(new byte[8_000_000]))
+                .build();
+        assertThatThrownBy(() -> door.get(get)).hasMessageContainingAll("UNIMPLEMENTED", "gzip");
     }
 }
