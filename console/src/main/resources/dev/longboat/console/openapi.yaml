@@ -14,7 +14,7 @@ info:
     - **Fields that say nothing are missing**: `deleted`, for example, is there only when it is true.
     - **Parameters** of a `GET` stand in the address, those of other methods in a JSON object. Unknown ones are
       refused, and so are parameters in the address of other methods.
-    - **Rights.** Lists and counts leave out what the caller may not read. If he names it, he is refused.
+    - **Rights.** Lists and counts leave out what the caller may not read. A request that names it is refused.
     - Answers about the store have an `ETag` that changes with every write. Whoever sends it back in
       `If-None-Match` gets a `304` at no cost as long as nothing was written.
     - **Lengths.** A document has 4 MiB at most. If keys are very long, lists end earlier than they would otherwise,
@@ -372,7 +372,7 @@ paths:
 
   /access/token:
     delete:
-      summary: Revokes a token. Everybody may revoke his own.
+      summary: Revokes a token. All users may revoke their own.
       parameters:
         - $ref: '#/components/parameters/own'
       requestBody:
