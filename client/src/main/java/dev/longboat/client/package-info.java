@@ -34,6 +34,28 @@
 /// - K10. A token goes with every call, and appears in no text that the client makes.
 /// - K11. With TLS, nothing is sent to a server whose certificate the trusted authorities have
 ///   not signed for its name. Such a failure says what to do, and no call is sent again after it.
+///
+/// **Map.** Each type once, by what it is there for.
+/// - Connecting: LongboatClient, AsyncLongboatClient, Endpoint, ClientOptions, TlsSettings,
+///   Encryption, FileDriver.
+/// - One call: UnaryCall, CallDriver, Delivery, WireEncoder, WireDecoder.
+/// - Errors and retries: LongboatException, Failures, RetryPolicy, Effect, SentWitness.
+/// - Keys and values: Key, Value, KeyVersion, KeyValue, Escapes.
+/// - Long values: LargeGet, LargeSet, ValueDownload, ValueUpload, Progress.
+/// - Ranges: KeyRange, KeyBounds, RangeQuery, RangeCursor, RangeAssembler, RangeCount.
+/// - Transactions: Transaction, Condition, Operation, OperationResult, Commit.
+/// - Sessions: Session, SessionOptions, Admission.
+/// - Watches: Watch, WatchQuery, WatchBatch, WatchEvent.
+/// - Leases: LeaseCalls, Lease, LeaseStatus, LeasePage, Lifetime, KeptLease, Tenure, RenewalDriver.
+/// - The past, and forgetting it: View, HistoryCalls, HistoryQuery, HistoryPage, KeyEvent, Sweep,
+///   SweepQuery.
+/// - Taking changes back: RevertCalls, Revert, RevertPreview, Reverted, Undone.
+/// - Many keys at once: SurveyCalls, SurveyWire, FolderQuery, FolderPage, FolderEntry, Tally,
+///   Activity, LargeChange.
+/// - Users and rights: AccessCalls, AccessWire, Login, WhoAmI, User, Role, Grant, Right, Token,
+///   CreatedToken, AuditEvent.
+/// - Operating a server: MonitorCalls, ServerStat, PulseSample, SlowCall, FileUse, ScrubReport,
+///   BackupDownload, BackupSink.
 @NullMarked
 package dev.longboat.client;
 

@@ -31,6 +31,23 @@
 ///   for that is still determined by its key and its write.
 /// - F3. A laboratory that could not do harm is reported as not run, never as passed.
 /// - F4. The latencies include calls that were never answered.
+///
+/// **Map.** Each type once, by what it is there for.
+/// - One run: Labs, Plan, Trial, Subject, Ours, Findings, Durations, Reason.
+/// - Rounds under load: Laboratory, Crew, Witness, Habits.
+/// - Where a store lies: Ground, PlainGround, LoopDisk, BadDisk.
+/// - Harm: Fault, PowerCut, FailingDisk, Strain, FullDisk, Removal, Interrupts.
+/// - Checking answers: ExpectedPairs, Ledger, StampedValue, Tally.
+/// - The check and the demonstration: Check, CheckedClient, Demo, DemoClient, Latencies.
+/// - A secure server on a network: SecureLine.
+/// - Rounds with hostile clients: HostileLab, Raid, Siege, Site, Scene, Stock, Party, Guest,
+///   InTurn, OpenChannel.
+/// - Honest guests: HonestGuest, Keeper, Neighbour, Archivist, Copier, Follower, Lister, Newcomer,
+///   Publisher, Pulse, Quitter, Tenant, Valve, TextGuest.
+/// - Hostile guests: Hostility, Dose, BrokenUploads, DroppedCalls, HeavyCalls, HeldCalls, RawBytes,
+///   Trims, Writes.
+/// - What they send: Opening, BegunCall, Requests, Http2.
+/// - Judging a raid: Complaints, Service, ServiceClock, Processors, Footprint.
 @NullMarked
 package dev.longboat.labs;
 
