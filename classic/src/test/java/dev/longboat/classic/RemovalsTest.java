@@ -11,8 +11,10 @@ import dev.longboat.grpc.Account;
 import dev.longboat.proto.kvs.ChaveVersao;
 import java.util.AbstractList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /// Goal: a removal answers with exactly what it removed (C6), even while others write the same
@@ -67,6 +69,29 @@ final class RemovalsTest {
                     server.resources.readers().steps(account));
             assertThatThrownBy(removals.remove(items, account.caller()).getFirst()::join)
                     .hasMessageContaining("others changed the same keys 100 times");
+        }
+    }
+
+    /// Each version of a key needs a transaction of its own. Those that succeed do not count toward
+    /// the limit of 100 attempts.
+    @Test
+    void manyVersionsOfAKeyThatNobodyChanges_areAllRemoved() {
+        try (ClassicServer server = new ClassicServer()) {
+            List<Integer> versions = IntStream.rangeClosed(1, 120).boxed().toList();
+            versions.forEach(version -> server.store.put("key", "value " + version));
+            List<ChaveVersao> items = versions.stream()
+                    .map(version -> ChaveVersao.newBuilder()
+                            .setChave("key")
+                            .setVersao(version)
+                            .build())
+                    .toList();
+            Account account = server.resources.budget().open();
+            CounterRemovals removals = new CounterRemovals(
+                    server.resources.access()::withoutCredentials,
+                    server.resources.readers().steps(account));
+            assertThat(removals.remove(items, account.caller()).stream().map(CompletableFuture::join))
+                    .containsExactlyElementsOf(versions);
+            assertThat(server.store.get(KEY)).isEmpty();
         }
     }
 

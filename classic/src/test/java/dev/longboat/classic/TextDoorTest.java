@@ -6,6 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.longboat.access.Principal;
 import dev.longboat.api.Key;
+import dev.longboat.testkit.CallKind;
+import dev.longboat.testkit.Fault;
+import dev.longboat.testkit.FaultEffect;
 import dev.longboat.testkit.Seeds;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -14,7 +17,9 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
@@ -121,6 +126,33 @@ final class TextDoorTest {
             slowDisk.countDown();
             assertThat(ask(socket, "", old.length() + 4)).isEqualTo(old + "\nOK\n");
         }
+    }
+
+    /// N2: the client would take the second line for the answer to its next command.
+    @Test
+    void valueOnDiskWithALineBreak_isRefused_whenAnswersAreLines() throws IOException {
+        try (ClassicServer server = new ClassicServer();
+                Socket socket = open(server)) {
+            server.store.put("k", "first line\n" + "v".repeat(2 << 20)); // Too long to stay in memory.
+            assertThat(askForALine(socket, "GET k\n")).startsWith("ERROR VALUE_NOT_TEXT ");
+        }
+    }
+
+    @Test
+    void writeToAFailingDisk_saysThatItMayHaveBeenApplied() throws IOException {
+        try (ClassicServer server = new ClassicServer();
+                Socket socket = open(server)) {
+            assertThat(askForALine(socket, "POST k old\n")).isEqualTo("OK");
+            server.disk.plan(Fault.nth(CallKind.WRITE, 1, FaultEffect.inputOutput())
+                    .under("journal/")
+                    .forGood());
+            assertThat(askForALine(socket, "PUT k new\n")).startsWith("ERROR ").endsWith(" (it may have been applied)");
+        }
+    }
+
+    private static String askForALine(Socket socket, String command) throws IOException {
+        socket.getOutputStream().write(command.getBytes(UTF_8));
+        return new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8)).readLine();
     }
 
     /// A client can take long to read a dump, but no longer than he may read everything.

@@ -197,6 +197,14 @@ final class LongboatClientTest {
     }
 
     @Test
+    void conditionOnTheCreateRevision_stillHoldsAfterTheKeyHasChanged() {
+        long created = client.put("a", "one").revision();
+        client.put("a", "two");
+        Transaction ifSameKey = Transaction.when(Condition.on("a").createRevision(Condition.Is.EQUAL, created));
+        assertThat(client.commit(ifSameKey).succeeded()).isTrue();
+    }
+
+    @Test
     void rangeOfATransaction_leavesOutTheValuesThatItsQueryDoesNotWant() {
         client.put("long", "x".repeat(101));
         client.put("short", "x");

@@ -172,6 +172,18 @@ final class RangeCursorTest {
         }
     }
 
+    /// Tests K3 for a prefix, whose end the client must work out by itself when it resumes.
+    @Test
+    void brokenRangeOfAPrefix_staysWithinThePrefix() {
+        fill("j", "k0", "k1", "k2", "k3", "k4", "k5", "k6", "k7", "l");
+        RangeQuery query = RangeQuery.prefix("k");
+        server.order(new Fault.BreakAfter(1, Faults.lost()));
+        assertThat(keys(client.range(query))).containsExactly("k0", "k1", "k2", "k3", "k4", "k5", "k6", "k7");
+        server.order(new Fault.BreakAfter(1, Faults.lost()));
+        assertThat(keys(client.range(query.reversed())))
+                .containsExactly("k7", "k6", "k5", "k4", "k3", "k2", "k1", "k0");
+    }
+
     @Test
     void rangeBrokenAfterItsLimit_stillKnowsWhetherThereIsMore() {
         fill("k0", "k1", "k2", "k3");

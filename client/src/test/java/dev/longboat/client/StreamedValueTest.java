@@ -197,6 +197,15 @@ final class StreamedValueTest {
     }
 
     @Test
+    void valueTooLongForAMessage_isReadFromThePast_afterItWasReplaced() {
+        Value film = Value.wrap(noise(9 * MIB));
+        View then = View.at(client.put(key, film).revision());
+        client.put(key, Value.of("newer"));
+        assertThat(client.get(key, then).orElseThrow().value()).isEqualTo(film);
+        assertThat(client.async().get(key, then).join().orElseThrow().value()).isEqualTo(film);
+    }
+
+    @Test
     void sinkThatFails_endsTheDownload() {
         client.put(key, Value.wrap(noise(2 * MIB)));
         OutputStream full = new OutputStream() {

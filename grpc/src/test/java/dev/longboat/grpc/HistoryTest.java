@@ -68,6 +68,18 @@ final class HistoryTest {
     }
 
     @Test
+    void pageThatIsFullOfLongValues_saysThatThereIsMore() {
+        door.set("k", "oldest");
+        door.set("k", new byte[3 << 20]);
+        door.set("k", new byte[3 << 20]);
+
+        HistoryResponse page =
+                door.stub().withMaxInboundMessageSize(8 << 20).history(history().build());
+        assertThat(page.getEventsCount()).isEqualTo(2);
+        assertThat(page.getMore()).isTrue();
+    }
+
+    @Test
     void anErasedVersion_isGone_andOnlyOnce() {
         door.set("k", "one");
         door.set("k", "two");

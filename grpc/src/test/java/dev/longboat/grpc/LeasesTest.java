@@ -137,6 +137,25 @@ final class LeasesTest {
     }
 
     @Test
+    void revocationThatLeavesKeys_saysThatThereIsMore() {
+        grant(7, LONG_MS);
+        for (int batch = 0; batch < 11; batch++) {
+            Transaction.Builder sets = Transaction.newBuilder();
+            for (int i = 0; i < 100; i++) {
+                sets.addThen(Operation.newBuilder().setSet(set(batch + "/" + i).setLease(7)));
+            }
+            door.stub().transact(sets.build());
+        }
+
+        RevokeLeaseResponse first = revoke(7);
+        assertThat(first.getKeys()).isEqualTo(1024);
+        assertThat(first.getMore()).isTrue();
+        RevokeLeaseResponse rest = revoke(7);
+        assertThat(rest.getKeys()).isEqualTo(1100 - 1024);
+        assertThat(rest.getMore()).isFalse();
+    }
+
+    @Test
     void leases_areListedInPages_andCounted() {
         for (long lease : new long[] {7, 3, 5}) {
             grant(lease, lease * LONG_MS);
