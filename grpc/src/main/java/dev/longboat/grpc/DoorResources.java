@@ -50,7 +50,7 @@ public record DoorResources(
     /// @param <S> the kind of server
     public <S extends ServerBuilder<?>> S prepare(S server, Function<Attributes, StreamControl> streams) {
         CallMeter.meter(server, budget, streams);
-        // A compressed request would let a few bytes make a thousand times the work for an event loop.
+        // Compression would let a few bytes make a thousand times the work for an event loop.
         server.decompressorRegistry(DecompressorRegistry.emptyInstance().with(Codec.Identity.NONE, false));
         return server;
     }

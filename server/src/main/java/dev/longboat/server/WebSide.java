@@ -130,7 +130,7 @@ final class WebSide implements AutoCloseable {
                 return startOnUsualPort(doors, network);
             }
             WebSide web = new WebSide(this, doors.withPort(port), network);
-            // Whoever chooses the port wants every call measured, and the first probe answered in time.
+            // Whoever chooses the port wants every call measured, and every probe answered in time.
             var _ = web.metrics();
             web.door.load();
             return Optional.of(web);
