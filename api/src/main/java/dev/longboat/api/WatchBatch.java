@@ -4,10 +4,14 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /// The events that a `Watch` reports at once: all events of one or more revisions, or none. Until
-/// it is closed, it keeps files open and the values of its events readable.
+/// it is closed, it keeps files open and the values of its events readable. Only
+/// `Watch.pollPart` makes batches that begin or end within a revision.
 ///
 /// Safe for concurrent use.
 public final class WatchBatch implements AutoCloseable {
+    /// About how much memory an event takes besides its key and its values.
+    public static final long EVENT_BYTES = 500;
+
     private final List<WatchEvent> events;
     private final long revision;
     private final boolean more;

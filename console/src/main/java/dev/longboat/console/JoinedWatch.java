@@ -7,7 +7,6 @@ import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
 import dev.longboat.engine.Watch;
 import dev.longboat.grpc.Account;
-import dev.longboat.grpc.RefusedException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -19,30 +18,16 @@ import java.util.concurrent.TimeUnit;
 /// happens in all of them, in the order of revisions and each revision whole. Confined to one
 /// thread at a time. It must be closed.
 final class JoinedWatch implements AutoCloseable {
-    /// The bytes of events that never count as an overdraft.
-    private static final long USUAL_BYTES = 64 << 10;
-
     private final Semaphore signals = new Semaphore(0);
     private final List<Part> parts = new ArrayList<>();
-    private final Account account;
-    private final Semaphore overdraft;
-    private boolean hasOverdraft;
-
-    private JoinedWatch(Account account, Semaphore overdraft) {
-        this.account = account;
-        this.overdraft = overdraft;
-    }
 
     /// One of the ranges. Confined to one thread at a time.
     private static final class Part implements AutoCloseable {
-        /// About how much memory an event takes besides its key.
-        private static final long EVENT_BYTES = 500;
-
         private final Watch watch;
         private final Account account;
 
-        /// The last events that the watch has reported, with their values. A revision can have very
-        /// many, so their bytes are counted until all of them have been told.
+        /// The last events that the watch has reported, with their values. Their bytes are
+        /// counted until all of them have been told.
         private WatchBatch batch = new WatchBatch(List.of(), 0, true, () -> {});
 
         private long heldBytes;
@@ -53,18 +38,13 @@ final class JoinedWatch implements AutoCloseable {
             this.account = account;
         }
 
-        /// The revision up to which everything is known.
-        long through() {
-            return batch.revision();
-        }
-
         boolean isTold() {
             return told == batch.events().size();
         }
 
-        /// The revision of the next event; the highest number if there is none.
+        /// The revision of the next event; if none is in memory, the first that may have one.
         long next() {
-            return isTold() ? Long.MAX_VALUE : batch.events().get(told).revision();
+            return isTold() ? batch.revision() + 1 : batch.events().get(told).revision();
         }
 
         WatchEvent take() {
@@ -72,12 +52,14 @@ final class JoinedWatch implements AutoCloseable {
         }
 
         /// Asks for more events when all others have been told.
-        void fill() {
+        ///
+        /// @param parts how many parts share half of the connection's room
+        void fill(int parts) {
             if (isTold()) {
                 letGo();
-                batch = watch.poll();
+                batch = watch.pollPart(account.room() / 2 / parts);
                 heldBytes = batch.events().stream()
-                        .mapToLong(event -> EVENT_BYTES + event.key().size())
+                        .mapToLong(event -> WatchBatch.EVENT_BYTES + event.key().size())
                         .sum();
                 account.take(heldBytes);
             }
@@ -102,11 +84,9 @@ final class JoinedWatch implements AutoCloseable {
     ///
     /// @param from the first revision to tell
     /// @param account counts the events that wait to be told
-    /// @param overdraft has a permit for each watch that may hold more than it has room for
     /// @throws dev.longboat.api.RevisionException when the revision is too old to begin with
-    static JoinedWatch open(
-            GuardedStore store, List<KeyRange> ranges, long from, Account account, Semaphore overdraft) {
-        JoinedWatch joined = new JoinedWatch(account, overdraft);
+    static JoinedWatch open(GuardedStore store, List<KeyRange> ranges, long from, Account account) {
+        JoinedWatch joined = new JoinedWatch();
         try {
             for (KeyRange range : ranges) {
                 WatchQuery query = WatchQuery.of(range).from(from).withPrevious();
@@ -126,44 +106,16 @@ final class JoinedWatch implements AutoCloseable {
         if (known.isPresent()) {
             return known;
         }
-        for (Part part : parts) {
-            part.fill();
-            checkRoom();
-        }
+        parts.forEach(part -> part.fill(parts.size()));
         return take();
     }
 
-    /// A revision is read whole, so its size is known only when it is in memory.
-    ///
-    /// @throws RefusedException when there is no room for it, and another watch has the overdraft
-    private void checkRoom() {
-        if (hasOverdraft || account.room() > 0 || !holdsMuch()) {
-            return;
-        }
-        hasOverdraft = overdraft.tryAcquire();
-        if (!hasOverdraft) {
-            parts.forEach(Part::letGo);
-            throw new RefusedException(account.refusal());
-        }
-    }
-
-    private boolean holdsMuch() {
-        return parts.stream().mapToLong(part -> part.heldBytes).sum() > USUAL_BYTES;
-    }
-
-    private void releaseOverdraft() {
-        if (hasOverdraft && !holdsMuch()) {
-            hasOverdraft = false;
-            overdraft.release();
-        }
-    }
-
-    /// Returns the next event, if all parts know everything up to its revision.
+    /// Returns the next event, unless a part must first be asked whether it has any up to that
+    /// revision.
     Optional<WatchEvent> take() {
-        long through = parts.stream().mapToLong(Part::through).min().orElse(0);
         return parts.stream()
                 .min(Comparator.comparingLong(Part::next))
-                .filter(first -> first.next() <= through)
+                .filter(first -> parts.stream().noneMatch(part -> part.isTold() && part.next() == first.next()))
                 .map(Part::take);
     }
 
@@ -175,7 +127,6 @@ final class JoinedWatch implements AutoCloseable {
     /// Lets go of the batches whose events have all been told.
     void releaseTold() {
         parts.stream().filter(Part::isTold).forEach(Part::letGo);
-        releaseOverdraft();
     }
 
     /// Whether all events have been told that are in memory.
@@ -194,6 +145,5 @@ final class JoinedWatch implements AutoCloseable {
     @Override
     public void close() {
         parts.forEach(Part::close);
-        releaseOverdraft();
     }
 }

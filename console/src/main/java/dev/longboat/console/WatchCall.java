@@ -14,23 +14,16 @@ import dev.longboat.web.Visitor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
 
 /// Tells what happens to keys as a stream of events. A client that was cut off goes on where it
 /// was, by the id of the last event that it got. Safe for concurrent use.
-///
-/// @param overdraft lets one stream at a time hold a revision for which its connection has no room
-record WatchCall(DoorResources resources, Semaphore overdraft) {
+record WatchCall(DoorResources resources) {
     private static final long PATIENCE_MILLIS = 1000;
     private static final long RECENT_MAX = 1000;
 
     /// About how much is made into lines at a time, and how much room a connection must have for
     /// events.
     private static final int LINES_BYTES_MAX = 64 << 10;
-
-    WatchCall(DoorResources resources) {
-        this(resources, new Semaphore(1));
-    }
 
     /// What happened to a key.
     ///
@@ -96,8 +89,7 @@ record WatchCall(DoorResources resources, Semaphore overdraft) {
             throws InterruptedException {
         Visitor visitor = question.request().visitor();
         resources.statistics().watches().increment();
-        try (JoinedWatch watch =
-                JoinedWatch.open(question.store(), ranges, begin.revision(), visitor.account(), overdraft)) {
+        try (JoinedWatch watch = JoinedWatch.open(question.store(), ranges, begin.revision(), visitor.account())) {
             Lines lines = new Lines(watch, begin);
             while (sink.pause(0)) {
                 watch.releaseTold();

@@ -11,12 +11,15 @@ import dev.longboat.access.Right;
 import dev.longboat.access.Role;
 import dev.longboat.access.UnauthenticatedException;
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.Operation;
+import dev.longboat.api.Transaction;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.web.Site;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -190,5 +193,21 @@ final class ConsoleAccessTest {
     @Test
     void watchThatHasWaited_needsTheRightsOfNow() throws Exception {
         assertThat(eva().waitingFor(2, this::lockEvaOut).follow("/watch", 1)).isEmpty();
+    }
+
+    /// The ids count events, so their order must not depend on how much room there is.
+    @Test
+    void revisionThatIsReadInParts_isToldFolderByFolder() throws Exception {
+        Caller eva = eva();
+        Operation[] puts = IntStream.range(0, 200)
+                .mapToObj(i -> Operation.put((i < 100 ? "dev/" : "test/") + i, "v" + i))
+                .toArray(Operation[]::new);
+        long revision = console.store.commit(Transaction.of(puts)).revision();
+        console.budget.open().take(console.budget.bytesMax() - 600_000);
+        assertThat(eva.follow("/watch", 200, "from_revision", revision))
+                .extracting(event -> event.id() + " " + event.text("value"))
+                .isEqualTo(IntStream.range(0, 200)
+                        .mapToObj(i -> revision + (i < 199 ? "." + (i + 1) : "") + " v" + i)
+                        .toList());
     }
 }

@@ -2,7 +2,6 @@ package dev.longboat.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
@@ -121,25 +120,19 @@ final class WatchCallTest {
         assertThatThrownBy(() -> late.follow("/watch", 1, "from_revision", 2)).isInstanceOf(RefusedException.class);
     }
 
-    /// Each of the two finds room to begin, and together they would take all that is left.
     @Test
-    void revisionBeyondTheShareOfAConnection_isHeldForOneStreamAtATime() throws Exception {
-        Operation[] puts = IntStream.range(0, 1000)
-                .mapToObj(i -> Operation.put("many/" + i, "v"))
+    void slowWatcherOfALargeRevision_leavesRoomForOthers() throws Exception {
+        Operation[] puts = IntStream.range(0, 3000)
+                .mapToObj(i -> Operation.put("many/" + i, "v" + i))
                 .toArray(Operation[]::new);
         long revision = console.store.commit(Transaction.of(puts)).revision();
         console.budget.open().take(console.budget.bytesMax() - 900_000);
-        Caller second = console.anybody();
-        List<Boolean> refused = new ArrayList<>();
-        EventSink slow = new EventSink(1000, () -> {
-            if (page.account().bytesHeld() > 0) {
-                refused.add(
-                        catchThrowable(() -> second.follow("/watch", 1, "from_revision", revision))
-                                instanceof RefusedException);
-            }
-        });
-        assertThat(page.follow(slow, "/watch", "from_revision", revision)).hasSize(1000);
-        assertThat(refused).containsOnly(true);
-        assertThat(second.follow("/watch", 1000, "from_revision", revision)).hasSize(1000);
+        EventSink slow = new EventSink(
+                3000, () -> assertThat(console.anybody().account().room()).isGreaterThan(64 << 10));
+        assertThat(page.follow(slow, "/watch", "from_revision", revision))
+                .extracting(event -> event.id() + " " + event.text("value"))
+                .isEqualTo(IntStream.range(0, 3000)
+                        .mapToObj(i -> revision + (i < 2999 ? "." + (i + 1) : "") + " v" + i)
+                        .toList());
     }
 }

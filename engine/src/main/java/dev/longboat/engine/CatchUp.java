@@ -1,18 +1,19 @@
 package dev.longboat.engine;
 
+import dev.longboat.rows.VersionReader;
 import dev.longboat.table.Interest;
 import dev.longboat.table.RowCursor;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 
 /// Finds which keys the next revisions changed, in one pass over the rows of a range. Its memory is
-/// bounded: if the keys do not fit, the highest revisions are left to the next pass, and always
-/// whole ones.
+/// bounded: if the keys do not fit, the highest revisions are left to the next pass. Only a
+/// pass made by [#inParts] also leaves the end of a revision that does not fit by itself.
 ///
 /// The rows of revisions up to [#through()] never change. So the pass may pause between two rows,
 /// and continue with the table set that is current by then. Tables without a row that is new enough
@@ -21,12 +22,21 @@ final class CatchUp {
     /// The number of rows that are passed one by one before the cursor seeks its target.
     private static final int STEPS_MAX = 8;
 
-    private static final int KEY_OVERHEAD_BYTES = 64;
+    private static final int KEY_OVERHEAD_BYTES = 80;
+
+    /// What a part of a revision may take however little memory there is, as each costs a pass.
+    private static final long PART_BYTES_MIN = 128 << 10;
 
     private final byte[] to;
     private final long from;
     private final long bytesMax;
-    private final NavigableMap<Long, List<byte[]>> found = new TreeMap<>();
+
+    /// The keys by their revision and their place within it.
+    private final NavigableMap<Long, NavigableMap<Integer, byte[]>> found = new TreeMap<>();
+
+    private long revisionBytesMax = Long.MAX_VALUE;
+    private int fromSubRevision;
+    private OptionalInt cut = OptionalInt.empty();
     private long through;
     private long bytes;
     private boolean done;
@@ -46,7 +56,20 @@ final class CatchUp {
         this.bytesMax = bytesMax;
     }
 
-    /// Returns the last revision whose keys have all been found when the pass is done.
+    /// Returns a pass that begins within its first revision, and may end within its last.
+    static CatchUp inParts(Follower follower, long from, int fromSubRevision, long through, long bytesMax) {
+        CatchUp pass = new CatchUp(follower, from, through, bytesMax);
+        pass.fromSubRevision = fromSubRevision;
+        pass.revisionBytesMax = Math.max(PART_BYTES_MIN, bytesMax);
+        return pass;
+    }
+
+    /// Returns the first place within [#through()] that is left to the next pass, if any is.
+    OptionalInt cut() {
+        return cut;
+    }
+
+    /// Returns the last revision whose keys have been found when the pass is done.
     long through() {
         return through;
     }
@@ -83,7 +106,7 @@ final class CatchUp {
         } else if (rows.revision() < from) {
             skip(rows, Arrays.copyOf(key, key.length + 1), Long.MAX_VALUE);
         } else {
-            add(rows.revision());
+            add(rows.revision(), VersionReader.changeAt(rows).at().subRevision());
             rows.next();
         }
     }
@@ -104,13 +127,24 @@ final class CatchUp {
         return order < 0 || (order == 0 && rows.revision() > toRevision);
     }
 
-    private void add(long changed) {
-        found.computeIfAbsent(changed, _ -> new ArrayList<>()).add(key);
+    private void add(long changed, int subRevision) {
+        if ((changed == from && subRevision < fromSubRevision)
+                || (changed == through && subRevision >= cut.orElse(Integer.MAX_VALUE))) {
+            return;
+        }
+        found.computeIfAbsent(changed, _ -> new TreeMap<>()).put(subRevision, key);
         bytes += KEY_OVERHEAD_BYTES + key.length;
         while (bytes > bytesMax && found.size() > 1) {
-            Map.Entry<Long, List<byte[]>> last = found.pollLastEntry();
-            last.getValue().forEach(each -> bytes -= KEY_OVERHEAD_BYTES + each.length);
+            Map.Entry<Long, NavigableMap<Integer, byte[]>> last = found.pollLastEntry();
+            last.getValue().values().forEach(each -> bytes -= KEY_OVERHEAD_BYTES + each.length);
             through = last.getKey() - 1;
+            cut = OptionalInt.empty();
+        }
+        while (bytes > revisionBytesMax) {
+            Map.Entry<Integer, byte[]> last = found.lastEntry().getValue().pollLastEntry();
+            bytes -= KEY_OVERHEAD_BYTES + last.getValue().length;
+            through = found.lastKey();
+            cut = OptionalInt.of(last.getKey());
         }
     }
 
@@ -124,7 +158,8 @@ final class CatchUp {
         }
         return found.entrySet().stream()
                 .limit(revisionsMax)
-                .map(each -> new ChangedKeys(each.getKey(), each.getValue()))
+                .map(each -> new ChangedKeys(
+                        each.getKey(), List.copyOf(each.getValue().values())))
                 .toList();
     }
 

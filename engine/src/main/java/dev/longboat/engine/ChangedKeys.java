@@ -5,7 +5,7 @@ import java.util.List;
 
 /// The keys of a range that one revision may have changed. Immutable.
 ///
-/// @param storedKeys the keys, which must not be changed
+/// @param storedKeys the keys in the order of their changes, which must not be changed
 record ChangedKeys(long revision, List<byte[]> storedKeys) {
     ChangedKeys {
         storedKeys = List.copyOf(storedKeys);
@@ -16,6 +16,15 @@ record ChangedKeys(long revision, List<byte[]> storedKeys) {
         return new ChangedKeys(
                 revision,
                 Arrays.stream(storedKeys).filter(key -> isWithin(key, from, to)).toList());
+    }
+
+    /// Returns the keys that follow this one; all keys if it is not among them.
+    List<byte[]> after(byte[] storedKey) {
+        int first = storedKeys.size();
+        while (first > 0 && !Arrays.equals(storedKeys.get(first - 1), storedKey)) {
+            first--;
+        }
+        return storedKeys.subList(first, storedKeys.size());
     }
 
     static boolean isWithin(byte[] storedKey, byte[] from, byte[] to) {

@@ -181,7 +181,10 @@ final class Reverts {
                     }
                 }
                 for (ChangedKeys changed : pass.next(1)) {
-                    for (byte[] storedKey : changed.storedKeys()) {
+                    List<byte[]> inOrder = changed.storedKeys().stream()
+                            .sorted(Arrays::compareUnsigned)
+                            .toList();
+                    for (byte[] storedKey : inOrder) {
                         if (isTold(now, storedKey, revision)) {
                             keys.add(storedKey);
                         }

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -44,6 +45,7 @@ public final class Watch implements AutoCloseable {
     private static final int REVISIONS_MAX = 4096;
 
     private static final int ROWS_MAX = 1 << 16;
+    private static final byte[] NO_KEY = {};
 
     private final OpenStore parts;
     private final ChangeFeed feed;
@@ -53,6 +55,23 @@ public final class Watch implements AutoCloseable {
 
     /// The first revision that has not been reported.
     private long next;
+
+    /// The first place within `next` that has not been read; 0 between revisions.
+    private int nextSubRevision;
+
+    /// The key with which the last batch became full within a revision.
+    private byte[] lastKey = NO_KEY;
+
+    /// The last event that was read of an unfinished revision. It is kept for a later part, so that
+    /// the last part is never empty.
+    private @Nullable WatchEvent ahead;
+
+    /// The read that began an unfinished revision. All parts are taken from it, so that no trim or
+    /// purge takes away half a revision.
+    private final AtomicReference<OpenStore.@Nullable Beginning> unfinished = new AtomicReference<>();
+
+    /// The size of the part that is asked for; 0 as long as only whole revisions have been.
+    private long partBytes;
 
     /// The pass over older revisions, while the next ones are too old for the feed.
     private final AtomicReference<@Nullable CatchUp> catchUp = new AtomicReference<>();
@@ -91,14 +110,32 @@ public final class Watch implements AutoCloseable {
     /// @throws dev.longboat.api.StoreFailedException when the store has failed
     /// @throws StoreClosedException when the store or the watch is closed
     /// @throws dev.longboat.api.CorruptionException when rows on disk are damaged
+    /// @throws IllegalStateException when [#pollPart] has been used
     public WatchBatch poll() {
+        if (partBytes > 0) {
+            throw new IllegalStateException("the watch is read in parts");
+        }
+        return batch();
+    }
+
+    /// Like [#poll()], but the batch may end within a revision, so that memory does not grow with
+    /// the size of a revision. If its last event is above [WatchBatch#revision()], at least one
+    /// more event of that revision follows, and the watch keeps files open until then.
+    ///
+    /// @param bytesMax about how much memory the events may take; two events may exceed it
+    public WatchBatch pollPart(long bytesMax) {
+        partBytes = Math.clamp(bytesMax, 1, BYTES_MAX);
+        return batch();
+    }
+
+    private WatchBatch batch() {
         woken.drainPermits();
         checkOpen();
         parts.health().check();
-        OpenStore.Beginning read = parts.begin(View.NEWEST);
+        OpenStore.Beginning read = beginRead();
         boolean kept = false;
         try {
-            List<WatchEvent> events = tell(read);
+            List<WatchEvent> events = carryOver(tell(read), read);
             boolean more = feed.read(follower, next);
             long told = Math.min(next - 1, read.revision());
             kept = !events.isEmpty();
@@ -111,7 +148,41 @@ public final class Watch implements AutoCloseable {
             }
             if (closed) {
                 endPass();
+                endRevision();
             }
+        }
+    }
+
+    private OpenStore.Beginning beginRead() {
+        if (nextSubRevision == 0) {
+            return parts.begin(View.NEWEST);
+        }
+        OpenStore.Beginning read = unfinished.get();
+        if (read == null || !read.set().tryHold()) {
+            throw new StoreClosedException("the watch is closed");
+        }
+        return read;
+    }
+
+    /// Returns the events to report now, and keeps what the next part of their revision needs.
+    private List<WatchEvent> carryOver(List<WatchEvent> found, OpenStore.Beginning read) {
+        List<WatchEvent> events = new ArrayList<>(found);
+        if (ahead != null) {
+            events.addFirst(ahead);
+        }
+        ahead = !events.isEmpty() && events.getLast().revision() == next ? events.removeLast() : null;
+        if (nextSubRevision == 0) {
+            endRevision();
+        } else if (unfinished.get() == null && read.set().tryHold()) {
+            unfinished.set(read);
+        }
+        return events;
+    }
+
+    private void endRevision() {
+        OpenStore.Beginning read = unfinished.getAndSet(null);
+        if (read != null) {
+            release(read);
         }
     }
 
@@ -160,14 +231,23 @@ public final class Watch implements AutoCloseable {
         CatchUp pass = catchUp.get();
         long first = feed.first();
         if (pass == null && next < first) {
-            pass = new CatchUp(follower, next, Math.min(revision, first - 1), feed.beginPass());
+            long through = Math.min(revision, first - 1);
+            pass = partBytes == 0
+                    ? new CatchUp(follower, next, through, feed.beginPass())
+                    : CatchUp.inParts(
+                            follower, next, nextSubRevision, nextSubRevision == 0 ? through : next, feed.beginPass());
             catchUp.set(pass);
         }
         return pass == null ? recent(reader, revision) : past(reader, pass, read.set());
     }
 
+    /// The read of an unfinished revision may be old, so it serves no further ones.
+    private int revisionsMax() {
+        return nextSubRevision == 0 ? REVISIONS_MAX : 1;
+    }
+
     private List<WatchEvent> recent(WatchReader reader, long revision) throws IOException {
-        List<ChangedKeys> changed = feed.changed(follower, next, revision, REVISIONS_MAX);
+        List<ChangedKeys> changed = feed.changed(follower, next, revision, revisionsMax());
         return changed.isEmpty()
                 ? List.of()
                 : tell(reader, changed, changed.getLast().revision());
@@ -177,12 +257,13 @@ public final class Watch implements AutoCloseable {
         if (!pass.isDone() && !step(pass, set)) {
             return List.of();
         }
-        List<ChangedKeys> changed = pass.next(REVISIONS_MAX);
-        boolean last = changed.size() < REVISIONS_MAX;
+        List<ChangedKeys> changed = pass.next(revisionsMax());
+        boolean last = changed.size() < revisionsMax();
         List<WatchEvent> events =
                 tell(reader, changed, last ? pass.through() : changed.getLast().revision());
         pass.told(next - 1);
         if (next > pass.through()) {
+            pass.cut().ifPresent(subRevision -> moveTo(pass.through(), subRevision));
             endPass();
         }
         return events;
@@ -213,17 +294,41 @@ public final class Watch implements AutoCloseable {
         List<WatchEvent> events = new ArrayList<>();
         long bytes = 0;
         for (ChangedKeys each : changed) {
-            for (WatchEvent event : reader.events(each)) {
-                events.add(event);
-                bytes += bytes(event);
+            List<byte[]> keys = nextSubRevision == 0 ? each.storedKeys() : each.after(lastKey);
+            for (int i = 0; i < keys.size(); i++) {
+                Optional<WatchReader.Told> told = reader.told(keys.get(i), each.revision());
+                if (told.isEmpty()) {
+                    continue;
+                }
+                events.add(told.get().event());
+                bytes += bytes(told.get().event());
+                if (fillsPart(events.size(), bytes) && i + 1 < keys.size()) {
+                    lastKey = keys.get(i);
+                    moveTo(each.revision(), told.get().subRevision() + 1);
+                    return events;
+                }
             }
-            if (events.size() >= EVENTS_MAX || bytes >= BYTES_MAX) {
-                next = each.revision() + 1;
+            if (events.size() >= EVENTS_MAX || bytes >= BYTES_MAX || fillsPart(events.size(), bytes)) {
+                passed(each.revision());
                 return events;
             }
         }
-        next = through + 1;
+        passed(through);
         return events;
+    }
+
+    private boolean fillsPart(int events, long bytes) {
+        return partBytes > 0 && events * WatchBatch.EVENT_BYTES + bytes >= partBytes;
+    }
+
+    private void passed(long revision) {
+        lastKey = NO_KEY;
+        moveTo(revision + 1, 0);
+    }
+
+    private void moveTo(long revision, int subRevision) {
+        next = revision;
+        nextSubRevision = subRevision;
     }
 
     private static long bytes(WatchEvent event) {
@@ -245,6 +350,7 @@ public final class Watch implements AutoCloseable {
         closed = true;
         woken.release();
         feed.unregister(follower);
+        endRevision();
         endPass();
     }
 }

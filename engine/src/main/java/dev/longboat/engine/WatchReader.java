@@ -13,10 +13,7 @@ import dev.longboat.rows.VersionReader;
 import dev.longboat.table.Interest;
 import dev.longboat.table.RowCursor;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 
 /// Decides what a watch reports of a revision: exactly what a read that begins now can see of it.
@@ -31,8 +28,6 @@ import java.util.Optional;
 ///
 /// Immutable; safe for concurrent use while the set is held.
 final class WatchReader {
-    private static final Comparator<Told> IN_ORDER = Comparator.comparingInt(Told::subRevision);
-
     private final TableSet set;
     private final Reach reach;
     private final long began;
@@ -49,18 +44,10 @@ final class WatchReader {
     }
 
     /// An event and its place within its revision.
-    private record Told(int subRevision, WatchEvent event) {}
+    record Told(int subRevision, WatchEvent event) {}
 
-    /// Returns the events of a revision, which must not be below the horizon.
-    List<WatchEvent> events(ChangedKeys changed) throws IOException {
-        List<Told> told = new ArrayList<>();
-        for (byte[] storedKey : changed.storedKeys()) {
-            told(storedKey, changed.revision()).ifPresent(told::add);
-        }
-        return told.stream().sorted(IN_ORDER).map(Told::event).toList();
-    }
-
-    private Optional<Told> told(byte[] storedKey, long revision) throws IOException {
+    /// Returns the event of a key at a revision, which must not be below the horizon.
+    Optional<Told> told(byte[] storedKey, long revision) throws IOException {
         Optional<Change> newest = set.find(storedKey, began);
         Optional<Change> found = (newest.isPresent() && newest.get().at().revision() > revision
                         ? set.find(storedKey, revision)

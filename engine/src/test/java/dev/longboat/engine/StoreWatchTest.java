@@ -79,6 +79,65 @@ final class StoreWatchTest {
         };
     }
 
+    private Store openForLargeRevisions() {
+        return Store.open(
+                new StorePorts(disk, new SimClock(1000), new SimRandomness(1), false),
+                StoreOptions.defaults().withMemoryBytes(16 << 20));
+    }
+
+    /// Writes long keys in one revision, in another order than their own.
+    private static void putMany(Store store, int count, String value) {
+        store.commit(Transaction.of(IntStream.range(0, count)
+                .mapToObj(i -> Operation.put("k".repeat(200) + i * 7919 % count, value))
+                .toArray(Operation[]::new)));
+    }
+
+    /// Returns what a watch reports in parts of about a hundred events, up to a revision.
+    private static List<String> toldInParts(Watch watch, long through, Runnable afterEach) {
+        List<String> told = new ArrayList<>();
+        for (long revision = 0; revision < through; afterEach.run()) {
+            try (WatchBatch batch = watch.pollPart(100 * WatchBatch.EVENT_BYTES)) {
+                assertThat(batch.events()).hasSizeLessThanOrEqualTo(101);
+                batch.events().forEach(event -> told.add(brief(event)));
+                revision = batch.revision();
+            }
+        }
+        return told;
+    }
+
+    /// The keys of the large revisions fit neither into the feed nor into one pass.
+    @Test
+    void revisionsInParts_areTheSameAsWholeOnes() {
+        try (Store store = openForLargeRevisions()) {
+            for (int count : List.of(3, 4000, 1, 2000, 250)) {
+                putMany(store, count, "v" + count);
+            }
+            WatchQuery query = WatchQuery.of(ALL).from(2).withPrevious();
+            try (Watch whole = store.watch(query);
+                    Watch parts = store.watch(query)) {
+                assertThat(toldInParts(parts, store.revision(), () -> {}))
+                        .hasSize(6254)
+                        .isEqualTo(told(whole));
+            }
+        }
+    }
+
+    @Test
+    void revisionThatWasBegun_isToldToItsEnd_whenTheFeedAndTheHorizonPassIt() {
+        try (Store store = openForLargeRevisions();
+                Watch whole = store.watch(WatchQuery.of(ALL));
+                Watch parts = store.watch(WatchQuery.of(ALL))) {
+            putMany(store, 250, "old");
+            List<String> expected = told(whole);
+            List<String> told = toldInParts(parts, 2, () -> {
+                putMany(store, 2000, "new");
+                store.trimTo(store.revision());
+            });
+            assertThat(told).hasSize(250).isEqualTo(expected);
+            assertThatThrownBy(() -> parts.pollPart(1)).isInstanceOf(RevisionException.class);
+        }
+    }
+
     @Test
     void watch_fromNow_tellsWhatComes() {
         try (Store store = open()) {

@@ -19,12 +19,13 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// Sends what a watch reports: each batch from the store, in messages of about 64 KiB. Between
-/// batches it waits for the store's signal and holds nothing. Confined to one thread at a time,
+/// revisions it waits for the store's signal and holds nothing. Confined to one thread at a time,
 /// except that signals may come from any thread.
 final class WatchSource implements ReplySource {
     private static final long PROGRESS_MS = 10_000;
     private static final long PROGRESS_MS_MIN = 100;
     private static final long PROGRESS_MS_MAX = 3_600_000;
+    private static final long BATCH_BYTES = 512 << 10;
 
     private final Draining draining;
     private final DoorStatistics statistics;
@@ -38,6 +39,9 @@ final class WatchSource implements ReplySource {
     private boolean begun;
     private volatile boolean progressDue;
     private boolean closed;
+
+    /// Whether the last message ended within a revision. One without events would seem to end it.
+    private boolean partial;
 
     WatchSource(DoorResources resources, GuardedStore store, WatchRequest request, Runnable signal) {
         this.draining = resources.draining();
@@ -92,7 +96,7 @@ final class WatchSource implements ReplySource {
         }
         WatchBatch left = batch;
         if (left == null) {
-            left = watch.poll();
+            left = watch.pollPart(BATCH_BYTES);
             batch = left;
             next = 0;
         }
@@ -100,7 +104,7 @@ final class WatchSource implements ReplySource {
             return Optional.of(message(left));
         }
         letGo();
-        if (!begun || progressDue) {
+        if (!begun || (progressDue && !partial)) {
             return Optional.of(
                     said(WatchResponse.newBuilder().setRevision(left.revision()).build()));
         }
@@ -138,15 +142,16 @@ final class WatchSource implements ReplySource {
             message.addEvents(event);
         }
         statistics.watchEvents().add(message.getEventsCount());
+        long last = events.get(next - 1).revision();
         if (next == events.size()) {
+            partial = last > from.revision();
             message.setRevision(from.revision());
             letGo();
         } else {
-            long last = events.get(next - 1).revision();
-            boolean partial = events.get(next).revision() == last;
-            message.setRevision(partial ? last - 1 : last).setPartial(partial);
+            partial = events.get(next).revision() == last;
+            message.setRevision(partial ? last - 1 : last);
         }
-        return said(message.build());
+        return said(message.setPartial(partial).build());
     }
 
     private WatchEvent event(dev.longboat.api.WatchEvent event) {

@@ -146,6 +146,28 @@ final class WatchTest {
     }
 
     @Test
+    void revisionOfSeveralBatches_endsWithItsLastEvent() {
+        for (int i = 0; i < 40; i++) {
+            door.set("k" + i, new byte[40_000]);
+        }
+        Transaction.Builder transaction = Transaction.newBuilder();
+        for (int i = 0; i < 40; i++) {
+            transaction.addThen(set("k" + i, bytes("v")));
+        }
+        door.stub().transact(transaction.build());
+        Iterator<WatchResponse> watch = watch(prefix("").setFromRevision(42).setPrevious(true));
+        int told = 0;
+        while (told < 40) {
+            WatchResponse response = watch.next();
+            for (WatchEvent event : response.getEventsList()) {
+                assertThat(brief(event)).startsWith("42 k" + told++ + "=v");
+            }
+            assertThat(response.getPartial()).isEqualTo(told < 40);
+            assertThat(response.getRevision()).isEqualTo(told < 40 ? 41 : 42);
+        }
+    }
+
+    @Test
     void longValue_isLeftOut() {
         door.set("k", new byte[(1 << 20) + 1]);
         WatchResponse response = watch(prefix("").setFromRevision(2)).next();

@@ -232,7 +232,7 @@ public record Timeline(GuardedStore store) {
         try (Watch watch = store.watch(WatchQuery.of(range).from(from), () -> {})) {
             while (true) {
                 Cancellation.check();
-                try (WatchBatch batch = watch.poll()) {
+                try (WatchBatch batch = watch.pollPart(1)) {
                     if (!batch.events().isEmpty()) {
                         return OptionalLong.of(batch.events().getFirst().revision());
                     }
