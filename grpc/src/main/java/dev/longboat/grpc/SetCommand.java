@@ -41,15 +41,6 @@ record SetCommand(byte[] key, byte[] value, long lease, boolean returnPrevious, 
         return new SetCommand(key, value, lease, returnPrevious, ttlMs);
     }
 
-    static SetCommand of(SetRequest request) {
-        return new SetCommand(
-                request.getKey().toByteArray(),
-                request.getValue().toByteArray(),
-                request.getLease(),
-                request.getReturnPrevious(),
-                request.getTtlMs());
-    }
-
     private static int tag(int field, int wireType) {
         return field << 3 | wireType;
     }
