@@ -92,6 +92,13 @@ final class UserVerb implements Verb {
         if (role != null && action != Action.grant_role && action != Action.revoke_role) {
             throw new UsageException("%s takes no %s", action, role);
         }
+        if (action != Action.add && action != Action.set && action != Action.passwd) {
+            refuse(roles != null, "--roles");
+            refuse(password.isGiven(), "--password-file");
+            refuse(newPassword, "--new-password");
+            refuse(noPassword, "--no-password");
+            refuse(endCertificates, "--end-certificates");
+        }
         return switch (action) {
             case add -> add(call, access, name());
             case set, passwd -> set(call, access, name());
@@ -100,6 +107,12 @@ final class UserVerb implements Verb {
             case list -> list(call, access);
             case remove, delete -> access.deleteUser(name()) ? ExitCode.OK : missing(call, name());
         };
+    }
+
+    private void refuse(boolean isGiven, String option) {
+        if (isGiven) {
+            throw new UsageException("%s takes no %s", action, option);
+        }
     }
 
     private String name() {
