@@ -4,6 +4,7 @@ import dev.longboat.grpc.StreamControl;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2Connection;
 import io.netty.handler.codec.http2.Http2ConnectionAdapter;
@@ -25,11 +26,17 @@ final class Http2Streams implements StreamControl {
     /// How many bytes may arrive before those that wait are counted again.
     private static final int UNCOUNTED_BYTES_MAX = 64 << 10;
 
+    /// How many more bytes may wait for the socket before they are counted again.
+    private static final int UNCOUNTED_UNSENT_BYTES_MAX = 32 << 10;
+
     private final ChannelHandlerContext context;
     private final Http2ConnectionHandler handler;
     private final Grants grants;
     private final FrameCopies copies;
     private final Backlogs backlogs;
+
+    /// The bytes that waited for the socket at the last count. Confined to the event loop.
+    private long unsentCounted;
 
     private Http2Streams(ChannelHandlerContext context, Http2ConnectionHandler handler, Backlogs backlogs) {
         this.backlogs = backlogs;
@@ -89,6 +96,20 @@ final class Http2Streams implements StreamControl {
         }
     }
 
+    /// Tells the [Backlogs] when more and more waits for the socket. Netty holds messages back
+    /// while the socket is full, but not headers, and a refusal is nothing else. Confined to the
+    /// connection's event loop.
+    private final class Departures extends ChannelOutboundHandlerAdapter {
+        @Override
+        public void flush(ChannelHandlerContext to) {
+            to.flush();
+            if (bytesUnsent() > unsentCounted + UNCOUNTED_UNSENT_BYTES_MAX) {
+                countBacklog();
+                backlogs.check();
+            }
+        }
+    }
+
     /// Ends a stream as soon as it has been answered, even if the client has not finished its
     /// request. Otherwise Netty would keep the stream for as long as the client likes.
     private final class Answered extends Http2ConnectionAdapter {
@@ -110,6 +131,7 @@ final class Http2Streams implements StreamControl {
         NeededFlushes.addTo(connection);
         Http2Streams streams = new Http2Streams(context, (Http2ConnectionHandler) context.handler(), backlogs);
         streams.handler.decoder().frameListener(streams.new Arrivals());
+        connection.pipeline().addBefore(context.name(), null, streams.new Departures());
         var _ = connection.closeFuture().addListener(_ -> backlogs.note(streams, 0));
         streams.handler.connection().addListener(streams.new Answered());
         return streams;
@@ -155,8 +177,18 @@ final class Http2Streams implements StreamControl {
     }
 
     private void countBacklog() {
-        long waiting = open().stream().mapToLong(this::bytesWaiting).sum();
-        backlogs.note(this, context.channel().isOpen() ? waiting : 0);
+        unsentCounted = bytesUnsent();
+        backlogs.note(this, context.channel().isOpen() ? bytesOfRequests() + unsentCounted : 0);
+    }
+
+    private long bytesOfRequests() {
+        return open().stream().mapToLong(this::bytesWaiting).sum();
+    }
+
+    private long bytesUnsent() {
+        Channel connection = context.channel();
+        long bytes = connection.isWritable() ? 0 : connection.bytesBeforeWritable();
+        return bytes == Long.MAX_VALUE ? 0 : bytes; // Netty says so of a connection that is closing.
     }
 
     /// Tells the [Backlogs] soon how many bytes wait.
@@ -165,9 +197,14 @@ final class Http2Streams implements StreamControl {
     }
 
     /// Ends the calls for which most bytes wait, until that frees this many. They end by an error,
-    /// because gRPC would not notice a plain reset.
+    /// because gRPC would not notice a plain reset. If most bytes wait for the socket, ends the
+    /// connection instead, because they cannot be taken back.
     void shed(long bytes) {
         context.executor().execute(() -> {
+            if (bytesUnsent() > bytesOfRequests()) {
+                var _ = context.pipeline().firstContext().close(); // HTTP/2 and TLS would wait to say goodbye.
+                return;
+            }
             List<Http2Stream> longestFirst = open();
             longestFirst.sort(Comparator.comparingInt(this::bytesWaiting).reversed());
             long left = bytes;

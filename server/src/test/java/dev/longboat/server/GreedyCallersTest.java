@@ -23,6 +23,7 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.protobuf.ProtoUtils;
 import io.grpc.stub.ClientCalls;
 import java.io.IOException;
+import java.net.SocketException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -164,5 +165,40 @@ final class GreedyCallersTest {
             }
             assertThat(call(KeyValueGrpc.getSetMethod(), longSet())).isEqualTo(Status.Code.OK);
         }
+    }
+
+    /// Each refusal repeats the name of the method, and no window holds it back. The caller gives
+    /// up its older calls, so that it may begin more. This needs no credentials.
+    @Test
+    void unreadRefusals_areLimited() throws IOException {
+        try (SlowReader deaf = new SlowReader(server.port(), 0)) {
+            try {
+                for (int stream = 1; stream < 40_000; stream += 2) {
+                    askForNonsense(deaf, stream);
+                    if (stream > 400) {
+                        deaf.cancel(stream - 400);
+                    }
+                    if (stream % 200 == 1) {
+                        assertOthersAreServed();
+                    }
+                }
+            } catch (SocketException _) {
+                // The server has had enough of this caller.
+            }
+            assertOthersAreServed();
+        }
+    }
+
+    /// Sends a long request, for which the server needs buffers of the network.
+    private void assertOthersAreServed() {
+        SetRequest unknown = SetRequest.newBuilder()
+                .setValue(ByteString.copyFrom(new byte[7 * MIB]))
+                .build();
+        assertThat(call(AccessGrpc.getWhoAmIMethod(), unknown)).isEqualTo(Status.Code.OK);
+    }
+
+    private static void askForNonsense(SlowReader caller, int stream) throws IOException {
+        caller.begin(stream, "%".repeat(15_000));
+        caller.finish(stream);
     }
 }

@@ -52,11 +52,7 @@ final class SlowReader implements AutoCloseable {
     }
 
     private void head(int bytes, int type, int flags, int stream) throws IOException {
-        out.writeByte(bytes >> 16);
-        out.writeShort(bytes);
-        out.writeByte(type);
-        out.writeByte(flags);
-        out.writeInt(stream);
+        out.write(ByteBuffer.allocate(9).putInt(bytes << 8 | type).put((byte) flags).putInt(stream).array());
     }
 
     /// @param stream the number of the new stream, which must be odd and higher than all before
@@ -70,13 +66,18 @@ final class SlowReader implements AutoCloseable {
 
     /// Begins a call, and sends no request yet.
     void begin(int stream, MethodDescriptor<?, ?> method) throws IOException {
+        begin(stream, method.getFullMethodName());
+    }
+
+    /// Begins a call of a method that need not exist.
+    void begin(int stream, String method) throws IOException {
         ByteArrayOutputStream headers = new ByteArrayOutputStream();
         headers.write(0x83); // :method POST
         headers.write(0x86); // :scheme http
         headers.write(0x01); // :authority
         text(headers, "localhost");
         headers.write(0x04); // :path
-        text(headers, "/" + method.getFullMethodName());
+        text(headers, "/" + method);
         headers.write(0x0f); // content-type
         headers.write(0x10);
         text(headers, "application/grpc");
@@ -139,8 +140,20 @@ final class SlowReader implements AutoCloseable {
     }
 
     private static void text(ByteArrayOutputStream headers, String text) {
-        headers.write(text.length());
+        int rest = text.length();
+        if (rest >= 0x7f) {
+            headers.write(0x7f);
+            for (rest -= 0x7f; rest >= 0x80; rest >>= 7) {
+                headers.write(rest | 0x80);
+            }
+        }
+        headers.write(rest);
         headers.writeBytes(text.getBytes(StandardCharsets.US_ASCII));
+    }
+
+    /// Says that a call has no more requests.
+    void finish(int stream) throws IOException {
+        head(0, DATA, END_STREAM, stream);
     }
 
     void cancel(int stream) throws IOException {
