@@ -178,6 +178,7 @@ final class CallMeter extends ServerStreamTracer implements UnderWay {
             }
             meter.callBytes = bytes;
             meter.call = begun;
+            connection.streams.admit(meter.stream);
         }
     }
 

@@ -14,6 +14,9 @@ public interface StreamControl {
         }
 
         @Override
+        public void admit(int stream) {}
+
+        @Override
         public void tellBytesLeft(int stream, LongConsumer told) {}
 
         @Override
@@ -22,6 +25,10 @@ public interface StreamControl {
 
     /// Returns the stream whose call is just beginning. Called on the connection's event loop.
     int beginning();
+
+    /// Notes that the call of a stream was not refused, and will take its first request as soon as
+    /// that arrives. Called on the connection's event loop.
+    void admit(int stream);
 
     /// Tells how many bytes have left, soon and on the connection's event loop. These are the bytes
     /// of the stream if its caller has to make room for more of it, or those of the whole

@@ -25,23 +25,31 @@ final class FrameCopies extends Http2FrameListenerDecorator {
     private final Http2Connection connection;
     private final Http2Connection.PropertyKey key;
 
-    /// The highest stream for which a frame has arrived.
-    private int newest;
+    /// Marks the streams whose calls wait for their first frame.
+    private final Http2Connection.PropertyKey expected;
 
     FrameCopies(Http2Connection connection, Http2FrameListener next) {
         super(next);
         this.connection = connection;
         this.key = connection.newKey();
+        this.expected = connection.newKey();
+    }
+
+    /// Notes that a call will take its first request at once. A refused call never does.
+    void expect(int id) {
+        Http2Stream stream = connection.stream(id);
+        if (stream != null) {
+            stream.setProperty(expected, true);
+        }
     }
 
     @Override
     public int onDataRead(ChannelHandlerContext from, int id, ByteBuf data, int padding, boolean isLast)
             throws Http2Exception {
         int bytes = data.readableBytes();
-        boolean isFirst = id > newest;
-        newest = Math.max(newest, id);
-        if (isFirst && bytes >= PREFIX_BYTES && data.getInt(data.readerIndex() + 1) == bytes - PREFIX_BYTES) {
-            return super.onDataRead(from, id, data, padding, isLast); // Every call takes its first request at once.
+        boolean isExpected = connection.stream(id).removeProperty(expected) != null;
+        if (isExpected && bytes >= PREFIX_BYTES && data.getInt(data.readerIndex() + 1) == bytes - PREFIX_BYTES) {
+            return super.onDataRead(from, id, data, padding, isLast); // A whole request, which is not kept.
         }
         ByteBuf copy = bytes < FRAME_BYTES
                 ? new ShortCopy(bytes, kept(id))

@@ -143,6 +143,11 @@ final class Http2Streams implements StreamControl {
     }
 
     @Override
+    public void admit(int stream) {
+        copies.expect(stream);
+    }
+
+    @Override
     public void tellBytesLeft(int stream, LongConsumer told) {
         context.executor().execute(() -> {
             Http2Stream open = handler.connection().stream(stream);

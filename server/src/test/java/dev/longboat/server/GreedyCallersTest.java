@@ -25,6 +25,7 @@ import io.grpc.stub.ClientCalls;
 import java.io.IOException;
 import java.net.SocketException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -200,5 +201,35 @@ final class GreedyCallersTest {
     private static void askForNonsense(SlowReader caller, int stream) throws IOException {
         caller.begin(stream, "%".repeat(15_000));
         caller.finish(stream);
+    }
+
+    /// A refused call never takes its request, and lasts until the refusal has left. Each request
+    /// comes in a buffer that is full of other things. This needs no credentials.
+    @Test
+    void unreadRefusals_keepNoBuffersOfRequests() throws IOException {
+        List<SlowReader> callers = new ArrayList<>();
+        try {
+            while (callers.size() < 5) {
+                SlowReader deaf = new SlowReader(server.port(), 0);
+                callers.add(deaf);
+                for (int stream = 1; stream < 300; stream += 2) {
+                    askForNonsense(deaf, stream); // The refusals fill the socket.
+                }
+                for (int stream = 301; stream < 2000; stream += 2) {
+                    deaf.begin(stream, "no/method");
+                    deaf.send(stream, List.of(Empty.getDefaultInstance()));
+                    for (int i = 0; i < 3; i++) {
+                        deaf.sendFiller(16_000);
+                    }
+                    if (stream % 200 == 1) {
+                        assertOthersAreServed();
+                    }
+                }
+            }
+        } finally {
+            for (SlowReader caller : callers) {
+                caller.close();
+            }
+        }
     }
 }
