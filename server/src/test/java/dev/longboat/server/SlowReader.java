@@ -52,7 +52,11 @@ final class SlowReader implements AutoCloseable {
     }
 
     private void head(int bytes, int type, int flags, int stream) throws IOException {
-        out.write(ByteBuffer.allocate(9).putInt(bytes << 8 | type).put((byte) flags).putInt(stream).array());
+        out.write(ByteBuffer.allocate(9)
+                .putInt(bytes << 8 | type)
+                .put((byte) flags)
+                .putInt(stream)
+                .array());
     }
 
     /// @param stream the number of the new stream, which must be odd and higher than all before
