@@ -1,17 +1,23 @@
 package dev.longboat.browser;
 
 import static dev.longboat.browser.ConsolePage.soon;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.file.StandardOpenOption.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.client.Key;
+import dev.longboat.client.KeyRange;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.Operation;
 import dev.longboat.client.Transaction;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,11 +27,13 @@ import org.junit.jupiter.api.io.TempDir;
 final class MishapsTest {
     private static final String FIELD = "textarea.value";
 
+    private final Path data;
     private final Workplace workplace;
     private final ConsolePage page;
 
     MishapsTest(@TempDir Path directory) throws IOException {
-        workplace = Workplace.on(directory.resolve("data"));
+        data = directory.resolve("data");
+        workplace = Workplace.on(data);
         page = workplace.page();
     }
 
@@ -137,6 +145,42 @@ final class MishapsTest {
             client.put("wave-2", "high");
         }
         page.sees(".change .key", "wave-2");
+    }
+
+    @Test
+    void revisionFillsTheListOfChanges_itsRestComesNext() {
+        try (LongboatClient client = workplace.server().client()) {
+            for (int hundred = 10; hundred < 31; hundred++) {
+                client.commit(Transaction.of(IntStream.range(100 * hundred, 100 * hundred + 100)
+                        .mapToObj(i -> Operation.put("wave-" + i, "high"))
+                        .toArray(Operation[]::new)));
+            }
+            long before = client.stat().revision();
+            client.revert(KeyRange.prefix("wave-"), 1);
+            page.open("watch?at=r" + before);
+            page.sees(".change .key", "wave-2999");
+            page.click("What came next");
+            page.sees(".change .key", "wave-3099");
+        }
+    }
+
+    @Test
+    void versionHasRotted_isNotToldAsBroughtBack() throws IOException {
+        try (LongboatClient client = workplace.server().client()) {
+            long first = client.put("log", "storm ".repeat(500_000)).revision();
+            client.put("log", "calm");
+            try (Stream<Path> segments = Files.list(data.resolve("journal"))) {
+                for (Path segment : segments.toList()) {
+                    String bytes = Files.readString(segment, ISO_8859_1);
+                    if (bytes.contains("storm")) {
+                        Files.writeString(segment, bytes.replaceFirst("storm", "stork"), ISO_8859_1, WRITE);
+                    }
+                }
+            }
+            page.open("history?key=log&at=r" + first);
+            page.click("Bring this value back");
+            page.sees(".receipt", "Not brought back");
+        }
     }
 
     @Test
