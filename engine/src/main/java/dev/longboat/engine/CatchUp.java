@@ -74,6 +74,11 @@ final class CatchUp {
         return through;
     }
 
+    /// Returns the bytes that the pass has taken whether or not the store had memory for them.
+    long bytesUnbudgeted() {
+        return Math.min(bytes, PART_BYTES_MIN) + key.length;
+    }
+
     boolean isDone() {
         return done;
     }

@@ -128,6 +128,14 @@ public final class Watch implements AutoCloseable {
         return batch();
     }
 
+    /// Returns about how much memory the watch keeps for its next parts, besides what the store's
+    /// own budget covers. It is 0 when everything has been reported.
+    public long bytesKept() {
+        CatchUp pass = catchUp.get();
+        return (pass == null ? 0 : pass.bytesUnbudgeted())
+                + (ahead == null ? 0 : WatchBatch.EVENT_BYTES + ahead.key().size());
+    }
+
     private WatchBatch batch() {
         woken.drainPermits();
         checkOpen();

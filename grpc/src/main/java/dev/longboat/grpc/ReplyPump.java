@@ -43,7 +43,7 @@ final class ReplyPump {
     private boolean reservationUsed;
 
     /// The bytes taken from the account for data that the source has read and not sent.
-    private int heldBytes;
+    private long heldBytes;
 
     /// The source that is being sent. Set by the thread that starts it, and cleared only by the
     /// pump.
@@ -198,9 +198,12 @@ final class ReplyPump {
     private boolean send(ReplySource from) {
         int bytes = 0;
         while (!ended && mayMakeAnother(from)) {
+            from.noteRoom(account.room());
             Optional<Reply> next = from.next();
             if (next.isEmpty() && from.isWaiting()) {
-                unreserve();
+                if (from.keptBytes() == 0) {
+                    unreserve();
+                }
                 outbox.signalWhenEmpty();
                 return false;
             }
@@ -251,6 +254,9 @@ final class ReplyPump {
         } else {
             from.release();
         }
+        long kept = from.keptBytes();
+        account.take(kept);
+        heldBytes += kept;
     }
 
     private void close(ReplySource from) {

@@ -31,6 +31,15 @@ public interface ReplySource extends AutoCloseable {
     /// Releases the bytes that [#heldBytes()] counts. They are read again when they are needed.
     default void release() {}
 
+    /// Bytes that the source needs for its next messages and cannot release. They are always
+    /// counted, and the source keeps its reserved bytes meanwhile, so that it can go on.
+    default long keptBytes() {
+        return 0;
+    }
+
+    /// Tells the source how much room its connection has, before it is asked for a message.
+    default void noteRoom(long bytes) {}
+
     /// Returns whether the source reports work that is done. It is then never refused for lack of
     /// room (G7).
     default boolean reportsDoneWork() {

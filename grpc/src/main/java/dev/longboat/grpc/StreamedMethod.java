@@ -248,6 +248,16 @@ public final class StreamedMethod<Q> implements ServerCallHandler<Received<Q>, R
             }
 
             @Override
+            public long keptBytes() {
+                return source.keptBytes();
+            }
+
+            @Override
+            public void noteRoom(long bytes) {
+                source.noteRoom(bytes);
+            }
+
+            @Override
             public boolean reportsDoneWork() {
                 return source.reportsDoneWork();
             }

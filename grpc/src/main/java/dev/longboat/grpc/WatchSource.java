@@ -27,6 +27,9 @@ final class WatchSource implements ReplySource {
     private static final long PROGRESS_MS_MAX = 3_600_000;
     private static final long BATCH_BYTES = 512 << 10;
 
+    /// So few bytes are not worth keeping room reserved, which others would have to wait for.
+    private static final long UNCOUNTED_BYTES_MAX = 2 << 10;
+
     private final Draining draining;
     private final DoorStatistics statistics;
     private final WatchRequest request;
@@ -35,6 +38,8 @@ final class WatchSource implements ReplySource {
     private final ScheduledFuture<?> progress;
 
     private @Nullable WatchBatch batch;
+    private long batchBytesMax = BATCH_BYTES;
+    private long batchBytes;
     private int next;
     private boolean begun;
     private volatile boolean progressDue;
@@ -96,7 +101,8 @@ final class WatchSource implements ReplySource {
         }
         WatchBatch left = batch;
         if (left == null) {
-            left = watch.pollPart(BATCH_BYTES);
+            left = watch.pollPart(batchBytesMax);
+            batchBytes = batchBytesMax;
             batch = left;
             next = 0;
         }
@@ -122,6 +128,17 @@ final class WatchSource implements ReplySource {
     @Override
     public int reservedBytes() {
         return 2 * Limits.WATCH_BYTES;
+    }
+
+    @Override
+    public long keptBytes() {
+        long bytes = watch.bytesKept() + (batch == null ? 0 : batchBytes);
+        return bytes <= UNCOUNTED_BYTES_MAX ? 0 : bytes;
+    }
+
+    @Override
+    public void noteRoom(long bytes) {
+        batchBytesMax = Math.clamp(bytes / 2, Limits.WATCH_BYTES, BATCH_BYTES);
     }
 
     private Reply said(WatchResponse response) {

@@ -11,8 +11,11 @@ import dev.longboat.proto.keyvalue.KeyValueGrpc;
 import dev.longboat.proto.keyvalue.SetRequest;
 import dev.longboat.proto.v1.AccessGrpc;
 import dev.longboat.proto.v1.Grant;
+import dev.longboat.proto.v1.LongboatGrpc;
 import dev.longboat.proto.v1.PutRoleRequest;
 import dev.longboat.proto.v1.Role;
+import dev.longboat.proto.v1.Transaction;
+import dev.longboat.proto.v1.WatchRequest;
 import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
@@ -124,6 +127,44 @@ final class GreedyCallersTest {
             assertThat(basic.getPrefix(most).getPairsList())
                     .hasSize(190)
                     .allMatch(pair -> pair.getValue().equals(value));
+        }
+    }
+
+    /// The first event fills a part, so each watch keeps its keys and has nothing to send yet. The
+    /// revision is too large for the feed, so the watches do not share these keys.
+    @Test
+    void watchesWithNothingToSendYet_holdNoUncountedKeys() throws IOException {
+        Transaction.Builder puts = Transaction.newBuilder();
+        for (int i = 0; i < 20; i++) {
+            puts.addThenBuilder()
+                    .getSetBuilder()
+                    .setKey(ByteString.copyFromUtf8((i < 2 ? "w" : "x").repeat(65_000) + i))
+                    .setValue(ByteString.copyFrom(new byte[i == 0 ? MIB : 0]));
+        }
+        WatchRequest two = WatchRequest.newBuilder()
+                .setPrefix(ByteString.copyFromUtf8("w"))
+                .setKeysOnly(true)
+                .setProgressMs(3_600_000)
+                .build();
+        List<SlowReader> callers = new ArrayList<>();
+        try {
+            while (callers.size() < 30) {
+                SlowReader silent = new SlowReader(server.port(), 100);
+                callers.add(silent);
+                for (int i = 0; i < 70; i++) {
+                    silent.ask(2 * i + 1, LongboatGrpc.getWatchMethod(), two.toByteArray());
+                    silent.read(1); // The watch has begun.
+                }
+            }
+            assertThat(call(LongboatGrpc.getTransactMethod(), puts.build())).isEqualTo(Status.Code.OK);
+            for (int turn = 0; turn < 140; turn++) { // The connections take turns at the reader.
+                assertThat(call(KeyValueGrpc.getStatMethod(), Empty.getDefaultInstance()))
+                        .isEqualTo(Status.Code.OK);
+            }
+        } finally {
+            for (SlowReader caller : callers) {
+                caller.close();
+            }
         }
     }
 
