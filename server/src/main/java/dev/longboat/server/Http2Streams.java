@@ -5,6 +5,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2Connection;
 import io.netty.handler.codec.http2.Http2ConnectionAdapter;
@@ -29,6 +30,10 @@ final class Http2Streams implements StreamControl {
     /// How many more bytes may wait for the socket before they are counted again.
     private static final int UNCOUNTED_UNSENT_BYTES_MAX = 32 << 10;
 
+    /// What a write that waits for the socket counts as, besides its bytes. It keeps the objects
+    /// of its call, even if that has ended.
+    private static final int WRITE_BYTES = 1 << 10;
+
     private final ChannelHandlerContext context;
     private final Http2ConnectionHandler handler;
     private final Grants grants;
@@ -37,6 +42,9 @@ final class Http2Streams implements StreamControl {
 
     /// The bytes that waited for the socket at the last count. Confined to the event loop.
     private long unsentCounted;
+
+    /// The writes that found the socket full and still wait. Confined to the event loop.
+    private long writesWaiting;
 
     private Http2Streams(ChannelHandlerContext context, Http2ConnectionHandler handler, Backlogs backlogs) {
         this.backlogs = backlogs;
@@ -100,9 +108,24 @@ final class Http2Streams implements StreamControl {
     /// while the socket is full, but not headers, and a refusal is nothing else. Confined to the
     /// connection's event loop.
     private final class Departures extends ChannelOutboundHandlerAdapter {
+        /// Whether the last flush left something behind.
+        private boolean isFull;
+
+        @Override
+        public void write(ChannelHandlerContext to, Object message, ChannelPromise promise) {
+            if (isFull) {
+                writesWaiting++;
+                var _ = to.write(message, promise.unvoid().addListener(_ -> writesWaiting--));
+            } else {
+                var _ = to.write(message, promise);
+            }
+        }
+
         @Override
         public void flush(ChannelHandlerContext to) {
             to.flush();
+            Channel connection = to.channel();
+            isFull = connection.bytesBeforeUnwritable() < connection.config().getWriteBufferHighWaterMark();
             if (bytesUnsent() > unsentCounted + UNCOUNTED_UNSENT_BYTES_MAX) {
                 countBacklog();
                 backlogs.check();
@@ -193,7 +216,8 @@ final class Http2Streams implements StreamControl {
     private long bytesUnsent() {
         Channel connection = context.channel();
         long bytes = connection.isWritable() ? 0 : connection.bytesBeforeWritable();
-        return bytes == Long.MAX_VALUE ? 0 : bytes; // Netty says so of a connection that is closing.
+        boolean isClosing = bytes == Long.MAX_VALUE;
+        return isClosing ? 0 : bytes + writesWaiting * WRITE_BYTES;
     }
 
     /// Tells the [Backlogs] soon how many bytes wait.

@@ -273,4 +273,28 @@ final class GreedyCallersTest {
             }
         }
     }
+
+    /// A short refusal keeps its whole call until it has left, even if the caller has given that
+    /// up. This needs no credentials.
+    @Test
+    void shortUnreadRefusals_countWithTheirCalls() throws IOException {
+        try (SlowReader deaf = new SlowReader(server.port(), 0)) {
+            try {
+                for (int stream = 1; stream < 300; stream += 2) {
+                    askForNonsense(deaf, stream); // The refusals fill the socket.
+                }
+                for (int stream = 301; stream < 180_000; stream += 2) {
+                    deaf.begin(stream, AccessGrpc.getWhoAmIMethod());
+                    deaf.finish(stream);
+                    deaf.sendFiller(2000); // So the call is refused before it is given up.
+                    if (stream > 1800) {
+                        deaf.cancel(stream - 1800);
+                    }
+                }
+            } catch (SocketException _) {
+                // The server has had enough of this caller.
+            }
+            assertOthersAreServed();
+        }
+    }
 }
