@@ -64,6 +64,9 @@ final class AppliedState {
     /// The totals after the last applied entry. They are set before [#revision].
     private volatile Totals totals;
 
+    /// The last applied note. Only the thread that applies entries uses it.
+    private volatile String note;
+
     /// Set before [#current] is released for good, so that [#hold] stops trying.
     private volatile boolean closed;
 
@@ -85,6 +88,7 @@ final class AppliedState {
         this.revision = applied.revision();
         this.index = applied.index();
         this.totals = applied.totals();
+        this.note = applied.note();
     }
 
     /// Returns the revision of the newest change that is visible.
@@ -100,6 +104,11 @@ final class AppliedState {
     /// Returns the commit time of the last applied entry that had a transaction, in milliseconds.
     long commitTime() {
         return totals.commitTime();
+    }
+
+    /// Returns the last note among the applied entries; empty when there was none.
+    String note() {
+        return note;
     }
 
     /// Returns how many keys exist.
@@ -175,7 +184,7 @@ final class AppliedState {
     }
 
     /// Applies one committed entry. An entry that builds on another revision than the current one
-    /// is void, and changes nothing in the store.
+    /// is void, and changes nothing in the store but its note.
     ///
     /// @throws IllegalArgumentException when the payload is not an entry
     void apply(PlacedEntry entry) {
@@ -196,6 +205,8 @@ final class AppliedState {
             // This publishes the rows: readers ignore rows above the revision that they read here.
             revision = head.baseRevision() + head.transactions();
             feed.wake();
+        } else {
+            note = EntryCodec.note(entry.payload()).orElse(note);
         }
         index = entry.index();
     }
@@ -309,7 +320,7 @@ final class AppliedState {
     ///
     /// @param position the place in the journal before which every frame has been applied
     Applied applied(Position position) {
-        return new Applied(position, index, revision, totals, reach.horizon(), settings);
+        return new Applied(position, index, revision, totals, reach.horizon(), settings, note);
     }
 
     /// Replaces the oldest sealed memtable by a table that holds all of its rows. Reads that begin

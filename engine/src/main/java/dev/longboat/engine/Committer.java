@@ -88,9 +88,7 @@ final class Committer {
     private void step(Lanes waiting, List<Lane> lanes) {
         Lane first = firstWithWork(lanes);
         try {
-            space.nudge();
-            log.journal().zeroAhead(!space.isPressed());
-            limit.enforce();
+            makeRoom();
             switch (first.first()) {
                 case Proposal.Seal seal -> {
                     limit.seal();
@@ -118,8 +116,7 @@ final class Committer {
             withdraw(waiting, lanes, first, e);
             return;
         } catch (NotLeadingException e) {
-            revocations.clear();
-            lanes.forEach(lane -> lane.fail(e));
+            abandon(lanes, e);
             return;
         } catch (IOException | RuntimeException e) {
             failed(lanes, e);
@@ -128,7 +125,20 @@ final class Committer {
             failed(lanes, e);
             throw e;
         }
-        lanes.forEach(Lane::answer);
+        replicator.answer(lanes);
+    }
+
+    /// Makes room for the next entry, in memory and on the disk.
+    void makeRoom() throws IOException {
+        space.nudge();
+        log.journal().zeroAhead(!space.isPressed());
+        limit.enforce();
+    }
+
+    /// Fails the proposals of a step during which the lead was lost.
+    void abandon(List<Lane> lanes, NotLeadingException e) {
+        revocations.clear();
+        lanes.forEach(lane -> lane.fail(e));
     }
 
     private static Lane firstWithWork(List<Lane> lanes) {

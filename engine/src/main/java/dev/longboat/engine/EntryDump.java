@@ -77,6 +77,7 @@ final class EntryDump implements FrameVisitor {
             EntryCodec.Head head = EntryCodec.head(payload);
             out.accept(INDENT + "builds on revision " + head.baseRevision() + "  transactions " + head.transactions()
                     + "  committed at " + head.commitTime());
+            EntryCodec.note(payload).ifPresent(note -> out.accept(INDENT + "note: " + note));
             EntryCodec.decode(payload, new Places(at, generation, out), new Lines());
         } catch (IllegalArgumentException e) {
             out.accept(INDENT + e.getMessage());

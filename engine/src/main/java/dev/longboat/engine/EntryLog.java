@@ -94,6 +94,11 @@ final class EntryLog {
         return uncommitted.isEmpty() ? state.index() : uncommitted.getLast().index();
     }
 
+    /// Returns the pins of the journal's segments.
+    SegmentPins pins() {
+        return pins;
+    }
+
     /// Returns the last entry, which is not committed yet.
     PlacedEntry last() {
         return uncommitted.getLast();

@@ -1,7 +1,6 @@
 package dev.longboat.engine;
 
 import dev.longboat.api.FileUse;
-import dev.longboat.api.View;
 import dev.longboat.journal.ChainedSegment;
 import dev.longboat.journal.JournalFiles;
 import dev.longboat.journal.Pointer;
@@ -92,7 +91,7 @@ final class FileWalk {
 
     /// Does what [Store#files] says.
     static List<FileUse> of(OpenStore store) {
-        OpenStore.Beginning read = store.begin(View.NEWEST);
+        OpenStore.Beginning read = store.beginApplied();
         try {
             ManifestState files = store.manifest().state();
             FileWalk walk = new FileWalk(store, read);

@@ -34,10 +34,10 @@ record Intake(
     Commit commit(Transaction transaction) {
         writer.checkMayWait();
         if (largeValues.fit(Bulk.of(transaction))) {
-            return Threads.join(propose(largeValues.compressed(transaction), threads.get(), 0));
+            return writer.await(propose(largeValues.compressed(transaction), threads.get(), 0));
         }
         Caller caller = threads.get();
-        return Threads.join(propose(new Ready(largeValues.upload(transaction, caller), 0), caller));
+        return writer.await(propose(new Ready(largeValues.upload(transaction, caller), 0), caller));
     }
 
     /// Commits a transaction without waiting for it.
@@ -110,7 +110,7 @@ record Intake(
         writer.checkMayWait();
         CompletableFuture<Void> done = new CompletableFuture<>();
         writer.propose(new Proposal.Trim(revision, threads.get(), 0, done));
-        Threads.join(done);
+        writer.await(done);
     }
 
     /// Makes a revision the oldest readable one, without waiting for it.

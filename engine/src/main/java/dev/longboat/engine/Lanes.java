@@ -78,6 +78,11 @@ final class Lanes {
         return longOnes.isEmpty() && othersAreEmpty();
     }
 
+    /// Whether a lane is one of these.
+    boolean has(Lane lane) {
+        return all.contains(lane);
+    }
+
     private boolean othersAreEmpty() {
         return own.isEmpty() && transactions.isEmpty() && pieces.isEmpty();
     }

@@ -147,16 +147,28 @@ final class Lessor implements Leases.Listener {
         List<Countdown> due = takeDue();
         List<CompletableFuture<Commit>> revocations = new ArrayList<>(due.size());
         for (Countdown countdown : due) {
-            CompletableFuture<Commit> done = new CompletableFuture<>();
-            Transaction revocation = Transaction.of(
-                    new Operation.Revoke(countdown.lease.id(), Operation.Revoke.KEYS_MAX, countdown.lease.revision()));
-            writer.proposeOwn(new Proposal.Transact(revocation, new Caller(), 0, done));
-            revocations.add(done);
+            revocations.add(revoke(countdown));
         }
         for (int i = 0; i < due.size(); i++) {
             settle(due.get(i), revocations.get(i));
         }
         return !due.isEmpty();
+    }
+
+    /// Like [#step()], for the thread that commits, which cannot wait for the revocations.
+    void stepWithoutWaiting() {
+        for (Countdown countdown : takeDue()) {
+            CompletableFuture<Commit> revocation = revoke(countdown);
+            var _ = revocation.whenComplete((_, _) -> settle(countdown, revocation));
+        }
+    }
+
+    private CompletableFuture<Commit> revoke(Countdown countdown) {
+        CompletableFuture<Commit> done = new CompletableFuture<>();
+        Transaction revocation = Transaction.of(
+                new Operation.Revoke(countdown.lease.id(), Operation.Revoke.KEYS_MAX, countdown.lease.revision()));
+        writer.proposeOwn(new Proposal.Transact(revocation, new Caller(), 0, done));
+        return done;
     }
 
     private synchronized List<Countdown> takeDue() {

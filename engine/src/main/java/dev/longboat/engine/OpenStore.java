@@ -35,6 +35,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.function.BooleanSupplier;
@@ -91,8 +92,16 @@ record OpenStore(
     Beginning begin(View view) {
         if (view.revision() == 0) {
             replicator.awaitCurrent();
+        } else {
+            replicator.awaitRevision(view.revision());
         }
         return beginHere(view);
+    }
+
+    /// Begins a read of the newest revision that this node has. Other nodes may be further.
+    Beginning beginApplied() {
+        replicator.awaitRevision(0);
+        return beginHere(View.NEWEST);
     }
 
     /// Begins a read of what this node has applied.
@@ -121,7 +130,7 @@ record OpenStore(
     }
 
     Lookup tryGet(Key key, View view) {
-        if (view.revision() == 0 && !replicator.isCurrent()) {
+        if (!replicator.isCurrent()) {
             return new Lookup.OnDisk();
         }
         Beginning read = beginHere(view);
@@ -220,12 +229,19 @@ record OpenStore(
         writer.checkMayWait();
         CompletableFuture<Void> done = new CompletableFuture<>();
         writer.proposeOwn(new Proposal.Configure(settings, done));
-        Threads.join(done);
+        writer.await(done);
     }
 
     /// Returns the pins that keep the pieces of an upload that begins now.
     UploadPins pinUpload() {
         return new UploadPins(pins, () -> journal.durable().segment());
+    }
+
+    /// Does what [Store#renew] says.
+    Optional<Duration> renew(long lease) {
+        replicator.confirmLead();
+        OptionalLong millis = lessor.renew(lease);
+        return millis.isPresent() ? Optional.of(Duration.ofMillis(millis.getAsLong())) : Optional.empty();
     }
 
     Optional<LeaseStatus> lease(long id) {

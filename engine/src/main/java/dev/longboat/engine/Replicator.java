@@ -1,6 +1,7 @@
 package dev.longboat.engine;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.OptionalLong;
 
 /// Commits entries. This is the only thing in which a single store differs from one node of
@@ -8,7 +9,7 @@ import java.util.OptionalLong;
 /// taken back.
 ///
 /// Called from the store-journal thread, and before that from the thread that opens the store.
-/// [#isCurrent] and [#awaitCurrent] are safe for concurrent use.
+/// The methods for readers, from [#isCurrent] on, are safe for concurrent use.
 interface Replicator {
     /// The term in which this node may propose entries. It is empty when another node leads, and
     /// while the last entry of the log is not committed, because proposals build on the applied
@@ -24,6 +25,12 @@ interface Replicator {
     /// @throws IOException when this node's journal cannot be written
     void commit(EntryLog log) throws IOException;
 
+    /// Gives the answers of a step that has ended. An implementation whose [#commit] returns before
+    /// the entry is committed keeps them until then.
+    default void answer(List<Lane> lanes) {
+        lanes.forEach(Lane::answer);
+    }
+
     /// Takes an entry that was found in the journal when the store was opened. It is the last one
     /// of the log. Its payload is lent, as in [#commit].
     void found(EntryLog log);
@@ -35,4 +42,14 @@ interface Replicator {
     ///
     /// @throws dev.longboat.api.NotLeadingException when this node cannot tell
     void awaitCurrent();
+
+    /// Waits until a read of a revision gets the same answer here as on every other node.
+    ///
+    /// @throws dev.longboat.api.NotLeadingException when this node cannot tell
+    default void awaitRevision(long revision) {}
+
+    /// Waits until it is certain that no other node has taken the lead before this call.
+    ///
+    /// @throws dev.longboat.api.NotLeadingException when this node does not lead, or cannot tell
+    default void confirmLead() {}
 }

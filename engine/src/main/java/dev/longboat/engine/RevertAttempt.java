@@ -155,7 +155,7 @@ final class RevertAttempt implements AutoCloseable {
         sheets.forEach(Threads::join);
         CompletableFuture<OptionalLong> done = new CompletableFuture<>();
         store.writer().propose(new Proposal.Adopt(draft, this::isCurrent, caller, done));
-        return Threads.join(done);
+        return store.writer().await(done);
     }
 
     /// Whether none of the keys has changed since, the old versions can still be read, and the

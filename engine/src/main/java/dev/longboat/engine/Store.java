@@ -41,7 +41,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -228,13 +227,12 @@ public final class Store implements AutoCloseable {
     }
 
     /// Gives a lease its full time to live again. This takes no revision and is not stored: after a
-    /// restart every lease has its full time to live again anyway. Never blocks.
+    /// restart every lease has its full time to live again anyway. Only a [Replica] blocks.
     ///
     /// @return the time to live; empty when there is no such lease, or when it is about to end
     public Optional<Duration> renew(long lease) {
         checkOpen();
-        OptionalLong millis = parts.lessor().renew(lease);
-        return millis.isPresent() ? Optional.of(Duration.ofMillis(millis.getAsLong())) : Optional.empty();
+        return parts.renew(lease);
     }
 
     /// Ends a lease and deletes the keys that it holds. Up to [Operation.Revoke#KEYS_MAX] keys are

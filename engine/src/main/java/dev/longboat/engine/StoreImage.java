@@ -1,5 +1,6 @@
 package dev.longboat.engine;
 
+import dev.longboat.api.BackupException;
 import dev.longboat.api.ScrubFinding;
 import dev.longboat.backup.Image;
 import dev.longboat.backup.ImageFile;
@@ -106,6 +107,9 @@ final class StoreImage implements Image {
     /// been added meanwhile. This is briefly not so between an edit and its effect, and then the
     /// method tries again.
     static StoreImage of(OpenStore store, int segmentBytes) {
+        if (store.replicator() instanceof ReplicaWriter) {
+            throw new BackupException("a replica cannot be copied as a store: its last entries may not be committed");
+        }
         try {
             return takeReadable(store, segmentBytes);
         } catch (IOException e) {
@@ -122,7 +126,8 @@ final class StoreImage implements Image {
         }
     }
 
-    private static StoreImage take(OpenStore store, int segmentBytes) throws IOException {
+    /// Takes an image of the files as they are, with entries that are not committed.
+    static StoreImage take(OpenStore store, int segmentBytes) throws IOException {
         while (true) {
             store.health().check();
             TableSet set = store.state().hold();

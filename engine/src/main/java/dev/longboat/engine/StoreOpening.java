@@ -9,6 +9,7 @@ import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.DataDirectory;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFullException;
+import dev.longboat.disk.ForeignFormatException;
 import dev.longboat.disk.Randomness;
 import dev.longboat.journal.FrameHead;
 import dev.longboat.journal.FrameVisitor;
@@ -77,6 +78,7 @@ final class StoreOpening implements FrameVisitor {
         try {
             Disk disk = directory.disk();
             manifest = owned(Manifest.open(disk, directory.identity().store()));
+            checkKind();
             valueCache = owned(new SlabCache(budget.valueCacheBytes()));
             blockCache = owned(new BlockCache(budget.blockCacheBytes()));
             values = new ValueReader(valueCache, SlabCache.ENTRY_BYTES_MAX, compressions);
@@ -200,7 +202,12 @@ final class StoreOpening implements FrameVisitor {
                     manifest.state().applied().position(),
                     options.journal(),
                     this));
-            checkHorizon();
+            if (log.lastIndex() == state.index()) {
+                checkHorizon(); // Otherwise an entry that is not applied again yet may bring it.
+            }
+            if (replicator instanceof ReplicaWriter) {
+                manifest.require(ManifestState.REPLICATED);
+            }
             values.attach(journal, state);
             log.attach(journal);
             files.deleteOrphans(manifest.state().tables());
@@ -217,6 +224,14 @@ final class StoreOpening implements FrameVisitor {
         } catch (IOException | RuntimeException e) {
             closeAll();
             throw e;
+        }
+    }
+
+    /// Makes sure that a replica is not opened alone, which would commit whatever it holds.
+    private void checkKind() throws ForeignFormatException {
+        if ((manifest.state().features() & ManifestState.REPLICATED) != 0 && !(replicator instanceof ReplicaWriter)) {
+            throw new ForeignFormatException(
+                    directory.disk() + " holds one replica of several: it cannot be opened alone");
         }
     }
 
@@ -272,9 +287,7 @@ final class StoreOpening implements FrameVisitor {
         CommitClock commits = new CommitClock(ports.clock());
         Committer committer =
                 new Committer(log, replicator, state, values, pins, commits, health, limit, space, options);
-        Writer writer = ports.threads()
-                ? new WriterDriver(committer, health, room, ports.clock())
-                : new InlineWriter(committer, health, room, ports.clock());
+        Writer writer = writer(committer, health, room);
         CompactionTally compactions = new CompactionTally();
         DamagedFiles damaged = new DamagedFiles(manifest, writer, ports.clock());
         Flush flush = new Flush(state, manifest, files, space);
@@ -306,7 +319,7 @@ final class StoreOpening implements FrameVisitor {
         Lessor lessor = new Lessor(ports.clock(), writer);
         state.leases().attach(lessor);
         Optional<LessorDriver> lessorDriver =
-                ports.threads() ? Optional.of(new LessorDriver(lessor, health)) : Optional.empty();
+                writer instanceof WriterDriver ? Optional.of(new LessorDriver(lessor, health)) : Optional.empty();
         lessorDriver.ifPresent(LessorDriver::start);
         Optional<ExecutorService> readers = ports.threads() ? Optional.of(ReaderDriver.start()) : Optional.empty();
         Foresight foresight =
@@ -339,6 +352,15 @@ final class StoreOpening implements FrameVisitor {
                 preload,
                 readers,
                 options.extentBytes());
+    }
+
+    private Writer writer(Committer committer, StoreHealth health, Room room) {
+        if (replicator instanceof ReplicaWriter replica) {
+            return replica.attach(committer, state, health, room);
+        }
+        return ports.threads()
+                ? new WriterDriver(committer, health, room, ports.clock())
+                : new InlineWriter(committer, health, room, ports.clock());
     }
 
     /// Remembers to close a part if the opening fails.

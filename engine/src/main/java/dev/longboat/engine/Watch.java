@@ -2,7 +2,6 @@ package dev.longboat.engine;
 
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.StoreClosedException;
-import dev.longboat.api.View;
 import dev.longboat.api.WatchBatch;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
@@ -61,6 +60,11 @@ public final class Watch implements AutoCloseable {
 
     /// Does what [Store#watch(WatchQuery, Runnable)] says.
     static Watch begin(OpenStore parts, WatchQuery request, Runnable signal) {
+        if (request.fromRevision() == 0) {
+            parts.replicator().awaitCurrent();
+        } else {
+            parts.replicator().awaitRevision(request.fromRevision() - 1);
+        }
         AppliedState state = parts.state();
         long horizon = state.reach().horizon();
         long from = request.fromRevision() == 0 ? state.revision() + 1 : request.fromRevision();
@@ -95,7 +99,7 @@ public final class Watch implements AutoCloseable {
         woken.drainPermits();
         checkOpen();
         parts.health().check();
-        OpenStore.Beginning read = parts.begin(View.NEWEST);
+        OpenStore.Beginning read = parts.beginApplied();
         boolean kept = false;
         try {
             List<WatchEvent> events = tell(read);

@@ -1,5 +1,7 @@
 package dev.longboat.engine;
 
+import java.util.concurrent.CompletableFuture;
+
 /// Accepts everything that is to be written: the proposals of callers, and those of the store's own
 /// housekeeping. One thread carries them all out, one after the other.
 ///
@@ -20,6 +22,11 @@ interface Writer extends AutoCloseable {
     /// @throws IllegalStateException when the calling thread is the one that carries out proposals,
     ///     so that the wait would never end
     default void checkMayWait() {}
+
+    /// Waits for the answer to a proposal that changes the store.
+    default <T> T await(CompletableFuture<T> answer) {
+        return Threads.join(answer);
+    }
 
     /// Carries out all accepted proposals, and accepts no more. Blocks until this is done.
     @Override

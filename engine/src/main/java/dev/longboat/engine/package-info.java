@@ -81,6 +81,7 @@
 /// - Damage: Scrub, ScrubDriver, ScrubPass, ReadingDisk, ValueCheck, DamagedFiles,
 ///   StoreVerifier, StoreDoctor, StoreExamination, JournalExamination, StoreDump, Failures,
 ///   UnreadableException.
+/// - One of several: Replica, ReplicaEntry, ReplicaWriter.
 /// - Opening: StoreOpening, OpenStore.
 @NullMarked
 package dev.longboat.engine;

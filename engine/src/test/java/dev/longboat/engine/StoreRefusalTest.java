@@ -69,7 +69,7 @@ final class StoreRefusalTest {
         refuses(
                 StoreFormatException.class,
                 name,
-                "features 0x40000002",
+                "features 0x40000000",
                 disk -> changeManifest(disk, name, 1, 0x40000003));
     }
 

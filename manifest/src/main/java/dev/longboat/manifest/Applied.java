@@ -12,10 +12,22 @@ import dev.longboat.journal.Position;
 /// @param totals the totals of all changes up to there
 /// @param horizon the oldest revision that can be read; 0 when none has been trimmed
 /// @param settings the settings of the store
+/// @param note the last note among the entries; empty in a store that runs alone
 public record Applied(
-        Position position, long index, long revision, Totals totals, long horizon, StoreSettings settings) {
+        Position position,
+        long index,
+        long revision,
+        Totals totals,
+        long horizon,
+        StoreSettings settings,
+        String note) {
+    /// Makes the point of a store that runs alone.
+    public Applied(Position position, long index, long revision, Totals totals, long horizon, StoreSettings settings) {
+        this(position, index, revision, totals, horizon, settings, "");
+    }
+
     /// Returns the same point at another revision.
     Applied at(long another) {
-        return new Applied(position, index, another, totals, horizon, settings);
+        return new Applied(position, index, another, totals, horizon, settings, note);
     }
 }

@@ -6,6 +6,7 @@ import dev.longboat.rows.SettingsCodec;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -20,6 +21,9 @@ public final class ManifestCodec {
     private static final int FLUSHED = 3;
     private static final int MERGED = 4;
     private static final int RETIRED = 5;
+
+    /// Added to the kind of a record when a note follows it.
+    private static final int NOTED = 0x40;
 
     private static final int SEGMENT_BYTES = 12;
     private static final int TABLE_BYTES = 76;
@@ -38,7 +42,7 @@ public final class ManifestCodec {
                 yield target.flip();
             }
             case ManifestEdit.Flushed flushed -> {
-                ByteBuffer target = begin(FLUSHED, TABLE_BYTES + APPLIED_BYTES_MAX);
+                ByteBuffer target = begin(FLUSHED, flushed.applied().note(), TABLE_BYTES + APPLIED_BYTES_MAX);
                 put(target, flushed.table());
                 put(target, flushed.applied());
                 yield target.flip();
@@ -67,6 +71,7 @@ public final class ManifestCodec {
         Past past = state.past();
         ByteBuffer target = begin(
                 STATE,
+                state.applied().note(),
                 APPLIED_BYTES_MAX
                         + 24
                         + past.restorations().size() * RESTORATION_BYTES
@@ -97,6 +102,15 @@ public final class ManifestCodec {
         } catch (BufferUnderflowException e) {
             throw new IllegalArgumentException("a manifest record of " + payload.remaining() + " bytes is cut off", e);
         }
+    }
+
+    private static ByteBuffer begin(int kind, String note, int bytes) {
+        byte[] text = note.getBytes(StandardCharsets.UTF_8);
+        return note.isEmpty()
+                ? begin(kind, bytes)
+                : begin(kind + NOTED, Short.BYTES + text.length + bytes)
+                        .putShort((short) text.length)
+                        .put(text);
     }
 
     private static ByteBuffer begin(int kind, int bytes) {
@@ -135,17 +149,29 @@ public final class ManifestCodec {
         ManifestEdit edit() {
             int kind = source.get();
             return switch (kind) {
-                case STATE -> new ManifestEdit.Whole(state());
+                case STATE -> new ManifestEdit.Whole(state(""));
+                case STATE + NOTED -> new ManifestEdit.Whole(state(note()));
                 case CHAINED -> new ManifestEdit.Chained(source.getInt(), segment());
-                case FLUSHED -> new ManifestEdit.Flushed(table(), applied());
+                case FLUSHED -> flushed("");
+                case FLUSHED + NOTED -> flushed(note());
                 case MERGED -> new ManifestEdit.Merged(many(Long.BYTES, source::getLong), tables());
                 case RETIRED -> new ManifestEdit.Retired(many(Integer.BYTES, source::getInt));
                 default -> throw new IllegalArgumentException("a manifest record of unknown kind " + kind);
             };
         }
 
-        private ManifestState state() {
-            Applied applied = applied();
+        private String note() {
+            byte[] text = new byte[Short.toUnsignedInt(source.getShort())];
+            source.get(text);
+            return new String(text, StandardCharsets.UTF_8);
+        }
+
+        private ManifestEdit flushed(String note) {
+            return new ManifestEdit.Flushed(table(), applied(note));
+        }
+
+        private ManifestState state(String note) {
+            Applied applied = applied(note);
             Past past = new Past(many(RESTORATION_BYTES, this::restoration));
             int nextSegment = source.getInt();
             long nextTable = source.getLong();
@@ -178,14 +204,15 @@ public final class ManifestCodec {
                     new ManifestState.History(source.getLong(), source.getLong()));
         }
 
-        private Applied applied() {
+        private Applied applied(String note) {
             return new Applied(
                     Position.unpacked(source.getLong()),
                     source.getLong(),
                     source.getLong(),
                     new Totals(source.getLong(), source.getLong(), source.getLong(), source.getLong()),
                     source.getLong(),
-                    SettingsCodec.decode(source));
+                    SettingsCodec.decode(source),
+                    note);
         }
 
         private <T> List<T> many(int bytesEach, Supplier<T> one) {

@@ -34,8 +34,12 @@ public record ManifestState(
     /// The feature of stores whose rows and entries may hold compressed values.
     public static final long COMPRESSED_VALUES = 1;
 
+    /// The feature of stores that are one replica of several. Their entries may be notes, and the
+    /// last ones may not be committed.
+    public static final long REPLICATED = 2;
+
     /// All features that this build knows.
-    static final long FEATURES_KNOWN = COMPRESSED_VALUES;
+    static final long FEATURES_KNOWN = COMPRESSED_VALUES | REPLICATED;
 
     /// The state of a new store, which is empty and at revision 1.
     public static final ManifestState EMPTY = new ManifestState(

@@ -5,6 +5,7 @@ import dev.longboat.api.StoreSettings;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,6 +21,7 @@ import java.util.Optional;
 /// behind the last transaction, if `behind` is
 ///   1            the revision that becomes the horizon
 ///   2            the new settings of the store, see [SettingsCodec]; there are no transactions
+///   3            a note in UTF-8, up to the end; there are no transactions, and the base is 0
 ///
 /// a transaction: about u8, then
 ///   + 2  the number of its author
@@ -60,6 +62,9 @@ public final class EntryCodec {
 
     /// The value of `behind` in an entry that brings new settings, and nothing else.
     private static final int SETTINGS = 2;
+
+    /// The value of `behind` in an entry that brings a note, and nothing else.
+    private static final int NOTE = 3;
     /// The value of `about` when the effects of the transaction are in a draft.
     private static final int ADOPTS = 1;
 
@@ -167,6 +172,13 @@ public final class EntryCodec {
         SettingsCodec.encode(target, settings);
     }
 
+    /// Encodes an entry with a note, which the replicas of a store keep for their own purposes. It
+    /// builds on no revision, so it changes nothing else.
+    public static void encodeNote(ByteBuffer target, byte[] note) {
+        begin(target, NOTE, new Head(0, 0, 0));
+        target.put(note);
+    }
+
     private static void begin(ByteBuffer target, int behind, Head head) {
         int start = target.position();
         target.putInt(start, 0);
@@ -247,7 +259,8 @@ public final class EntryCodec {
         int version = payload.get(start + VERSION_OFFSET);
         int behind = payload.get(start + BEHIND_OFFSET);
         int transactions = payload.getInt(start + COUNT_OFFSET);
-        boolean isKnown = behind == 0 || behind == HORIZON || (behind == SETTINGS && transactions == 0);
+        boolean isKnown =
+                behind == 0 || behind == HORIZON || ((behind == SETTINGS || behind == NOTE) && transactions == 0);
         if (version != VERSION || !isKnown) {
             throw new IllegalArgumentException(
                     "an entry of version " + version + "." + behind + ", this build reads version " + VERSION);
@@ -273,6 +286,16 @@ public final class EntryCodec {
         return payload.get(start + BEHIND_OFFSET) == SETTINGS
                 ? Optional.of(SettingsCodec.decode(payload.slice(start + HEAD_BYTES, payload.remaining() - HEAD_BYTES)
                         .order(ByteOrder.LITTLE_ENDIAN)))
+                : Optional.empty();
+    }
+
+    /// Returns the note that an entry brings, if it brings one.
+    public static Optional<String> note(ByteBuffer payload) {
+        int start = payload.position();
+        return payload.get(start + BEHIND_OFFSET) == NOTE
+                ? Optional.of(StandardCharsets.UTF_8
+                        .decode(payload.duplicate().position(start + HEAD_BYTES))
+                        .toString())
                 : Optional.empty();
     }
 
@@ -308,6 +331,8 @@ public final class EntryCodec {
                 sink.trimmed(Varint.take(source));
             } else if (payload.get(start + BEHIND_OFFSET) == SETTINGS) {
                 sink.configured(SettingsCodec.decode(source));
+            } else if (payload.get(start + BEHIND_OFFSET) == NOTE) {
+                source.position(source.limit());
             }
         } catch (BufferUnderflowException | ArithmeticException e) {
             throw new IllegalArgumentException("an entry of " + payload.remaining() + " bytes is cut off", e);

@@ -1,0 +1,219 @@
+package dev.longboat.engine;
+
+import dev.longboat.backup.Image;
+import dev.longboat.rows.Draft;
+import dev.longboat.rows.EntryCodec;
+import dev.longboat.rows.Stored;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/// A store that is one of several with the same entries. This is the port for a protocol of
+/// consensus, which decides what stands in the log, what is committed, and who leads. Programs have
+/// no use for it. Confined to one thread, which is the store-journal thread of the store; any
+/// thread may use [#store()].
+///
+/// Besides the entries of the store, the log holds *notes*: texts of the protocol that change no
+/// key. The last applied note is stored together with the rows, and is in every image of them.
+///
+/// A leader has one entry of the store under way at a time. So such an entry proves that all
+/// entries before it are committed, and an opening applies those at once.
+///
+/// After an [IOException] it is unknown what the log holds. The replica must then be closed.
+public final class Replica implements AutoCloseable {
+    /// The length of the longest note in UTF-8.
+    private static final int NOTE_BYTES_MAX = 0xffff;
+
+    private final Store store;
+    private final OpenStore parts;
+    private final EntryLog log;
+    private final ReplicaWriter writer;
+    private final int segmentBytes;
+
+    /// Runs a replica, and knows the others. Safe for concurrent use.
+    public interface Host {
+        /// Asks for a call of [Replica#tend()] and [Replica#propose()], because work waits.
+        void wake();
+
+        /// Returns a future that completes when everything that any replica acknowledged before
+        /// this call is applied here. If that cannot be told, it fails with a
+        /// [NotLeadingException].
+        CompletableFuture<?> barrier();
+
+        /// Whether the calling thread is the one that runs the replica, and so must not wait for
+        /// it.
+        boolean isRunningHere();
+
+        /// Returns when a future that the replica completes is done, in whichever way.
+        void await(CompletableFuture<?> future);
+    }
+
+    /// What [#propose()] has made of the proposals that waited. Immutable.
+    public sealed interface Batch {
+        /// They are in this entry, the last of the log. They may be answered when it is applied.
+        record Changing(ReplicaEntry entry) implements Batch {}
+
+        /// They change nothing. They may be answered when a majority has confirmed the lead.
+        record Reading() implements Batch {}
+    }
+
+    private Replica(Store store, ReplicaWriter writer, int segmentBytes) {
+        this.store = store;
+        this.parts = store.parts;
+        this.log = parts.log();
+        this.writer = writer;
+        this.segmentBytes = segmentBytes;
+    }
+
+    /// Opens a replica, which does not lead. From then on its directory cannot be opened alone.
+    ///
+    /// @throws StoreException as for [Store#open(StorePorts, StoreOptions)]
+    public static Replica open(StorePorts ports, StoreOptions options, Host host) {
+        ReplicaWriter writer = new ReplicaWriter(ports, host);
+        return new Replica(Store.open(ports, options, writer), writer, options.segmentBytes());
+    }
+
+    /// The store. It is closed with the replica, and in no other way.
+    public Store store() {
+        return store;
+    }
+
+    /// Hands out the entries that the opening has found, once. They end with the last one of the
+    /// log, and include all that are not applied.
+    public List<ReplicaEntry> takeFound() {
+        return writer.takeFound(log.lastIndex());
+    }
+
+    /// The index of the last applied entry.
+    public long appliedIndex() {
+        return parts.state().index();
+    }
+
+    /// Tells the store that a barrier has passed. So it has applied again whatever it had before it
+    /// was opened, and its revisions can be read without asking others.
+    public void caughtUp() {
+        writer.caughtUp();
+    }
+
+    /// The last applied note; empty when there was none.
+    public Optional<String> appliedNote() {
+        return Optional.of(parts.state().note()).filter(note -> !note.isEmpty());
+    }
+
+    /// Appends a note.
+    public ReplicaEntry append(long term, String note) throws IOException {
+        byte[] text = note.getBytes(StandardCharsets.UTF_8);
+        if (text.length > NOTE_BYTES_MAX) {
+            throw new IllegalArgumentException("a note of " + text.length + " bytes");
+        }
+        log.append(term, List.of(), EntryCodec.HEAD_BYTES + text.length, target -> EntryCodec.encodeNote(target, text));
+        return ReplicaEntry.keepLast(log);
+    }
+
+    /// Begins to take the parts of another replica's entry.
+    public ReplicaEntry.Parts openParts() {
+        return new ReplicaEntry.Parts(log);
+    }
+
+    /// Appends an entry of another replica that has no parts.
+    ///
+    /// @param payload what [ReplicaEntry#payload()] has returned there
+    public ReplicaEntry append(long term, ByteBuffer payload) throws IOException {
+        return append(term, payload, List.of());
+    }
+
+    /// Appends an entry of another replica, all of whose parts have come.
+    public ReplicaEntry append(long term, ByteBuffer payload, ReplicaEntry.Parts ahead) throws IOException {
+        if (ahead.draft().sheets().isEmpty()) {
+            return append(term, payload, ahead.uploads());
+        }
+        commit(log.lastIndex()); // The draft names versions that these entries may have put.
+        TableSet set = parts.state().hold();
+        try {
+            Draft theirs = ahead.draft();
+            Draft ours = new DraftWriter(parts.values(), parts.extentBytes(), Long.MAX_VALUE).translated(theirs, set);
+            log.append(ours.adopted(theirs.id(), theirs.sheets().size()));
+            log.sync();
+            return append(term, payload);
+        } finally {
+            set.release();
+        }
+    }
+
+    private ReplicaEntry append(long term, ByteBuffer payload, List<Stored.Uploaded> uploads) throws IOException {
+        log.append(term, uploads, payload.remaining(), target -> target.put(payload.duplicate()));
+        return ReplicaEntry.keepLast(log);
+    }
+
+    /// Takes back the entries above an index. None of them may be committed.
+    public void truncate(long term, long index) throws IOException {
+        log.truncate(term, index);
+    }
+
+    /// Makes the log durable as it is now.
+    public void sync() throws IOException {
+        log.sync();
+    }
+
+    /// Applies the entries up to an index, which are committed. They are made durable first.
+    public void commit(long index) throws IOException {
+        log.sync();
+        log.commit(index);
+    }
+
+    /// Does some of the work that needs no lead, such as writing pieces of large values. The log is
+    /// made durable first. To be called after entries were applied, and some times a second.
+    ///
+    /// @return whether more of it waits
+    /// @throws StoreFailedException when the store has failed
+    public boolean tend() throws IOException {
+        log.sync();
+        boolean more = writer.tend(log.journal().durable());
+        parts.health().check();
+        return more;
+    }
+
+    /// Lets the store take changes from now on. All entries must be applied. Every lease gets its
+    /// whole time again, because another leader may have renewed it.
+    public void lead(long term) {
+        parts.state().leases().attach(parts.lessor());
+        writer.lead(term);
+    }
+
+    /// Works out the next batch of a leader, with the ends of leases that are due. The last batch
+    /// must have been answered, and all entries applied.
+    ///
+    /// @return empty when no batch needs an answer
+    public Optional<Batch> propose() {
+        parts.lessor().stepWithoutWaiting();
+        return writer.nextBatch();
+    }
+
+    /// Answers the callers of the last batch.
+    public void answer() {
+        writer.answerBatch();
+    }
+
+    /// Refuses changes from now on, and those that wait. If the last batch has an entry and no
+    /// answer, its callers are told that the outcome is unknown.
+    public void follow() {
+        writer.follow();
+    }
+
+    /// Returns the files of the store with its whole log. Another replica can be opened from a
+    /// copy.
+    public Image openImage() throws IOException {
+        log.sync();
+        return StoreImage.take(parts, segmentBytes);
+    }
+
+    /// Refuses everything that waits, and closes the store.
+    @Override
+    public void close() {
+        writer.refuseAll();
+        store.close();
+    }
+}

@@ -1,0 +1,222 @@
+package dev.longboat.engine;
+
+import dev.longboat.journal.Pointer;
+import dev.longboat.rows.Draft;
+import dev.longboat.rows.EntryCodec;
+import dev.longboat.rows.Piece;
+import dev.longboat.rows.Sheet;
+import dev.longboat.rows.Stored;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// An entry in the journal of a [Replica], from where it can be sent to others. Its *parts* go
+/// ahead of it: the pieces of the large values that it puts, or the sheets of the draft that it
+/// adopts. Confined to the store-journal thread.
+///
+/// ```
+/// a part:  kind u8 · id of the upload or draft u64, then
+///   1  a piece: compression u8 · length u32 · its stored bytes
+///   2  an upload without pieces: nothing
+///   3  a sheet: its rows
+/// ```
+///
+/// Lifetime: keeps the segments with its bytes until it is closed.
+public final class ReplicaEntry implements AutoCloseable {
+    private static final byte PIECE = 1;
+    private static final byte EMPTY = 2;
+    private static final byte SHEET = 3;
+    private static final int PART_HEAD_BYTES_MAX = 14;
+
+    /// How many bytes of the journal weigh as much as one of the heap.
+    private static final int HEAP_WEIGHT = 16;
+
+    /// About how much heap an entry takes without its sheets.
+    private static final int HEAP_BYTES = 256;
+
+    private final EntryLog log;
+    private final long term;
+    private final long index;
+    private final Optional<String> note;
+    private final Pointer place;
+    private final List<Part> parts = new ArrayList<>();
+    private final Set<Integer> segments;
+    private long weight;
+
+    /// The payload, while it is kept in memory.
+    private @Nullable ByteBuffer payload;
+
+    /// Reads one part.
+    private interface Part {
+        ByteBuffer read() throws IOException;
+    }
+
+    private ReplicaEntry(EntryLog log, PlacedEntry entry) {
+        this.log = log;
+        this.term = entry.term();
+        this.index = entry.index();
+        this.payload = entry.payload();
+        this.note = noteIn(entry.payload());
+        this.place = Pointer.to(entry.at(), entry.generation(), entry.payload());
+        this.weight = HEAP_WEIGHT * HEAP_BYTES + (long) place.length();
+        Set<Integer> used = new HashSet<>(Set.of(place.segment()));
+        entry.maps().uploads().forEach(value -> add(value, used));
+        entry.draft().sheets().forEach(sheet -> add(entry.draft().id(), sheet.rows()));
+        this.segments = Set.copyOf(used);
+        log.pins().refer(segments);
+    }
+
+    /// Keeps the last entry of a log, which is not committed yet.
+    static ReplicaEntry keepLast(EntryLog log) {
+        log.keepLast();
+        return new ReplicaEntry(log, log.last());
+    }
+
+    private void add(Stored.Uploaded value, Set<Integer> used) {
+        if (value.pieces().isEmpty()) {
+            parts.add(() -> begin(EMPTY, value.upload(), 0).flip());
+        }
+        for (Piece piece : value.pieces()) {
+            Pointer stored = piece.pointer();
+            used.add(stored.segment());
+            weight += stored.length();
+            parts.add(() -> begin(PIECE, value.upload(), stored.length())
+                    .put((byte) piece.compression())
+                    .putInt(piece.length())
+                    .put(read(stored))
+                    .flip());
+        }
+    }
+
+    private void add(long draft, ByteBuffer rows) {
+        weight += (long) HEAP_WEIGHT * rows.capacity();
+        parts.add(() ->
+                begin(SHEET, draft, rows.remaining()).put(rows.duplicate()).flip());
+    }
+
+    private static ByteBuffer begin(byte kind, long id, int bytes) {
+        return ByteBuffer.allocate(PART_HEAD_BYTES_MAX + bytes)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .put(kind)
+                .putLong(id);
+    }
+
+    private ByteBuffer read(Pointer pointer) throws IOException {
+        byte[] bytes = new byte[pointer.length()];
+        log.journal().read(pointer, ByteBuffer.wrap(bytes));
+        return ByteBuffer.wrap(bytes);
+    }
+
+    /// Returns the note in the payload of an entry; empty when it is an entry of the store.
+    public static Optional<String> noteIn(ByteBuffer payload) {
+        return EntryCodec.note(payload);
+    }
+
+    public long term() {
+        return term;
+    }
+
+    public long index() {
+        return index;
+    }
+
+    /// The note that this entry is; empty when it is an entry of the store.
+    public Optional<String> note() {
+        return note;
+    }
+
+    /// What it costs to keep the entry: its bytes in the journal, and 16 times those on the heap.
+    public long weight() {
+        return weight;
+    }
+
+    /// Returns the payload, which means the same on every replica.
+    public ByteBuffer payload() throws IOException {
+        return payload == null ? read(place) : payload.duplicate();
+    }
+
+    /// Drops the payload from memory. It must be durable, because it is read from now on.
+    public void unload() {
+        payload = null;
+    }
+
+    public int partCount() {
+        return parts.size();
+    }
+
+    /// Returns a part, for [Parts#add] on another replica.
+    public ByteBuffer part(int number) throws IOException {
+        return parts.get(number).read();
+    }
+
+    /// Releases the segments. To be called once.
+    @Override
+    public void close() {
+        log.pins().release(segments);
+    }
+
+    /// The parts of another replica's entry that have come so far. Confined to the store-journal
+    /// thread. Lifetime: keeps the segments with the pieces until it is closed.
+    public static final class Parts implements AutoCloseable {
+        private final EntryLog log;
+        private final SegmentPins.Range pinned;
+        private final Map<Long, List<Piece>> uploads = new LinkedHashMap<>();
+        private final List<Sheet> sheets = new ArrayList<>();
+        private long draft;
+
+        Parts(EntryLog log) {
+            this.log = log;
+            this.pinned = log.pins().pin();
+        }
+
+        /// Takes the next part. A piece is durable when this returns.
+        public void add(ByteBuffer part) throws IOException {
+            ByteBuffer source = part.duplicate().order(ByteOrder.LITTLE_ENDIAN);
+            byte kind = source.get();
+            long id = source.getLong();
+            switch (kind) {
+                case PIECE -> addPiece(id, source);
+                case EMPTY -> uploads.put(id, List.of());
+                case SHEET -> {
+                    draft = id;
+                    sheets.add(new Sheet(List.of(), source.slice()));
+                }
+                default -> throw new IllegalArgumentException("a part of unknown kind " + kind);
+            }
+        }
+
+        private void addPiece(long upload, ByteBuffer source) throws IOException {
+            List<Piece> pieces = uploads.computeIfAbsent(upload, _ -> new ArrayList<>());
+            int compression = Byte.toUnsignedInt(source.get());
+            int length = source.getInt();
+            Pointer stored = log.append(upload, pieces.size(), source.slice());
+            pinned.cover(stored.segment());
+            log.sync();
+            pieces.add(new Piece(stored, compression, length));
+        }
+
+        List<Stored.Uploaded> uploads() {
+            List<Stored.Uploaded> values = new ArrayList<>();
+            uploads.forEach((id, pieces) -> values.add(new Stored.Uploaded(
+                    id, pieces.stream().mapToLong(Piece::length).sum(), pieces)));
+            return values;
+        }
+
+        Draft draft() {
+            return new Draft(draft, sheets);
+        }
+
+        @Override
+        public void close() {
+            pinned.close();
+        }
+    }
+}

@@ -1,0 +1,328 @@
+package dev.longboat.engine;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.longboat.api.NotLeadingException;
+import dev.longboat.api.StoreClosedException;
+import dev.longboat.api.StoreException;
+import dev.longboat.disk.ExhaustedException;
+import dev.longboat.journal.Position;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/// Carries out the proposals of a [Replica], in steps that its host calls for. No step waits for
+/// another node: the answers of a batch are kept until the host knows what has become of it. Work
+/// on the node's own journal has lanes of its own, and goes on meanwhile.
+///
+/// Safe for concurrent use by those who propose and read; the steps belong to the store-journal
+/// thread.
+final class ReplicaWriter implements Writer, Replicator {
+    /// How long nothing must have been written before a mark covers the last batch.
+    private static final long IDLE_NANOS = 50_000_000;
+
+    private final StorePorts ports;
+    private final Replica.Host host;
+    private final Lanes changes;
+    private final Lanes local;
+    private final Deque<ReplicaEntry> found = new ArrayDeque<>();
+
+    /// Adds the proposals that have not been taken yet to their lanes.
+    @GuardedBy("this")
+    private final List<Runnable> came = new ArrayList<>();
+
+    /// The term in which this node leads. It is changed under this object's monitor.
+    private volatile OptionalLong term = OptionalLong.empty();
+
+    /// Whether nothing is accepted any more. It is changed under this object's monitor.
+    private volatile boolean closed;
+
+    /// The last entry of the store that the opening has found. It may have been applied before, and
+    /// merges may have left out what it hides. So nothing is read before its index is reached
+    /// again.
+    private volatile long doubtfulIndex;
+
+    /// Null until the store is wired.
+    private volatile @Nullable Wiring wiring;
+
+    /// The lanes with the answers of the batch that is under way.
+    private List<Lane> unanswered = List.of();
+
+    /// The entry of that batch.
+    private Optional<ReplicaEntry> proposed = Optional.empty();
+
+    /// How much [Room] the proposals of that batch take.
+    private long unansweredBytes;
+
+    private Position written = Position.START;
+    private long writtenNanos;
+
+    private record Wiring(Committer committer, AppliedState state, StoreHealth health, Room room) {}
+
+    ReplicaWriter(StorePorts ports, Replica.Host host) {
+        this.ports = ports;
+        this.host = host;
+        this.changes = new Lanes(ports.clock());
+        this.local = new Lanes(ports.clock());
+    }
+
+    /// Attaches the parts of the store that is being opened.
+    Writer attach(Committer committer, AppliedState state, StoreHealth health, Room room) {
+        wiring = new Wiring(committer, state, health, room);
+        if (!ports.threads()) {
+            health.everybodyTold(); // No other thread ever waits for an answer.
+        }
+        return this;
+    }
+
+    private Wiring wired() {
+        return Objects.requireNonNull(wiring, "the store is not open yet");
+    }
+
+    @Override
+    public void found(EntryLog log) {
+        ReplicaEntry entry = ReplicaEntry.keepLast(log);
+        entry.unload();
+        dropFoundAbove(entry.index() - 1);
+        found.addLast(entry);
+        if (entry.note().isEmpty()) {
+            log.commit(entry.index() - 1);
+            doubtfulIndex = entry.index();
+        }
+    }
+
+    private void dropFoundAbove(long index) {
+        while (!found.isEmpty() && found.getLast().index() > index) {
+            found.removeLast().close();
+        }
+    }
+
+    /// Does what [Replica#caughtUp] says.
+    void caughtUp() {
+        doubtfulIndex = 0;
+    }
+
+    /// Does what [Replica#takeFound] says.
+    List<ReplicaEntry> takeFound(long lastIndex) {
+        dropFoundAbove(lastIndex);
+        List<ReplicaEntry> taken = List.copyOf(found);
+        found.clear();
+        return taken;
+    }
+
+    @Override
+    public void propose(Proposal proposal) {
+        accept(proposal, Lanes::add);
+    }
+
+    @Override
+    public void proposeOwn(Proposal proposal) {
+        accept(proposal, Lanes::addOwn);
+    }
+
+    private void accept(Proposal proposal, BiConsumer<Lanes, Proposal> adding) {
+        Wiring store = wired();
+        if (!ports.threads() && !closed && !needsLead(proposal)) {
+            new InlineWriter(store.committer(), store.health(), store.room(), ports.clock()).propose(proposal);
+            return;
+        }
+        offer(proposal, adding)
+                .ifPresentOrElse(
+                        refusal -> {
+                            store.room().release(proposal.bytes());
+                            proposal.fail(refusal);
+                        },
+                        host::wake);
+    }
+
+    private static boolean needsLead(Proposal proposal) {
+        return switch (proposal) {
+            case Proposal.Transact _, Proposal.Trim _, Proposal.Configure _, Proposal.Adopt _ -> true;
+            case Proposal.Ahead _, Proposal.Seal _, Proposal.Cover _ -> false;
+        };
+    }
+
+    /// @return why the proposal is refused; empty when it waits for a step
+    private synchronized Optional<StoreException> offer(Proposal proposal, BiConsumer<Lanes, Proposal> adding) {
+        if (closed) {
+            return Optional.of(new StoreClosedException("the store is closed"));
+        }
+        if (needsLead(proposal) && term.isEmpty()) {
+            return Optional.of(NotLeadingException.before());
+        }
+        came.add(() -> adding.accept(needsLead(proposal) ? changes : local, proposal));
+        return Optional.empty();
+    }
+
+    private synchronized void takeWhatCame() {
+        came.forEach(Runnable::run);
+        came.clear();
+    }
+
+    /// Does what [Replica#tend] says.
+    boolean tend(Position durable) throws IOException {
+        takeWhatCame();
+        if (!local.isEmpty()) {
+            wired().room().release(step(local));
+            return true;
+        }
+        try {
+            wired().committer().makeRoom();
+        } catch (ExhaustedException _) {
+            // What is committed cannot be refused. It is taken for as long as the journal has room.
+        }
+        long now = ports.clock().monotonicNanos();
+        if (!durable.equals(written)) {
+            written = durable;
+            writtenNanos = now;
+        } else if (now - writtenNanos >= IDLE_NANOS) {
+            wired().committer().idle();
+        }
+        return false;
+    }
+
+    /// @return how much [Room] the proposals take that have left the lanes
+    private long step(Lanes waiting) {
+        wired().health().check();
+        long before = waiting.bytes();
+        wired().committer().step(waiting);
+        return before - waiting.bytes();
+    }
+
+    /// Does what [Replica#propose] says.
+    Optional<Replica.Batch> nextBatch() {
+        takeWhatCame();
+        while (!changes.isEmpty()) {
+            unansweredBytes = step(changes);
+            if (proposed.isPresent()) {
+                return Optional.of(new Replica.Batch.Changing(proposed.get()));
+            }
+            if (unanswered.stream().anyMatch(lane -> !lane.answers().isEmpty())) {
+                return Optional.of(new Replica.Batch.Reading());
+            }
+            endBatch();
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public OptionalLong term() {
+        return term;
+    }
+
+    @Override
+    public void commit(EntryLog log) {
+        proposed = Optional.of(ReplicaEntry.keepLast(log));
+    }
+
+    @Override
+    public void answer(List<Lane> lanes) {
+        if (changes.has(lanes.getFirst())) {
+            unanswered = lanes;
+        } else {
+            lanes.forEach(Lane::answer);
+        }
+    }
+
+    /// Does what [Replica#answer] says.
+    void answerBatch() {
+        unanswered.forEach(Lane::answer);
+        endBatch();
+    }
+
+    private void endBatch() {
+        wired().room().release(unansweredBytes);
+        unansweredBytes = 0;
+        unanswered = List.of();
+        proposed = Optional.empty();
+    }
+
+    synchronized void lead(long led) {
+        term = OptionalLong.of(led);
+    }
+
+    /// Does what [Replica#follow] says.
+    void follow() {
+        synchronized (this) {
+            term = OptionalLong.empty();
+        }
+        wired().committer()
+                .abandon(
+                        unanswered,
+                        proposed.isPresent() ? NotLeadingException.meanwhile() : NotLeadingException.before());
+        endBatch();
+        refuse(changes, NotLeadingException.before());
+    }
+
+    /// Refuses all proposals, so that no thread waits for a step while the store is closed.
+    void refuseAll() {
+        synchronized (this) {
+            closed = true;
+        }
+        follow();
+        refuse(local, new StoreClosedException("the store is closed"));
+        wired().health().everybodyTold();
+    }
+
+    private void refuse(Lanes waiting, StoreException reason) {
+        takeWhatCame();
+        wired().room().release(waiting.bytes());
+        waiting.fail(reason);
+    }
+
+    @Override
+    public boolean isCurrent() {
+        return false;
+    }
+
+    @Override
+    public void awaitCurrent() {
+        checkMayWait();
+        if (!closed) {
+            await(host.barrier());
+        }
+        if (closed) { // The barrier may be that of a replica which has taken the place of this one.
+            throw new StoreClosedException("the store is closed");
+        }
+    }
+
+    @Override
+    public void awaitRevision(long revision) {
+        AppliedState state = wired().state();
+        if (state.index() < doubtfulIndex || state.revision() < revision) {
+            awaitCurrent();
+        }
+    }
+
+    @Override
+    public void confirmLead() {
+        awaitCurrent();
+        if (term.isEmpty()) {
+            throw NotLeadingException.before();
+        }
+    }
+
+    @Override
+    public void checkMayWait() {
+        if (!closed && host.isRunningHere()) {
+            throw new IllegalStateException("this call would wait for the thread on which it was made");
+        }
+    }
+
+    @Override
+    public <T> T await(CompletableFuture<T> answer) {
+        host.await(answer);
+        return Threads.join(answer);
+    }
+
+    /// Leaves the memtable to the next opening, which so finds entries that others may still lack.
+    @Override
+    public void close() {}
+}
