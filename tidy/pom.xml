@@ -21,6 +21,7 @@
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-table</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-disk</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-lz4</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.longboat</groupId><artifactId>longboat-raft</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-zstd</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-grpc</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-classic</artifactId><scope>test</scope></dependency>

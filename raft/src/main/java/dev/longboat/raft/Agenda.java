@@ -1,0 +1,72 @@
+package dev.longboat.raft;
+
+import io.microraft.executor.RaftNodeExecutor;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.concurrent.TimeUnit;
+
+/// The executor and the clock of MicroRaft. Tasks run when the node calls for them. MicroRaft
+/// counts in whole seconds, so its time goes faster than ours: a second there is a beat here.
+/// Confined to the store-journal thread.
+final class Agenda implements RaftNodeExecutor, InstantSource {
+    private static final long HASTE = 1000 / Post.BEAT_MILLIS;
+
+    private final Post post;
+    private final long begunMillis;
+    private final Deque<Runnable> ready = new ArrayDeque<>();
+    private final Queue<Timer> timers = new PriorityQueue<>(Comparator.comparingLong(Timer::dueMillis));
+
+    private record Timer(long dueMillis, Runnable task) {}
+
+    Agenda(Post post) {
+        this.post = post;
+        this.begunMillis = post.millis();
+    }
+
+    /// Begins well after 0, which is when MicroRaft believes that it last heard of a leader.
+    @Override
+    public Instant instant() {
+        return Instant.ofEpochMilli(HASTE * (post.millis() - begunMillis + Post.SILENCE_MILLIS));
+    }
+
+    @Override
+    public void execute(Runnable task) {
+        ready.addLast(task);
+    }
+
+    @Override
+    public void submit(Runnable task) {
+        ready.addLast(task);
+    }
+
+    @Override
+    public void schedule(Runnable task, long delay, TimeUnit unit) {
+        timers.add(new Timer(post.millis() + unit.toMillis(delay) / HASTE, task));
+    }
+
+    /// Makes the tasks ready whose time has come.
+    void advance() {
+        while (millisToNext() == 0) {
+            ready.addLast(timers.remove().task());
+        }
+    }
+
+    /// How long it is until the time of a task comes.
+    long millisToNext() {
+        return timers.isEmpty()
+                ? Post.BEAT_MILLIS
+                : Math.max(0, timers.element().dueMillis() - post.millis());
+    }
+
+    /// Runs the tasks that are ready, and those that they add.
+    void run() {
+        while (!ready.isEmpty()) {
+            ready.removeFirst().run();
+        }
+    }
+}

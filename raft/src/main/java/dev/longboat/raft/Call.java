@@ -1,0 +1,32 @@
+package dev.longboat.raft;
+
+import dev.longboat.api.NotLeadingException;
+import java.util.concurrent.CompletableFuture;
+
+/// Something that waits for the thread of a node. Immutable but for its future.
+sealed interface Call {
+    /// Tells the caller that nothing was done.
+    void refuse();
+
+    /// A letter of another node, which has taken this many bytes.
+    record Mail(Letter letter, int bytes) implements Call {
+        @Override
+        public void refuse() {}
+    }
+
+    /// A read that waits at its barrier.
+    record Read(CompletableFuture<Long> passed) implements Call {
+        @Override
+        public void refuse() {
+            passed.completeExceptionally(NotLeadingException.before());
+        }
+    }
+
+    /// A reform that somebody has asked for.
+    record Motion(Reform reform, CompletableFuture<Reform.Outcome> outcome) implements Call {
+        @Override
+        public void refuse() {
+            outcome.complete(new Reform.Outcome.Refused("this node does not lead"));
+        }
+    }
+}

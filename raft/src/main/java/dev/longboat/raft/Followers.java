@@ -1,0 +1,130 @@
+package dev.longboat.raft;
+
+import dev.longboat.engine.ReplicaEntry;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+
+/// What the leader of one term knows of the other nodes, and what it sends them. Confined to the
+/// store-journal thread.
+///
+/// It also holds MicroRaft to true majorities. MicroRaft is content with two of four voters,
+/// although a node that counts three or five can be elected without both. And it keeps the lead for
+/// as long as learners answer.
+final class Followers {
+    private final int term;
+    private final Post post;
+    private final Log log;
+    private final int messageBytes;
+    private final long begunMillis;
+    private final Map<NodeId, Progress> known = new HashMap<>();
+
+    /// The highest index and round that a node has confirmed, and when it last answered.
+    private record Progress(long index, long round, long heardMillis) {
+        Progress then(Progress next) {
+            return new Progress(Math.max(index, next.index), Math.max(round, next.round), next.heardMillis);
+        }
+    }
+
+    Followers(int term, Post post, Log log, int messageBytes) {
+        this.term = term;
+        this.post = post;
+        this.log = log;
+        this.messageBytes = messageBytes;
+        this.begunMillis = post.millis();
+    }
+
+    int term() {
+        return term;
+    }
+
+    /// Returns a message with the next entries that a node lacks.
+    ///
+    /// @param guess the index that it is taken to have reached until it has answered
+    /// @param upTo the index of the last entry that may be sent
+    Message.Append append(NodeId to, Message.Echo echo, long guess, long upTo, long committed) throws IOException {
+        Progress progress = known.get(to);
+        long reached = progress == null ? guess : progress.index();
+        if (reached < log.base().index()) {
+            return new Message.Append(term, echo, log.base(), true, committed, List.of());
+        }
+        List<Message.Entry> entries = new ArrayList<>();
+        long bytes = 0;
+        for (ReplicaEntry entry : log.after(reached)) {
+            if (entry.index() > upTo || entries.size() == Raft.ENTRIES_MAX || bytes >= messageBytes) {
+                break;
+            }
+            entries.add(new Message.Entry(Math.toIntExact(entry.term()), entry.partCount(), entry.payload()));
+            bytes += entry.partCount() > 0
+                    ? messageBytes
+                    : entries.getLast().payload().remaining();
+        }
+        return new Message.Append(term, echo, log.id(reached), false, committed, entries);
+    }
+
+    /// Takes an answer of this term.
+    ///
+    /// @return as much of it as MicroRaft may know
+    Optional<Message.Appended> count(NodeId from, Message.Appended answer) {
+        known.merge(from, new Progress(answer.index(), answer.echo().round(), post.millis()), Progress::then);
+        Members members = log.lastNote().members();
+        if (post.millis() - begunMillis >= Post.SILENCE_MILLIS && !hasMajority(members)) {
+            return Optional.empty();
+        }
+        if (members.voters().size() != 4) {
+            return Optional.of(answer);
+        }
+        boolean isChanging = log.lastNote().since() > log.applied().index(); // Then it asks for three.
+        long index = isChanging ? answer.index() : Math.min(answer.index(), ofMajority(members, Progress::index));
+        long round = Math.min(answer.echo().round(), ofMajority(members, Progress::round));
+        return Optional.of(
+                new Message.Appended(term, new Message.Echo(round, answer.echo().flow()), index));
+    }
+
+    /// Returns the highest number that enough voters have reached to be a majority with this node.
+    private long ofMajority(Members members, ToLongFunction<Progress> number) {
+        long[] reached = members.voters().stream()
+                .map(known::get)
+                .filter(Objects::nonNull)
+                .mapToLong(number)
+                .sorted()
+                .toArray();
+        int needed = members.majority() - 1;
+        return reached.length < needed ? 0 : reached[reached.length - needed];
+    }
+
+    /// Whether a majority of these voters answers.
+    boolean hasMajority(Members members) {
+        return members.voters().stream().filter(this::answers).count() >= members.majority();
+    }
+
+    private boolean answers(NodeId node) {
+        Progress progress = known.get(node);
+        return node.equals(post.self())
+                || (progress != null && post.millis() - progress.heardMillis() < Post.SILENCE_MILLIS);
+    }
+
+    /// Whether a node answers, and lacks no more entries than a message can bring.
+    boolean hasCaughtUp(NodeId node) {
+        Progress progress = known.get(node);
+        return progress != null
+                && answers(node)
+                && progress.index() >= Math.max(log.base().index(), log.last().index() - Raft.ENTRIES_MAX);
+    }
+
+    /// The lowest index of the nodes that have answered lately.
+    long slowestIndex() {
+        long slowest = Long.MAX_VALUE;
+        for (Progress progress : known.values()) {
+            if (post.millis() - progress.heardMillis() < Post.PATIENCE_MILLIS) {
+                slowest = Math.min(slowest, progress.index());
+            }
+        }
+        return slowest;
+    }
+}

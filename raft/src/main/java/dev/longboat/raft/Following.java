@@ -1,0 +1,153 @@
+package dev.longboat.raft;
+
+import dev.longboat.engine.Replica;
+import dev.longboat.engine.ReplicaEntry;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// What a node does with the entries of a leader. Confined to the store-journal thread.
+///
+/// - If they do not follow its log, it answers with what it has applied, and the leader goes on
+///   from there.
+/// - If the leader no longer has those entries, it begins a [Copy].
+/// - If an entry has parts, it asks for one after the other before it takes the entry. So no
+///   message is longer than a frame, and the node goes on to answer meanwhile.
+final class Following implements Closeable {
+    private final Post post;
+    private final Replica replica;
+    private final Log log;
+    private final Raft raft;
+    private final NodeDirectory directory;
+    private @Nullable Arrival arrival;
+    private @Nullable Copy copy;
+
+    /// An entry whose parts are on their way.
+    private static final class Arrival {
+        /// The message whose only entry it is.
+        private final Message.Append append;
+
+        private final ReplicaEntry.Parts parts;
+        private int count;
+        private long askedMillis;
+
+        Arrival(Message.Append append, ReplicaEntry.Parts parts) {
+            this.append = append;
+            this.parts = parts;
+        }
+
+        Message.WantPart next() {
+            return new Message.WantPart(append.term(), append.last().index(), count);
+        }
+    }
+
+    Following(Post post, Replica replica, Log log, Raft raft, NodeDirectory directory) {
+        this.post = post;
+        this.replica = replica;
+        this.log = log;
+        this.raft = raft;
+        this.directory = directory;
+    }
+
+    void take(NodeId leader, Message.Append append) throws IOException {
+        List<Message.Entry> entries = append.entries();
+        if (append.term() < raft.term()) {
+            raft.handle(leader, append.with(append.previous(), List.of()));
+        } else if (!log.holds(append.previous())) {
+            raft.handle(leader, append.with(log.applied(), List.of()));
+            if (append.isOldest() && copy == null) {
+                copy = Copy.begin(
+                        post,
+                        leader,
+                        directory.beginNext(post.cluster(), post.ports().clock()));
+            }
+        } else if (entries.isEmpty() || entries.getLast().partCount() == 0 || log.holds(append.last())) {
+            deliver(leader, append, Optional.empty());
+        } else {
+            deliver(leader, append.with(append.previous(), entries.subList(0, entries.size() - 1)), Optional.empty());
+            await(leader, append.lastAlone());
+        }
+    }
+
+    /// A node that confirms entries gives up its copy, which might not have them.
+    private void deliver(NodeId leader, Message.Append append, Optional<ReplicaEntry.Parts> parts) throws IOException {
+        giveUpCopy();
+        raft.deliver(leader, new Delivery(append, parts));
+    }
+
+    private void await(NodeId leader, Message.Append append) {
+        if (arrival == null
+                || arrival.append.term() != append.term()
+                || !arrival.append.last().equals(append.last())) {
+            endArrival();
+            arrival = new Arrival(append, replica.openParts());
+            ask(leader, arrival);
+        } else if (post.millis() - arrival.askedMillis >= Post.BEAT_MILLIS) {
+            ask(leader, arrival);
+        }
+    }
+
+    private void ask(NodeId leader, Arrival awaited) {
+        awaited.askedMillis = post.millis();
+        post.send(leader, awaited.next());
+    }
+
+    void take(NodeId leader, Message.Part part) throws IOException {
+        Arrival awaited = arrival;
+        if (awaited == null || !awaited.next().equals(part.wanted())) {
+            return;
+        }
+        awaited.parts.add(part.bytes());
+        if (++awaited.count < awaited.append.entries().getFirst().partCount()) {
+            ask(leader, awaited);
+        } else {
+            deliver(leader, awaited.append, Optional.of(awaited.parts));
+            endArrival();
+        }
+    }
+
+    void take(NodeId lender, Message.Range range) throws IOException {
+        if (copy != null) {
+            copy.take(lender, range);
+        }
+    }
+
+    /// Asks again for what is overdue, and gives up what will not come.
+    void step() throws IOException {
+        if (arrival != null && arrival.append.term() < raft.term()) {
+            endArrival();
+        }
+        if (copy != null && !copy.persist()) {
+            giveUpCopy();
+        }
+    }
+
+    /// The copy that is being made, or is whole.
+    Optional<Copy> copy() {
+        return Optional.ofNullable(copy);
+    }
+
+    private void endArrival() {
+        if (arrival != null) {
+            arrival.parts.close();
+            arrival = null;
+        }
+    }
+
+    private void giveUpCopy() throws IOException {
+        if (copy != null) {
+            copy.close();
+            copy = null;
+            directory.discardNext();
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (copy != null) {
+            copy.close();
+        }
+    }
+}

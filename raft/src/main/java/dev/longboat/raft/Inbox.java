@@ -1,0 +1,53 @@
+package dev.longboat.raft;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/// The calls that wait for the thread of a node. Letters are dropped when too many wait, as the
+/// network might have done. Safe for concurrent use.
+final class Inbox {
+    private static final long MAIL_BYTES_MAX = 32 << 20;
+
+    @GuardedBy("this")
+    private final Deque<Call> calls = new ArrayDeque<>();
+
+    @GuardedBy("this")
+    private long mailBytes;
+
+    @GuardedBy("this")
+    private boolean closed;
+
+    /// Adds a call, and returns whether it was taken.
+    synchronized boolean offer(Call call) {
+        if (closed || (call instanceof Call.Mail && mailBytes >= MAIL_BYTES_MAX)) {
+            return false;
+        }
+        mailBytes += bytes(call);
+        return calls.add(call);
+    }
+
+    synchronized int count() {
+        return calls.size();
+    }
+
+    /// Removes the oldest call; there must be one.
+    synchronized Call take() {
+        mailBytes -= bytes(calls.getFirst());
+        return calls.removeFirst();
+    }
+
+    private static int bytes(Call call) {
+        return call instanceof Call.Mail mail ? mail.bytes() : 0;
+    }
+
+    /// Refuses the calls that wait, and takes no more.
+    void close() {
+        synchronized (this) {
+            closed = true;
+        }
+        while (count() > 0) {
+            take().refuse();
+        }
+    }
+}

@@ -1,0 +1,161 @@
+package dev.longboat.raft;
+
+import dev.longboat.engine.Replica;
+import dev.longboat.engine.ReplicaEntry;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// What a node does while it leads. It has one thing under way at a time: a batch of its store, or
+/// a reform. It begins when the first entry of its term is applied, and with it all earlier ones.
+/// Confined to the store-journal thread.
+final class Leading {
+
+    private final Post post;
+    private final Replica replica;
+    private final Log log;
+    private final Raft raft;
+    private final Deque<Call.Motion> motions = new ArrayDeque<>();
+
+    /// The term in which the store takes changes; 0 while it takes none.
+    private int term;
+
+    private @Nullable UnderWay underWay;
+
+    /// What MicroRaft works on, with what is to be done when it has succeeded or failed.
+    private record UnderWay(CompletableFuture<?> future, Runnable succeeded, Runnable failed) {}
+
+    Leading(Post post, Replica replica, Log log, Raft raft) {
+        this.post = post;
+        this.replica = replica;
+        this.log = log;
+        this.raft = raft;
+    }
+
+    /// Whether the store takes changes.
+    boolean isOn() {
+        return term != 0;
+    }
+
+    void add(Call.Motion motion) {
+        if (isOn()) {
+            motions.addLast(motion);
+        } else {
+            motion.refuse();
+        }
+    }
+
+    /// Ends what is done, and begins the next thing.
+    ///
+    /// @return whether another step may have something to do at once
+    boolean step() throws IOException {
+        if (underWay != null && underWay.future().isDone()) {
+            finish(!underWay.future().isCompletedExceptionally());
+        }
+        if (isOn() && !raft.leadsIn(term)) {
+            end();
+        }
+        if (!isOn() && raft.leadsIn(log.applied().term())) {
+            term = raft.term();
+            replica.lead(term);
+        }
+        if (!isOn() || underWay != null) {
+            return false;
+        }
+        if (!motions.isEmpty()) {
+            begin(motions.removeFirst());
+            return true;
+        }
+        Optional<Replica.Batch> batch = replica.propose();
+        return batch.isPresent() && begin(batch.get());
+    }
+
+    /// @return whether the batch is decided already
+    private boolean begin(Replica.Batch batch) throws IOException {
+        CompletableFuture<?> decided = switch (batch) {
+            case Replica.Batch.Changing(var entry) -> raft.commit(entry);
+            case Replica.Batch.Reading _ -> raft.confirm();
+        };
+        underWay = new UnderWay(decided, replica::answer, this::end);
+        return decided.isDone();
+    }
+
+    private void begin(Call.Motion motion) throws IOException {
+        Members members = log.lastNote().members();
+        CompletableFuture<Reform.Outcome> outcome = motion.outcome();
+        Optional<String> objection = objection(motion.reform(), members);
+        if (objection.isPresent()) {
+            outcome.complete(new Reform.Outcome.Refused(objection.get()));
+            return;
+        }
+        Runnable unknown = () -> outcome.complete(new Reform.Outcome.Unknown());
+        underWay = new UnderWay(outcome, unknown, unknown); // This holds if the node fails now.
+        CompletableFuture<?> made = switch (motion.reform()) {
+            case Reform.Add(var node) -> raft.commit(members.withLearner(node));
+            case Reform.Promote(var node) -> raft.commit(members.withVoter(node));
+            case Reform.Remove(var node) -> raft.commit(members.without(node));
+            case Reform.HandOver(var node) -> raft.handOver(node);
+        };
+        underWay = new UnderWay(made, () -> outcome.complete(new Reform.Outcome.Done()), unknown);
+    }
+
+    private Optional<String> objection(Reform reform, Members members) {
+        NodeId node = reform.node();
+        Followers followers = raft.followers();
+        return Optional.ofNullable(
+                switch (reform) {
+                    case Reform _ when node.equals(post.self()) -> node + " leads";
+                    case Reform.Add _ when members.all().contains(node) -> node + " is a member already";
+                    case Reform.Add _
+                    when members.learners().size() == Members.LEARNERS_MAX -> "there can be no more learners";
+                    case Reform.Promote _ when !members.learners().contains(node) -> node + " is no learner";
+                    case Reform.Promote _
+                    when members.voters().size() == Members.VOTERS_MAX -> "there can be no more voters";
+                    case Reform.HandOver _ when !members.voters().contains(node) -> node + " is no voter";
+                    case Reform.Promote _, Reform.HandOver _
+                    when !followers.hasCaughtUp(node) -> node + " has not caught up";
+                    case Reform.Remove _ when !members.all().contains(node) -> node + " is no member";
+                    case Reform.Remove _
+                    when !followers.hasMajority(members.without(node)) ->
+                        "without " + node + ", no majority would answer";
+                    case Reform _ -> null;
+                });
+    }
+
+    private void finish(boolean hasSucceeded) {
+        UnderWay last = underWay;
+        underWay = null;
+        if (last != null) {
+            (hasSucceeded ? last.succeeded() : last.failed()).run();
+        }
+    }
+
+    /// Gives up what is under way, and refuses what waits.
+    void end() {
+        term = 0;
+        finish(false);
+        replica.follow();
+        motions.forEach(Call::refuse);
+        motions.clear();
+    }
+
+    /// Sends a follower a part of an entry, if the backlog still has it.
+    void send(NodeId to, Message.WantPart wanted) throws IOException {
+        Optional<ReplicaEntry> entry = log.find(wanted.index());
+        if (raft.leadsIn(wanted.term()) && entry.isPresent()) {
+            post.send(to, new Message.Part(wanted, entry.get().part(wanted.number())));
+        }
+    }
+
+    /// Tells how far a reader must have applied, when a majority has confirmed the lead. If it does
+    /// not, the reader is told nothing.
+    void confirm(Message.WantIndex wanted, Consumer<Message.Index> reader) throws IOException {
+        if (isOn()) {
+            var _ = raft.confirm().thenAccept(index -> reader.accept(new Message.Index(wanted.question(), index)));
+        }
+    }
+}

@@ -1,0 +1,146 @@
+package dev.longboat.raft;
+
+import dev.longboat.engine.Replica;
+import dev.longboat.engine.ReplicaEntry;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// The Raft log of a node, which is the journal of its store. It knows where the entries lie that
+/// are not applied yet, and a *backlog* of applied ones for nodes that lag. Confined to the
+/// store-journal thread.
+final class Log {
+    /// By how many times the backlog may exceed its size while a node needs it.
+    private static final int STRETCH = 8;
+
+    private final Replica replica;
+    private final NavigableMap<Long, ReplicaEntry> entries = new TreeMap<>();
+
+    /// The last applied note and those after it, by the index from which they are known to hold.
+    private final NavigableMap<Long, Note> notes = new TreeMap<>();
+
+    /// The entry before the first one that is kept.
+    private EntryId base;
+
+    private long weight;
+
+    Log(Replica replica, Cluster cluster) {
+        this.replica = replica;
+        Note note = replica.appliedNote().map(Note::parse).orElseGet(() -> Note.founding(cluster));
+        this.base = new EntryId(note.term(), replica.appliedIndex());
+        notes.put(base.index(), note);
+        replica.takeFound().forEach(this::add);
+        if (entries.containsKey(1L)) {
+            base = EntryId.NONE;
+        } else if (entries.containsKey(base.index())) {
+            dropFirst(); // The term of the entry before it is not known.
+        }
+    }
+
+    EntryId base() {
+        return base;
+    }
+
+    EntryId applied() {
+        return id(replica.appliedIndex());
+    }
+
+    EntryId last() {
+        return entries.isEmpty() ? base : id(entries.lastKey());
+    }
+
+    /// Returns the id of an entry from the base on.
+    EntryId id(long index) {
+        return index == base.index() ? base : EntryId.of(find(index).orElseThrow());
+    }
+
+    Optional<ReplicaEntry> find(long index) {
+        return Optional.ofNullable(entries.get(index));
+    }
+
+    /// Returns the entries above an index.
+    Collection<ReplicaEntry> after(long index) {
+        return entries.tailMap(index, false).values();
+    }
+
+    /// Whether this log has an entry of the present leader. Every leader has what is applied here.
+    boolean holds(EntryId id) {
+        return id.index() <= replica.appliedIndex()
+                || find(id.index()).map(EntryId::of).equals(Optional.of(id));
+    }
+
+    Note appliedNote() {
+        return Objects.requireNonNull(notes.floorEntry(replica.appliedIndex())).getValue();
+    }
+
+    /// The last note, whose members count even before it is committed.
+    Note lastNote() {
+        return notes.lastEntry().getValue();
+    }
+
+    /// Takes the entry that was appended to the journal last.
+    void add(ReplicaEntry entry) {
+        entries.put(entry.index(), entry);
+        weight += entry.weight();
+        entry.note().ifPresent(text -> notes.put(entry.index(), Note.parse(text)));
+    }
+
+    void append(Note note) throws IOException {
+        add(replica.append(note.term(), note.text()));
+    }
+
+    /// Appends an entry of the leader.
+    ///
+    /// @param parts must be there if the entry has any
+    void append(Message.Entry entry, Optional<ReplicaEntry.Parts> parts) throws IOException {
+        add(
+                entry.partCount() == 0
+                        ? replica.append(entry.term(), entry.payload())
+                        : replica.append(entry.term(), entry.payload(), parts.orElseThrow()));
+    }
+
+    /// Takes back the entries above an index.
+    void truncate(int term, long index) throws IOException {
+        replica.truncate(term, index);
+        after(index).forEach(this::release);
+        after(index).clear();
+        notes.tailMap(index, false).clear();
+    }
+
+    void sync() throws IOException {
+        replica.sync();
+    }
+
+    /// Applies an entry. This is called for each one in turn.
+    void commit(long index) throws IOException {
+        replica.commit(index);
+        find(index).ifPresent(ReplicaEntry::unload);
+        if (notes.containsKey(index)) {
+            notes.headMap(index, false).clear();
+        }
+    }
+
+    /// Lets go of the oldest applied entries, until the rest is light enough.
+    ///
+    /// @param neededAfter the entries above this index are awaited by another node
+    void shorten(long weightMax, long neededAfter) {
+        while (base.index() < replica.appliedIndex()
+                && (base.index() < neededAfter ? weight : weight / STRETCH) > weightMax) {
+            dropFirst();
+        }
+    }
+
+    private void dropFirst() {
+        ReplicaEntry first = entries.pollFirstEntry().getValue();
+        base = EntryId.of(first);
+        release(first);
+    }
+
+    private void release(ReplicaEntry entry) {
+        weight -= entry.weight();
+        entry.close();
+    }
+}

@@ -1,0 +1,89 @@
+package dev.longboat.raft;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/// What one node tells another. Immutable, and so are its buffers.
+sealed interface Message {
+    /// A message of Raft itself. The others concern parts of entries, reads and copies.
+    sealed interface OfRaft extends Message {}
+
+    /// Asks for a vote.
+    ///
+    /// @param last the last entry of the candidate
+    /// @param isTrial whether it only asks if it would get the vote, so that no term begins in vain
+    /// @param isInvited whether the leader has asked the candidate to take over
+    record Canvass(int term, EntryId last, boolean isTrial, boolean isInvited) implements OfRaft {}
+
+    /// Answers a [Canvass].
+    record Vote(int term, boolean isTrial, boolean isGranted) implements OfRaft {}
+
+    /// Asks a voter that has the last entry to stand for election.
+    record TakeOver(int term, EntryId last) implements OfRaft {}
+
+    /// Brings entries, or says that the leader lives.
+    ///
+    /// @param previous the entry before them
+    /// @param isOldest whether the leader has no earlier entries to send
+    /// @param committed the index up to which entries are committed
+    /// @param entries only the last of them may have parts
+    record Append(int term, Echo echo, EntryId previous, boolean isOldest, long committed, List<Entry> entries)
+            implements OfRaft {
+        /// The id of the last entry; there must be one.
+        EntryId last() {
+            return new EntryId(entries.getLast().term(), previous.index() + entries.size());
+        }
+
+        /// Returns the same message with only its last entry.
+        Append lastAlone() {
+            EntryId before = entries.size() == 1
+                    ? previous
+                    : with(previous, entries.subList(0, entries.size() - 1)).last();
+            return with(before, List.of(entries.getLast()));
+        }
+
+        /// Returns the same message with other entries.
+        Append with(EntryId before, List<Entry> others) {
+            return new Append(term, echo, before, isOldest, committed, others);
+        }
+    }
+
+    /// An entry without its parts, which the receiver asks for.
+    record Entry(int term, int partCount, ByteBuffer payload) {}
+
+    /// The numbers of an [Append] that its answer repeats.
+    ///
+    /// @param round the round of reads for which the answer confirms the lead
+    /// @param flow tells the leader that the message is no longer under way
+    record Echo(long round, long flow) {}
+
+    /// Answers an [Append]: up to this index, the sender's log is durable and equal to the
+    /// leader's.
+    record Appended(int term, Echo echo, long index) implements OfRaft {}
+
+    /// Answers an [Append] of an earlier term than this one.
+    record Outdated(int term) implements OfRaft {}
+
+    /// Asks the leader of a term for a part of an entry.
+    record WantPart(int term, long index, int number) implements Message {}
+
+    /// Answers a [WantPart].
+    record Part(WantPart wanted, ByteBuffer bytes) implements Message {}
+
+    /// Asks the leader how far a node must have applied to know everything that was acknowledged.
+    ///
+    /// @param question a random number
+    record WantIndex(long question) implements Message {}
+
+    /// Answers a [WantIndex], after a majority has confirmed the lead.
+    record Index(long question, long index) implements Message {}
+
+    /// Asks for bytes of an image of the store.
+    ///
+    /// @param image the random number of the image; 0 to have a new one made
+    /// @param file the place of a file among those of the image
+    record WantRange(long image, int file, long offset) implements Message {}
+
+    /// Answers a [WantRange].
+    record Range(WantRange wanted, int fileCount, String name, long fileBytes, ByteBuffer bytes) implements Message {}
+}

@@ -1,0 +1,235 @@
+package dev.longboat.raft;
+
+import dev.longboat.disk.Disk;
+import dev.longboat.disk.Randomness;
+import dev.longboat.engine.Replica;
+import dev.longboat.engine.Store;
+import dev.longboat.engine.StorePorts;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+
+/// One of several nodes that hold the same store. No acknowledged change is lost while a majority
+/// of the voters keep their disks, and the store works while a majority reach each other. Safe for
+/// concurrent use.
+///
+/// ```java
+/// NodeId id = Node.prepare(disk, randomness);    // on each machine
+/// Cluster cluster = new Cluster(randomId, ids);  // the same for all of them
+/// try (Node node = Node.open(cluster, ports, NodeOptions.of(StoreOptions.defaults()))) {
+///     node.store().put("greeting", "hello");     // where the node leads
+///     node.store().get("greeting");              // at any node
+/// }
+/// ```
+///
+/// The store of every node answers reads, and each sees all that was acknowledged before it. Only
+/// that of the leader takes changes and renews leases. The others throw a
+/// [dev.longboat.api.NotLeadingException], which tells whether the change may have happened.
+///
+/// The futures of this class complete on the store-journal thread. What depends on them must not
+/// block.
+public final class Node implements AutoCloseable {
+    private final Post post;
+    private final NodeOptions options;
+    private final NodeDirectory directory;
+    private final Runner runner;
+    private final Inbox inbox = new Inbox();
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private volatile Peer peer;
+    private volatile NodeStatus status;
+    private volatile boolean closing;
+
+    private Node(Post post, NodeOptions options, NodeDirectory directory, Runner runner) {
+        this.post = post;
+        this.options = options;
+        this.directory = directory;
+        this.runner = runner;
+        this.peer = openPeer(directory.store());
+        this.status = peer.status();
+    }
+
+    /// Returns the id of the node in a directory, which must not be open. An empty directory
+    /// becomes a new node.
+    public static NodeId prepare(Disk disk, Randomness randomness) throws IOException {
+        try (NodeDirectory directory = NodeDirectory.open(disk, randomness)) {
+            return directory.file().node();
+        }
+    }
+
+    /// Opens a node. One that is no founder waits until the leader adds it.
+    ///
+    /// @throws IOException when the directory is in use, damaged, or not that of a node of this
+    ///     cluster
+    /// @throws dev.longboat.api.StoreException when its store cannot be opened
+    public static Node open(Cluster cluster, NodePorts ports, NodeOptions options) throws IOException {
+        NodeDriver driver = new NodeDriver();
+        Node node = open(cluster, ports, options, driver);
+        driver.start(node);
+        return node;
+    }
+
+    static Node open(Cluster cluster, NodePorts ports, NodeOptions options, Runner runner) throws IOException {
+        NodeDirectory directory = NodeDirectory.open(ports.disk(), ports.randomness());
+        try {
+            directory.join(cluster, ports.clock());
+            return new Node(new Post(cluster, directory.file().node(), ports), options, directory, runner);
+        } catch (IOException | RuntimeException e) {
+            directory.close();
+            throw e;
+        }
+    }
+
+    private Peer openPeer(Disk disk) {
+        StorePorts ports =
+                new StorePorts(disk, post.ports().clock(), post.ports().randomness(), runner.hasThreads());
+        Replica replica = Replica.open(ports, options.store(), new Hosting());
+        try {
+            return new Peer(post, replica, directory, options);
+        } catch (RuntimeException e) {
+            replica.close();
+            throw e;
+        }
+    }
+
+    public NodeId id() {
+        return post.self();
+    }
+
+    /// The store as this node has it now. It belongs to the node, and must not be closed. When the
+    /// node exchanges it for a copy, it is closed with its watches, and this method returns the new
+    /// one.
+    public Store store() {
+        return peer.store();
+    }
+
+    public NodeStatus status() {
+        return status;
+    }
+
+    /// Takes a message that the [Network] has brought. One that is damaged, or meant for another
+    /// node, is dropped. Never blocks.
+    ///
+    /// @param message must not be changed any more
+    public void receive(byte[] message) {
+        Optional<Letter> letter = LetterCodec.decode(message);
+        if (letter.isPresent() && post.isReceiver(letter.get())) {
+            call(new Call.Mail(letter.get(), message.length));
+        }
+    }
+
+    /// Lets a caller read without waiting for other nodes. The future completes with a revision of
+    /// this node's store that has everything which was acknowledged before this call. If no leader
+    /// has helped within five seconds, it fails with a [dev.longboat.api.NotLeadingException].
+    public CompletableFuture<Long> barrier() {
+        CompletableFuture<Long> passed = new CompletableFuture<>();
+        call(new Call.Read(passed));
+        return passed;
+    }
+
+    /// Changes the members or the leader. Only the leader does this.
+    public CompletableFuture<Reform.Outcome> reform(Reform reform) {
+        CompletableFuture<Reform.Outcome> outcome = new CompletableFuture<>();
+        call(new Call.Motion(reform, outcome));
+        return outcome;
+    }
+
+    private void call(Call call) {
+        if (inbox.offer(call)) {
+            runner.wake();
+        } else {
+            call.refuse();
+        }
+    }
+
+    /// Returns a future that completes when the node has ended and released its directory. It fails
+    /// with the cause if the node could not go on, as when its disk has failed or has no room for
+    /// an entry.
+    public CompletableFuture<Void> ended() {
+        return ended.copy();
+    }
+
+    /// Does what waits and what is due.
+    ///
+    /// @return how many milliseconds may pass before the next step; empty when the node has ended
+    OptionalLong step() {
+        Optional<Throwable> failure = Optional.empty();
+        try {
+            if (!closing) {
+                return OptionalLong.of(work());
+            }
+        } catch (IOException | RuntimeException | Error e) {
+            failure = Optional.of(e);
+        }
+        try (NodeDirectory _ = directory;
+                Peer _ = peer) {
+            inbox.close();
+        } catch (IOException | RuntimeException | Error e) {
+            failure = failure.or(() -> Optional.of(e));
+        }
+        status = peer.status();
+        failure.ifPresentOrElse(ended::completeExceptionally, () -> ended.complete(null));
+        return OptionalLong.empty();
+    }
+
+    private long work() throws IOException {
+        long pause = peer.step(inbox);
+        Optional<Disk> copy = peer.wholeCopy();
+        if (copy.isPresent()) {
+            exchange(copy.get());
+        }
+        status = peer.status();
+        return copy.isPresent() ? 0 : pause;
+    }
+
+    /// Goes on with a copy of another node's store. If its log is at least as recent as this
+    /// node's, it has every entry that may have been committed with this node's help. Otherwise it
+    /// is discarded, as is one from a term of which this node has not heard.
+    private void exchange(Disk copy) throws IOException {
+        EntryId own = peer.last();
+        peer.close();
+        peer = openPeer(copy);
+        if (peer.last().isBefore(own) || peer.last().term() > directory.file().term()) {
+            peer.close();
+            directory.discardNext();
+            peer = openPeer(directory.store());
+        } else {
+            directory.switchToNext();
+        }
+    }
+
+    /// Ends the node, and waits for this unless it is called on the store-journal thread. Changes
+    /// that wait are refused, and the outcome of those under way is unknown. So a leader should
+    /// hand over first.
+    @Override
+    public void close() {
+        closing = true;
+        runner.wake();
+        if (!runner.isRunningHere()) {
+            runner.await(ended);
+        }
+    }
+
+    /// The node as its store sees it. Safe for concurrent use.
+    private final class Hosting implements Replica.Host {
+        @Override
+        public void wake() {
+            runner.wake();
+        }
+
+        @Override
+        public CompletableFuture<?> barrier() {
+            return Node.this.barrier();
+        }
+
+        @Override
+        public boolean isRunningHere() {
+            return runner.isRunningHere();
+        }
+
+        @Override
+        public void await(CompletableFuture<?> future) {
+            runner.await(future);
+        }
+    }
+}

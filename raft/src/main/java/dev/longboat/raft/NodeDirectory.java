@@ -1,0 +1,159 @@
+package dev.longboat.raft;
+
+import dev.longboat.disk.Clock;
+import dev.longboat.disk.DamagedFileException;
+import dev.longboat.disk.DataDirectory;
+import dev.longboat.disk.Disk;
+import dev.longboat.disk.DiskFile;
+import dev.longboat.disk.ForeignFormatException;
+import dev.longboat.disk.Identity;
+import dev.longboat.disk.Randomness;
+import dev.longboat.disk.Subtree;
+import dev.longboat.disk.SyncKind;
+import dev.longboat.disk.WriteMode;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// The directory of a node. Its [NodeFile] names the directory below it that holds the store. So
+/// one rename exchanges the store for a copy, and the vote stays. Confined to the store-journal
+/// thread, and before that to the thread that opens the node.
+///
+/// Lifetime: holds the lock of the directory until it is closed.
+final class NodeDirectory implements Closeable {
+    /// The directories within that of a store.
+    static final List<String> FOLDERS = List.of("journal", "tables", "manifest");
+
+    private static final String BEING_MADE = NodeFile.NAME + ".new";
+    private static final Set<String> IN_AN_EMPTY_ONE =
+            Set.of(DataDirectory.LOCK, BEING_MADE, DataDirectory.TLS, "lost+found");
+
+    private final Disk disk;
+    private final Closeable lock;
+    private NodeFile file;
+
+    private NodeDirectory(Disk disk, Closeable lock, NodeFile file) {
+        this.disk = disk;
+        this.lock = lock;
+        this.file = file;
+    }
+
+    /// Opens the directory of a node, or makes a new node in an empty one. The file is written
+    /// again, because the last run may have ended before its name was durable.
+    static NodeDirectory open(Disk disk, Randomness randomness) throws IOException {
+        if (!disk.exists(NodeFile.NAME) && !IN_AN_EMPTY_ONE.containsAll(disk.list(""))) {
+            throw new ForeignFormatException(disk + " is neither empty nor the directory of a node");
+        }
+        Closeable lock = disk.lock(DataDirectory.LOCK);
+        try {
+            NodeFile file = disk.exists(NodeFile.NAME)
+                    ? read(disk)
+                    : new NodeFile(new NodeId(randomness.nextLong() | 1), Optional.empty(), 0, 0, Optional.empty());
+            NodeDirectory directory = new NodeDirectory(disk, lock, file);
+            directory.discardNext();
+            directory.write(file);
+            directory.remove(nameOf(file.store() - 1));
+            return directory;
+        } catch (IOException | RuntimeException e) {
+            lock.close();
+            throw e;
+        }
+    }
+
+    private static NodeFile read(Disk disk) throws IOException {
+        try (DiskFile source = disk.openToRead(NodeFile.NAME)) {
+            byte[] bytes = new byte[(int) Math.min(source.size(), NodeFile.BYTES_MAX)];
+            source.readFully(ByteBuffer.wrap(bytes), 0);
+            return NodeFile.decode(bytes);
+        }
+    }
+
+    NodeFile file() {
+        return file;
+    }
+
+    /// Gives a new node its cluster and an empty store. An older node must still have both.
+    void join(Cluster cluster, Clock clock) throws IOException {
+        if (file.cluster().isEmpty()) {
+            beginNext(cluster, clock).syncDirectory("");
+            write(new NodeFile(file.node(), Optional.of(cluster), 1, 0, Optional.empty()));
+        } else if (!file.cluster().get().equals(cluster)) {
+            throw new ForeignFormatException(
+                    disk + " belongs to " + file.cluster().get() + ", not to " + cluster);
+        } else if (!store().exists(DataDirectory.IDENTITY) || (file.term() > 0 && !store().exists("manifest"))) {
+            throw new DamagedFileException(
+                    nameOf(file.store()), 0, "the store is gone: empty the directory, and add it as a new node");
+        }
+    }
+
+    /// The disk whose root is the directory of the store.
+    Disk store() {
+        return new Subtree(disk, nameOf(file.store()));
+    }
+
+    /// Records a term and the vote in it. They are durable when this returns.
+    void promise(int term, Optional<NodeId> vote) throws IOException {
+        write(new NodeFile(file.node(), file.cluster(), file.store(), term, vote));
+    }
+
+    /// Makes the directory for the next store, with nothing in it but its identity.
+    Disk beginNext(Cluster cluster, Clock clock) throws IOException {
+        String name = nameOf(file.store() + 1);
+        disk.createDirectory(name);
+        disk.syncDirectory("");
+        Disk next = new Subtree(disk, name);
+        DataDirectory.settle(
+                next, new Identity(cluster.id(), file.node().number(), Identity.FORMAT_VERSION, clock.wallMillis()));
+        return next;
+    }
+
+    /// Deletes the next store, if there is one.
+    void discardNext() throws IOException {
+        remove(nameOf(file.store() + 1));
+    }
+
+    /// Goes on with the next store, which must be durable, and deletes the last one.
+    void switchToNext() throws IOException {
+        write(new NodeFile(file.node(), file.cluster(), file.store() + 1, file.term(), file.vote()));
+        remove(nameOf(file.store() - 1));
+    }
+
+    private static String nameOf(int store) {
+        return "store-" + store;
+    }
+
+    private void write(NodeFile next) throws IOException {
+        if (disk.exists(BEING_MADE)) {
+            disk.delete(BEING_MADE);
+        }
+        try (DiskFile target = disk.create(BEING_MADE, WriteMode.BUFFERED)) {
+            target.writeFully(ByteBuffer.wrap(next.encode()), 0);
+            target.sync(SyncKind.FULL);
+        }
+        disk.rename(BEING_MADE, NodeFile.NAME);
+        disk.syncDirectory("");
+        file = next;
+    }
+
+    private void remove(String directory) throws IOException {
+        if (!disk.exists(directory)) {
+            return;
+        }
+        for (String name : disk.list(directory)) {
+            if (FOLDERS.contains(name)) {
+                remove(directory + "/" + name);
+            } else {
+                disk.delete(directory + "/" + name);
+            }
+        }
+        disk.delete(directory);
+    }
+
+    @Override
+    public void close() throws IOException {
+        lock.close();
+    }
+}

@@ -1,0 +1,25 @@
+package dev.longboat.raft;
+
+import dev.longboat.engine.StoreOptions;
+
+/// The sizes and limits of a node. Immutable.
+///
+/// @param store the options of its store. The sizes of frames, of extents and of values in rows
+///     must be the same on all nodes. Wishes for settings are ignored: the leader's store changes
+///     those
+/// @param backlogBytes how much of the journal is kept for nodes that lag. A node that lags further
+///     must copy the whole store. Up to a sixteenth of this is taken from the heap. While a node
+///     catches up, the leader keeps up to eight times as much
+/// @param messageBytes a message ends with the entry with which it reaches this size
+public record NodeOptions(StoreOptions store, long backlogBytes, int messageBytes) {
+    public NodeOptions {
+        if (backlogBytes < 0 || messageBytes < 1) {
+            throw new IllegalArgumentException("backlogBytes " + backlogBytes + ", messageBytes " + messageBytes);
+        }
+    }
+
+    /// Returns options with a backlog of 512 MiB and messages of 1 MiB.
+    public static NodeOptions of(StoreOptions store) {
+        return new NodeOptions(store, 512L << 20, 1 << 20);
+    }
+}

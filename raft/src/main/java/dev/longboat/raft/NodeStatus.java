@@ -1,0 +1,23 @@
+package dev.longboat.raft;
+
+import java.util.Optional;
+
+/// What a node knows of itself and its cluster at one moment. Immutable.
+///
+/// @param term the newest term of which it has heard
+/// @param leader who leads in this term, if it knows
+/// @param members the members after the applied entries
+/// @param appliedIndex the index of the last applied entry
+public record NodeStatus(Role role, long term, Optional<NodeId> leader, Members members, long appliedIndex) {
+    /// What a node does.
+    public enum Role {
+        /// Its store takes changes.
+        LEADING,
+        /// It takes the entries of a leader, or waits for one.
+        FOLLOWING,
+        /// It lags too far for entries, and copies the store of the leader.
+        COPYING,
+        /// It has been closed, or has failed.
+        ENDED
+    }
+}

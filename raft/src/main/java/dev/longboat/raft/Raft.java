@@ -1,0 +1,194 @@
+package dev.longboat.raft;
+
+import dev.longboat.engine.ReplicaEntry;
+import io.microraft.Ordered;
+import io.microraft.QueryPolicy;
+import io.microraft.RaftConfig;
+import io.microraft.RaftEndpoint;
+import io.microraft.RaftNode;
+import io.microraft.model.message.RaftMessage;
+import io.microraft.transport.Transport;
+import java.io.IOException;
+import java.time.ZoneOffset;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/// MicroRaft on the log of this node. It elects the leader, says which entries replace which, and
+/// what is committed. Each call returns when MicroRaft has nothing left to do and the log is
+/// durable. The futures complete within later calls. Confined to the store-journal thread.
+final class Raft implements Transport {
+    /// The most entries in one message.
+    static final int ENTRIES_MAX = 64;
+
+    /// After how many entries MicroRaft shortens its list. From 20 on it would keep more than one
+    /// entry before a snapshot. Soon after a start it does not have those, and fails when it wants
+    /// to send them.
+    private static final int SNAPSHOT_ENTRIES = 19;
+
+    private static final RaftConfig CONFIG = RaftConfig.newBuilder()
+            .setLeaderHeartbeatPeriodSecs(1)
+            .setLeaderHeartbeatTimeoutSecs(Post.SILENCE_MILLIS / Post.BEAT_MILLIS)
+            .setLeaderElectionTimeoutMillis(2000)
+            .setAppendEntriesRequestBatchSize(ENTRIES_MAX)
+            .setCommitCountToTakeSnapshot(SNAPSHOT_ENTRIES)
+            .setMaxPendingLogEntryCount(1024)
+            .setTransferSnapshotsFromFollowersEnabled(false)
+            .setRaftNodeReportPublishPeriodSecs(Integer.MAX_VALUE)
+            .build();
+
+    private final Post post;
+    private final Log log;
+    private final int messageBytes;
+    private final Fuse fuse = new Fuse();
+    private final Agenda agenda;
+    private final Storage storage;
+    private final RaftNode node;
+    private @Nullable Followers followers;
+
+    Raft(Post post, Log log, NodeDirectory directory, int messageBytes) {
+        this.post = post;
+        this.log = log;
+        this.messageBytes = messageBytes;
+        this.agenda = new Agenda(post);
+        this.storage = new Storage(log, directory, fuse);
+        this.node = RaftNode.newBuilder()
+                .setGroupId(Dialect.GROUP)
+                .setRestoredState(Dialect.state(directory.file(), log))
+                .setConfig(CONFIG)
+                .setExecutor(agenda)
+                .setClock(agenda.withZone(ZoneOffset.UTC))
+                .setRandom(new Random(post.draw()))
+                .setStore(storage)
+                .setStateMachine(storage)
+                .setTransport(this)
+                .build();
+    }
+
+    void start() throws IOException {
+        CompletableFuture<?> started = node.start();
+        run();
+        started.join();
+    }
+
+    int term() {
+        return node.getTerm().getTerm();
+    }
+
+    Optional<NodeId> leader() {
+        return Optional.ofNullable(node.getTerm().getLeaderEndpoint()).map(Dialect::node);
+    }
+
+    /// Whether this node has been elected in a term, and still believes that it leads.
+    boolean leadsIn(int term) {
+        return term == term() && leader().equals(Optional.of(post.self()));
+    }
+
+    /// What this node knows of the others as the leader of the present term.
+    Followers followers() {
+        if (followers == null || followers.term() != term()) {
+            followers = new Followers(term(), post, log, messageBytes);
+        }
+        return followers;
+    }
+
+    /// Does what has become due.
+    void advance() throws IOException {
+        agenda.advance();
+        run();
+    }
+
+    /// How long it is until something becomes due; at most a beat.
+    long millisToNext() {
+        return agenda.millisToNext();
+    }
+
+    /// Handles a message that brings no entries.
+    void handle(NodeId from, Message.OfRaft message) throws IOException {
+        node.handle(Dialect.incoming(from, message));
+        run();
+    }
+
+    void deliver(NodeId from, Delivery delivery) throws IOException {
+        storage.expect(Optional.of(delivery));
+        handle(from, delivery.append());
+        storage.expect(Optional.empty());
+    }
+
+    /// Counts a vote. MicroRaft does not learn a term from a refused trial. So the only node whose
+    /// log can win might stay in a term in which nobody listens to it. It does learn from a
+    /// candidate.
+    void count(NodeId from, Message.Vote vote) throws IOException {
+        boolean isAhead =
+                vote.isTrial() && vote.term() > term() + 1 && log.last().index() > 0;
+        handle(from, isAhead ? new Message.Canvass(vote.term(), EntryId.NONE, false, false) : vote);
+    }
+
+    /// Counts the answer of a follower.
+    void count(NodeId from, Message.Appended answer) throws IOException {
+        if (leadsIn(answer.term())) {
+            Optional<Message.Appended> counted = followers().count(from, answer);
+            if (counted.isPresent()) {
+                handle(from, counted.get());
+            }
+        }
+    }
+
+    /// Commits the last entry of the journal. The future fails when the lead is lost.
+    CompletableFuture<?> commit(ReplicaEntry entry) throws IOException {
+        CompletableFuture<?> applied = begun(node.replicate(entry));
+        if (log.last().index() != entry.index()) {
+            throw new IllegalStateException("MicroRaft has not taken entry " + entry.index() + ": " + applied);
+        }
+        return applied;
+    }
+
+    /// Commits other members, who differ from the present ones by one node.
+    CompletableFuture<?> commit(Members members) throws IOException {
+        return begun(node.replicate(Dialect.operation(members)));
+    }
+
+    /// Has a majority confirm that this node leads. The future completes with a committed index
+    /// that is at least that of everything that was acknowledged before this call.
+    CompletableFuture<Long> confirm() throws IOException {
+        return begun(node.query(Dialect.Token.READ, QueryPolicy.LINEARIZABLE, Optional.empty(), Optional.empty()))
+                .thenApply(Ordered::getCommitIndex);
+    }
+
+    /// Asks a voter to take over. The future completes when this node no longer leads.
+    CompletableFuture<?> handOver(NodeId successor) throws IOException {
+        return begun(node.transferLeadership(Dialect.endpoint(successor)));
+    }
+
+    private <T> CompletableFuture<T> begun(CompletableFuture<T> future) throws IOException {
+        run();
+        return future;
+    }
+
+    private void run() throws IOException {
+        agenda.run();
+        fuse.check();
+        log.sync();
+    }
+
+    @Override
+    public void send(RaftEndpoint target, RaftMessage message) {
+        fuse.run(() -> transmit(Dialect.node(target), message));
+    }
+
+    /// MicroRaft counts the own vote of a candidate that is no voter. So such a node never
+    /// canvasses.
+    private void transmit(NodeId to, RaftMessage original) throws IOException {
+        Message.OfRaft message = Dialect.outgoing(to, original, followers());
+        if (!(message instanceof Message.Canvass)
+                || log.lastNote().members().voters().contains(post.self())) {
+            post.send(to, message);
+        }
+    }
+
+    @Override
+    public boolean isReachable(RaftEndpoint endpoint) {
+        return true;
+    }
+}

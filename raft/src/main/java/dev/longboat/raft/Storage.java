@@ -1,0 +1,121 @@
+package dev.longboat.raft;
+
+import dev.longboat.engine.ReplicaEntry;
+import io.microraft.impl.statemachine.InternalCommitAware;
+import io.microraft.model.groupop.UpdateRaftGroupMembersOp;
+import io.microraft.model.log.LogEntry;
+import io.microraft.model.log.RaftGroupMembersView;
+import io.microraft.model.log.SnapshotChunk;
+import io.microraft.model.persistence.RaftEndpointPersistentState;
+import io.microraft.model.persistence.RaftTermPersistentState;
+import io.microraft.persistence.RaftStore;
+import io.microraft.statemachine.StateMachine;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/// The store and the state machine of MicroRaft. Both are the [Log], and the vote is in the
+/// [NodeDirectory]. MicroRaft's snapshots have no content: they only shorten the list of entries in
+/// its memory. Confined to the store-journal thread.
+final class Storage implements RaftStore, StateMachine, InternalCommitAware {
+    private final Log log;
+    private final NodeDirectory directory;
+    private final Fuse fuse;
+
+    /// The message that MicroRaft handles now, if it brings entries.
+    private Optional<Delivery> delivery = Optional.empty();
+
+    Storage(Log log, NodeDirectory directory, Fuse fuse) {
+        this.log = log;
+        this.directory = directory;
+        this.fuse = fuse;
+    }
+
+    /// Says where the payloads of the next entries are; empty when this node makes them.
+    void expect(Optional<Delivery> next) {
+        delivery = next;
+    }
+
+    @Override
+    public void persistAndFlushTerm(RaftTermPersistentState state) {
+        fuse.run(() -> promise(state));
+    }
+
+    private void promise(RaftTermPersistentState state) throws IOException {
+        directory.promise(
+                state.getTerm(), Optional.ofNullable(state.getVotedFor()).map(Dialect::node));
+    }
+
+    @Override
+    public void persistLogEntries(List<LogEntry> entries) {
+        entries.forEach(entry -> fuse.run(() -> append(entry)));
+    }
+
+    private void append(LogEntry entry) throws IOException {
+        if (delivery.isPresent()) {
+            log.append(delivery.get().entry(entry.getIndex()), delivery.get().parts());
+        } else if (entry.getOperation() instanceof ReplicaEntry proposed) {
+            log.add(proposed);
+        } else if (entry.getOperation() instanceof UpdateRaftGroupMembersOp change) {
+            log.append(new Note(entry.getTerm(), entry.getIndex(), Dialect.members(change)));
+        } else {
+            log.append(new Note(
+                    entry.getTerm(), log.lastNote().since(), log.lastNote().members()));
+        }
+        if (!log.last().equals(new EntryId(entry.getTerm(), entry.getIndex()))) {
+            throw new IllegalStateException("the journal ends with " + log.last() + ", not with " + entry);
+        }
+    }
+
+    @Override
+    public void truncateLogEntriesFrom(long index) {
+        fuse.run(() -> log.truncate(directory.file().term(), index - 1));
+    }
+
+    @Override
+    public void flush() {
+        fuse.run(log::sync);
+    }
+
+    @Override
+    public Object runOperation(long index, Object operation) {
+        if (operation != Dialect.Token.READ) {
+            onInternalCommit(index);
+        }
+        return operation;
+    }
+
+    @Override
+    public void onInternalCommit(long index) {
+        fuse.run(() -> log.commit(index));
+    }
+
+    @Override
+    public Object getNewTermOperation() {
+        return Dialect.Token.NEW_TERM;
+    }
+
+    // The rest asks for what the notes and the files of the store hold already.
+
+    @Override
+    public void persistAndFlushLocalEndpoint(RaftEndpointPersistentState state) {}
+
+    @Override
+    public void persistAndFlushInitialGroupMembers(RaftGroupMembersView members) {}
+
+    @Override
+    public void takeSnapshot(long index, Consumer<Object> chunks) {}
+
+    @Override
+    public void installSnapshot(long index, List<Object> chunks) {}
+
+    @Override
+    public void persistSnapshotChunk(SnapshotChunk chunk) {}
+
+    @Override
+    public void deleteSnapshotChunks(long index, int count) {}
+
+    @Override
+    public void truncateLogEntriesUntil(long index) {}
+}

@@ -1,0 +1,30 @@
+/// The cluster: several nodes hold the same store, and Raft puts its entries in order.
+///
+/// **Nouns.** A [Node] has a store, and reaches the other [Members] of its [Cluster] through a
+/// [Network], in [Letter]s. A [Reform] changes the members or the leader. While it has one store, a
+/// node is a [Peer], which is [Leading] or [Following]. Its [Log] is the journal of that store, in
+/// which a [Note] begins each term and says who the members are. [Raft] is MicroRaft, with its
+/// [Agenda], [Storage] and [Dialect]; no other type knows the library. [Followers] says what each
+/// node is sent. Reads wait at [Barriers]. A node that lags too far makes a [Copy] of an image from
+/// the leader's [Loans]. No server uses this room yet, and only tests have a network.
+///
+/// **Files.** `NODE`, and the data directory `store-N` that it names. They are described in
+/// `docs/formats/node.md`, with notes and letters.
+///
+/// **Threads.** A node runs the `store-journal` thread of its store, and does everything there.
+///
+/// **Invariants.**
+/// - RA1. An acknowledged change is durable on a majority of the voters, and every later leader has
+///   it. A change that was refused as not done never happens.
+/// - RA2. A read at any node sees everything that was acknowledged or read before it.
+/// - RA3. Nodes that have applied the same index hold the same store.
+/// - RA4. A node votes once in a term, and its term never goes back, whatever crashes.
+/// - RA5. A node is its id. An empty directory is a new node, which has no vote until it gets one.
+/// - RA6. A copy takes the place of a store at once and whole, and loses no committed entry.
+/// - RA7. A watch that goes on at another node misses nothing and repeats nothing.
+/// - RA8. A lease does not end before its time, whichever nodes have led.
+/// - RA9. While a majority of the voters reach each other, the store works. Every call is answered.
+@NullMarked
+package dev.longboat.raft;
+
+import org.jspecify.annotations.NullMarked;
