@@ -56,7 +56,7 @@ report: build ## the same in full, an hour and a half and 45 GB of disk; ended, 
 jmh: build ## the microbenchmarks; make jmh ARGS=TableBench
 	@scripts/jmh $(ARGS)
 
-sim: ## run the engine's seeded proofs at length; make sim COUNT=1000, make sim SEED=42
+sim: ## run the engine's seeded proofs at length; make sim COUNT=1000, make sim SEED=42, make sim TEST=cluster
 	@SEED='$(SEED)' COUNT='$(COUNT)' BASE='$(BASE)' THREADS='$(THREADS)' TEST='$(TEST)' scripts/sim
 
 mutants: ## plant bugs in the engine, its disk and its guards, and print which proof finds each, and how fast

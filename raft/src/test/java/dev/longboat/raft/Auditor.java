@@ -1,0 +1,110 @@
+package dev.longboat.raft;
+
+import dev.longboat.disk.DiskFile;
+import dev.longboat.testkit.CrashChoice;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// Reads all letters, and holds the nodes to what they say there. So a broken promise is found even
+/// in a history in which nobody happens to rely on it (RA1, RA4, RA5). Confined to the test's
+/// thread.
+final class Auditor {
+    private final World world;
+    private final Map<Seat, NodeId> votes = new HashMap<>();
+    private final Map<Seat, Long> confirmed = new HashMap<>();
+    private final Map<Seat, Long> heardMillis = new HashMap<>();
+    private final Map<Integer, NodeId> leaders = new HashMap<>();
+    private final Map<NodeId, Long> terms = new HashMap<>();
+    private final Set<NodeId> addressed = new HashSet<>();
+
+    /// A node in a term.
+    private record Seat(NodeId node, long term) {}
+
+    Auditor(World world) {
+        this.world = world;
+    }
+
+    void sent(Machine machine, Letter letter) {
+        NodeId from = letter.from();
+        addressed.add(letter.to());
+        switch (letter.message()) {
+            case Message.Canvass trial
+            when trial.isTrial() -> {
+                long promised = confirmed.getOrDefault(new Seat(from, trial.term() - 1), 0L);
+                world.require(
+                        trial.last().index() >= promised,
+                        () -> from + " has lost entry " + promised + ", which it had confirmed");
+            }
+            case Message.Canvass canvass -> voted(machine, canvass.term(), from);
+            case Message.Vote vote when vote.isGranted() && !vote.isTrial() -> voted(machine, vote.term(), letter.to());
+            case Message.Append append -> {
+                NodeId first = leaders.putIfAbsent(append.term(), from);
+                world.require(first == null || first.equals(from), () -> "two leaders in term " + append.term());
+            }
+            case Message.Appended answer -> {
+                world.require(addressed.contains(from), () -> from + " answers for another node");
+                confirmed.merge(new Seat(from, answer.term()), answer.index(), Math::max);
+            }
+            case Message.Part _ -> world.note("parts", from);
+            default -> {}
+        }
+    }
+
+    private void voted(Machine voter, int term, NodeId candidate) {
+        NodeId first = votes.putIfAbsent(new Seat(voter.id(), term), candidate);
+        world.require(first == null || first.equals(candidate), () -> voter + " votes twice in term " + term);
+        if (first == null) {
+            NodeFile durable = durableFile(voter);
+            world.require(
+                    durable.term() == term && durable.vote().equals(Optional.of(candidate)),
+                    () -> "a power cut would take the vote of " + voter);
+        }
+    }
+
+    private static NodeFile durableFile(Machine machine) {
+        try (DiskFile file = machine.disk().crash(CrashChoice.dropAll()).openToRead(NodeFile.NAME)) {
+            byte[] bytes = new byte[(int) file.size()];
+            file.readFully(ByteBuffer.wrap(bytes), 0);
+            return NodeFile.decode(bytes);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    void arrived(Machine receiver, Letter letter) {
+        if (letter.message() instanceof Message.Appended answer) {
+            heardMillis.put(new Seat(letter.from(), answer.term()), receiver.monotonicMillis());
+        }
+    }
+
+    /// Checks a node after a step.
+    void check(Machine machine, NodeStatus status) {
+        NodeId node = machine.id();
+        Long before = terms.put(node, status.term());
+        world.require(before == null || before <= status.term(), () -> "the term of " + node + " has gone back");
+        if (status.role() == NodeStatus.Role.LEADING) {
+            world.require(
+                    isMajority(node, status, confirmed, status.appliedIndex()),
+                    () -> "no majority has entry " + status.appliedIndex());
+            world.require(
+                    isMajority(node, status, heardMillis, machine.monotonicMillis() - 4 * Post.SILENCE_MILLIS),
+                    () -> node + " goes on leading without a majority");
+        }
+    }
+
+    private static boolean isMajority(NodeId leader, NodeStatus status, Map<Seat, Long> numbers, long least) {
+        int count = 0;
+        for (NodeId voter : status.members().voters()) {
+            if (voter.equals(leader) || numbers.getOrDefault(new Seat(voter, status.term()), Long.MIN_VALUE) >= least) {
+                count++;
+            }
+        }
+        return count >= status.members().majority();
+    }
+}

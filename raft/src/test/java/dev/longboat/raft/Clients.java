@@ -1,0 +1,204 @@
+package dev.longboat.raft;
+
+import dev.longboat.api.Commit;
+import dev.longboat.api.Condition;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.Lookup;
+import dev.longboat.api.NewValue;
+import dev.longboat.api.NotLeadingException;
+import dev.longboat.api.Operation;
+import dev.longboat.api.OperationResult;
+import dev.longboat.api.ResourceExhaustedException;
+import dev.longboat.api.RevisionException;
+import dev.longboat.api.StoreClosedException;
+import dev.longboat.api.StoreFailedException;
+import dev.longboat.api.Transaction;
+import dev.longboat.api.View;
+import dev.longboat.engine.Caller;
+import dev.longboat.engine.Store;
+import dev.longboat.testkit.History;
+import dev.longboat.testkit.KeyAnswer;
+import dev.longboat.testkit.KeyCall;
+import dev.longboat.testkit.KeyModel;
+import dev.longboat.testkit.Linearizability;
+import dev.longboat.testkit.Samples;
+import dev.longboat.testkit.SimulatedCrash;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/// Clients that put, delete, swap and read a few keys at any node, many of them at once. What they
+/// are told about each key must be linearizable (RA1, RA2). Confined to the test's thread.
+final class Clients {
+    private static final KeyCall GET = new KeyCall.Get(Long.MAX_VALUE);
+    private static final KeyAnswer NOTHING = new KeyAnswer(false, 0, Optional.empty());
+
+    private final World world;
+    private final Samples samples;
+    private final Ledger ledger;
+    private final List<Register> registers =
+            Stream.of("a", "b").map(Register::new).toList();
+    private int calls;
+    private int unanswered;
+
+    /// A key with its history, and the value that some client has last seen.
+    private static final class Register {
+        private final Key key;
+        private final History<KeyCall, KeyAnswer> history = new History<>();
+        private Optional<String> seen = Optional.empty();
+
+        Register(String name) {
+            this.key = Key.of(name);
+        }
+    }
+
+    Clients(World world, Ledger ledger) {
+        this.world = world;
+        this.samples = world.samples();
+        this.ledger = ledger;
+    }
+
+    boolean areAnswered() {
+        return unanswered == 0;
+    }
+
+    /// Returns the name of a new value, which will lie in a row, in an entry or in pieces.
+    String drawValue() {
+        return ++calls + "x" + (samples.oneIn(12) ? 4100 + samples.below(6000) : samples.oneOf(8, 8, 60, 700));
+    }
+
+    void write(Node node) {
+        Register register = world.anyOf(registers);
+        Key key = register.key;
+        String value = drawValue();
+        Operation put = new Operation.Put(key, NewValue.of(Values.of(value)));
+        switch (samples.below(6)) {
+            case 0 ->
+                commit(
+                        node,
+                        register,
+                        new KeyCall.Delete(),
+                        Transaction.of(new Operation.Delete(KeyRange.only(key))),
+                        Optional.empty());
+            case 1, 2 -> {
+                Condition same = register.seen
+                        .map(old -> Condition.on(key).value(Condition.Is.EQUAL, Values.of(old)))
+                        .orElse(Condition.on(key).isAbsent());
+                commit(
+                        node,
+                        register,
+                        new KeyCall.CompareAndSet(register.seen, value),
+                        Transaction.when(same).then(put),
+                        Optional.of(value));
+            }
+            default -> commit(node, register, new KeyCall.Put(value), Transaction.of(put), Optional.of(value));
+        }
+    }
+
+    private void commit(Node node, Register register, KeyCall call, Transaction transaction, Optional<String> value) {
+        var asked = register.history.ask(calls, call);
+        await(
+                node.store().commitAsync(transaction, new Caller()),
+                commit -> {
+                    world.note("writes answered", call);
+                    register.history.told(asked, answer(commit));
+                    if (commit.changed()) {
+                        register.seen = value;
+                        ledger.changed(commit.revision(), Map.of(register.key, value));
+                    }
+                },
+                failure -> {
+                    boolean isUnknown = isUnknown(failure);
+                    world.note(isUnknown ? "writes of unknown outcome" : "writes refused", call);
+                    if (!isUnknown) {
+                        register.history.refused(asked);
+                    }
+                });
+    }
+
+    private static KeyAnswer answer(Commit commit) {
+        if (!commit.changed()) {
+            return NOTHING;
+        }
+        long ordinal = commit.results().getFirst() instanceof OperationResult.Put put
+                ? put.written().ordinal()
+                : 0;
+        return new KeyAnswer(true, ordinal, Optional.empty());
+    }
+
+    /// Returns whether a call that has failed may have been done. The failure must be one that
+    /// faults explain.
+    boolean isUnknown(Throwable failure) {
+        return switch (failure) {
+            case CompletionException wrapped -> isUnknown(Objects.requireNonNull(wrapped.getCause()));
+            case NotLeadingException lost -> lost.perhapsDone();
+            case StoreFailedException _, SimulatedCrash _ -> true;
+            case StoreClosedException _, ResourceExhaustedException _, RevisionException _ -> false;
+            default -> {
+                world.violate("a call has failed: " + failure, failure);
+                yield true;
+            }
+        };
+    }
+
+    /// Reads a key when a barrier has passed.
+    void read(Node node) {
+        Register register = world.anyOf(registers);
+        var asked = register.history.ask(++calls, GET);
+        await(
+                node.barrier().thenApply(revision -> found(node.store().get(register.key, View.at(revision)))),
+                answer -> {
+                    register.seen = answer.value();
+                    register.history.told(asked, answer);
+                },
+                failure -> {
+                    isUnknown(failure);
+                    register.history.refused(asked);
+                });
+    }
+
+    /// Reads each key as a door does: from memory if it may, and otherwise by a call that waits.
+    void readWaiting(Store store) {
+        for (Register register : registers) {
+            var asked = register.history.ask(++calls, GET);
+            register.history.told(
+                    asked,
+                    found(
+                            store.tryGet(register.key, View.NEWEST) instanceof Lookup.Found(var pair, var _)
+                                    ? Optional.of(pair)
+                                    : store.get(register.key)));
+        }
+    }
+
+    private KeyAnswer found(Optional<KeyValue> found) {
+        world.note("reads answered", found);
+        return found.map(
+                        pair -> new KeyAnswer(true, pair.version().ordinal(), Optional.of(Values.nameOf(pair.value()))))
+                .orElse(NOTHING);
+    }
+
+    private <T> void await(CompletableFuture<T> future, Consumer<T> answered, Consumer<Throwable> failed) {
+        unanswered++;
+        var _ = future.whenComplete((answer, failure) -> {
+            if (failure == null) {
+                answered.accept(answer);
+            } else {
+                failed.accept(failure);
+            }
+            unanswered--;
+        });
+    }
+
+    void checkHistories() {
+        registers.forEach(register -> Linearizability.of(new KeyModel())
+                .check(register.history.invocations())
+                .requireLinearizable());
+    }
+}

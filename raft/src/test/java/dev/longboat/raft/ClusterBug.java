@@ -1,0 +1,95 @@
+package dev.longboat.raft;
+
+import dev.longboat.testkit.MutantLoader;
+import dev.longboat.testkit.Mutation;
+import dev.longboat.testkit.Seeds;
+import java.util.Set;
+
+/// Mistakes of replication that are planted in the compiled code. No test is written for any of
+/// them: the [Simulation] must find each one as it is. Immutable.
+enum ClusterBug implements Runnable {
+    // Terms and votes
+    TERM_IS_NOT_STORED(Mutation.dropped("raft.Storage", "promise", "NodeDirectory.promise")),
+    VOTE_IS_NOT_SYNCED(Mutation.dropped("raft.NodeDirectory", "write", "Disk.syncDirectory")),
+    START_FORGETS_THE_TERM(Mutation.dropped("raft.Dialect", "state", "NodeFile.term")),
+    START_FORGETS_THE_VOTE(Mutation.replaced("raft.Dialect", "state", "NodeFile.vote")),
+    SHORTER_LOG_IS_ELECTED(Mutation.replaced("raft.Dialect", "incoming", "EntryId.index")),
+    REFUSED_TRIAL_TEACHES_NO_TERM(Mutation.dropped("raft.Raft", "count", "Message$Vote.isTrial")),
+
+    // The log
+    ENTRY_IS_CONFIRMED_BEFORE_ITS_SYNC(Mutation.dropped("raft.Storage", "flush", "Fuse.run")),
+    START_COMMITS_WHAT_IT_FINDS(Mutation.replaced("raft.Log", "<init>", "Replica.takeFound")),
+    TRUNCATION_IS_NOT_REPLAYED(Mutation.dropped("engine.StoreOpening", "frame", "EntryLog.foundTruncation")),
+    ENTRY_OF_ANOTHER_TERM_COUNTS_AS_HELD(Mutation.replaced("raft.Log", "holds", "Optional.equals")),
+    FAILED_WRITE_IS_OVERLOOKED(Mutation.dropped("raft.Raft", "run", "Fuse.check")),
+    MICRORAFT_KEEPS_ENTRIES_IT_NEVER_HAD(
+            Mutation.replaced("raft.Raft", "<clinit>", "RaftConfig$RaftConfigBuilder.setCommitCountToTakeSnapshot")),
+
+    // Outcomes
+    LOST_LEAD_IS_TAKEN_FOR_SUCCESS(
+            Mutation.dropped("raft.Leading", "step", "CompletableFuture.isCompletedExceptionally")),
+    UNKNOWN_OUTCOME_IS_TOLD_AS_NOT_DONE(Mutation.dropped("engine.ReplicaWriter", "follow", "Optional.isPresent")),
+
+    // Reads
+    FAILED_CONDITION_IS_TOLD_UNCONFIRMED(Mutation.replaced("raft.Leading", "begin", "Raft.confirm")),
+    LEADER_READS_WITHOUT_A_MAJORITY(Mutation.replaced("raft.Raft", "confirm", "RaftNode.query")),
+    FOLLOWER_READS_BEFORE_IT_HAS_APPLIED(Mutation.dropped("raft.Barriers", "take", "Message$Index.index")),
+    READ_RIDES_ON_AN_OLD_ANSWER(Mutation.dropped("raft.Barriers", "nextQuestion", "Post.draw")),
+    READ_PASSES_NO_BARRIER(Mutation.dropped("engine.OpenStore", "begin", "Replicator.awaitCurrent")),
+    WATCH_GOES_BACK_AT_A_NODE_THAT_LAGS(Mutation.dropped("engine.Watch", "begin", "Replicator.awaitRevision")),
+
+    // Leases
+    NEW_LEADER_KEEPS_OLD_TIMES(Mutation.dropped("engine.Replica", "lead", "Leases.attach")),
+    ANY_NODE_RENEWS(Mutation.dropped("engine.OpenStore", "renew", "Replicator.confirmLead")),
+
+    // Large values and drafts
+    REPEATED_PART_IS_TAKEN_AGAIN(Mutation.notLookedAt("raft.Following", "take", "Message$WantPart.equals")),
+    PIECES_ARE_NOT_SYNCED_FIRST(Mutation.dropped("engine.ReplicaEntry$Parts", "addPiece", "EntryLog.sync")),
+    DRAFT_KEEPS_THE_LEADERS_POINTERS(Mutation.dropped("engine.DraftWriter", "add", "DraftRow.valueRevision")),
+
+    // Members
+    TWO_OF_FOUR_COMMIT(Mutation.dropped("raft.Followers", "count", "List.size")),
+    LEADER_STAYS_WITHOUT_A_MAJORITY(Mutation.notLookedAt("raft.Followers", "count", "Followers.hasMajority")),
+    WIPED_NODE_TAKES_OLD_LETTERS(Mutation.replaced("raft.Node", "receive", "Post.isReceiver")),
+    START_FORGETS_THE_MEMBERS(Mutation.replaced("raft.Log", "<init>", "Replica.appliedNote")),
+
+    // Copies
+    COPIED_BYTES_ARE_NOT_SYNCED(Mutation.dropped("raft.Copy", "write", "DiskFile.sync")),
+    COPIED_NAMES_ARE_NOT_SYNCED(Mutation.dropped("raft.Copy", "finish", "Disk.syncDirectory")),
+    REPEATED_RANGE_IS_TAKEN_AGAIN(Mutation.notLookedAt("raft.Copy", "take", "Message$WantRange.equals")),
+    EXCHANGE_IS_NOT_RECORDED(Mutation.dropped("raft.Node", "exchange", "NodeDirectory.switchToNext")),
+    EXCHANGE_FORGETS_THE_TERM(Mutation.dropped("raft.NodeDirectory", "switchToNext", "NodeFile.term"));
+
+    private static final int SEEDS_MAX = 400;
+
+    private final Mutation mutation;
+
+    ClusterBug(Mutation mutation) {
+        this.mutation = mutation;
+    }
+
+    /// Returns the simulation on code that has this mistake.
+    ///
+    /// @throws IllegalStateException when the code no longer has the place for it
+    Runnable plant() throws ReflectiveOperationException {
+        Set<String> rooms = mutation.type().startsWith("engine.") ? Set.of("engine", "raft") : Set.of("raft");
+        MutantLoader loader = new MutantLoader(rooms, WrongParts.class, mutation);
+        Class.forName("dev.longboat." + mutation.type(), true, loader);
+        return loader.task(this);
+    }
+
+    /// Runs the seeds of [ClusterTest] until one of them fails.
+    @Override
+    public void run() {
+        int count = 0;
+        for (long seed : Seeds.of(ClusterTest.class).seeds(SEEDS_MAX)) {
+            try {
+                count++;
+                Simulation.run(seed);
+            } catch (AssertionError violation) {
+                throw new AssertionError(
+                        String.format("after %4d seeds, by %d: %s", count, seed, violation.getMessage()), violation);
+            }
+        }
+    }
+}

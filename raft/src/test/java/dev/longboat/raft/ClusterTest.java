@@ -1,0 +1,46 @@
+package dev.longboat.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longboat.testkit.Seeds;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Test;
+
+/// Runs the [Simulation] with many seeds. It shows RA1 to RA9, and most seeds make copies (RA6).
+/// `make sim TEST=cluster COUNT=10000` runs it at length.
+final class ClusterTest {
+    @Test
+    void cluster_underEveryFault_keepsItsPromises() {
+        Map<String, Long> tally = new ConcurrentHashMap<>();
+        Seeds.of(ClusterTest.class).runOnThreads(100, seed -> {
+            Simulation.run(seed).tally().forEach((what, count) -> tally.merge(what, count, Long::sum));
+            tally.merge("seeds", 1L, Long::sum);
+        });
+        new TreeMap<>(tally).forEach((what, count) -> System.out.printf("%,14d  %s%n", count, what));
+
+        if (tally.getOrDefault("seeds", 0L) >= 100) {
+            assertThat(tally)
+                    .containsKeys(
+                            "writes of unknown outcome",
+                            "parts",
+                            "reverts",
+                            "leases renewed",
+                            "events watched",
+                            "stores exchanged",
+                            "disks wiped",
+                            "reforms: Promote",
+                            "reforms: Remove",
+                            "reforms: HandOver");
+        }
+    }
+
+    @Test
+    void sameSeed_givesTheSameTrace() {
+        for (long seed = 0; seed < 5; seed++) {
+            assertThat(Simulation.run(seed)).isEqualTo(Simulation.run(seed));
+        }
+        assertThat(Simulation.run(0).trace()).isNotEqualTo(Simulation.run(1).trace());
+    }
+}

@@ -1,0 +1,75 @@
+package dev.longboat.raft;
+
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+
+/// Changes the members at any moment, and replaces disks. It takes care of one thing only: the
+/// voters whose disks are gone for good never become half of all. Confined to the test's thread.
+final class Operator {
+    private final Simulation simulation;
+    private final World world;
+    private final Set<NodeId> wiped = new HashSet<>();
+    private boolean isWaiting;
+
+    /// Whether a change of the members may still take effect.
+    private boolean isInDoubt;
+
+    Operator(Simulation simulation, World world) {
+        this.simulation = simulation;
+        this.world = world;
+    }
+
+    boolean isAnswered() {
+        return !isWaiting;
+    }
+
+    /// Whether the cluster can certainly do without any one of its machines.
+    boolean canSpareOne() {
+        Members members = simulation.ledger().members();
+        return !isWaiting && !isInDoubt && members.voters().size() >= 3 && Collections.disjoint(members.all(), wiped);
+    }
+
+    void replaceDisk(Machine machine) {
+        if (canSpareOne()) {
+            world.note("disks wiped", machine);
+            wiped.add(machine.id());
+            machine.wipe();
+            simulation.wires().connect(machine);
+            machine.start();
+        }
+    }
+
+    void reform(Node node) {
+        if (isWaiting) {
+            return;
+        }
+        Reform reform = draw(simulation.ledger().members());
+        boolean changesMembers = !(reform instanceof Reform.HandOver);
+        isWaiting = true;
+        var _ = node.reform(reform).thenAccept(outcome -> {
+            isWaiting = false;
+            switch (outcome) {
+                case Reform.Outcome.Done _ -> {
+                    world.note("reforms: " + reform.getClass().getSimpleName(), reform);
+                    isInDoubt &= !changesMembers;
+                }
+                case Reform.Outcome.Unknown _ -> isInDoubt |= changesMembers;
+                case Reform.Outcome.Refused _ -> {}
+            }
+        });
+    }
+
+    private Reform draw(Members members) {
+        Optional<NodeId> gone = members.all().stream().filter(wiped::contains).findFirst();
+        NodeId node = world.anyOf(simulation.machines()).id();
+        if (!members.all().contains(node)) {
+            return new Reform.Add(node);
+        }
+        if (world.samples().oneIn(gone.isPresent() ? 2 : 5)) {
+            return new Reform.Remove(gone.orElse(node));
+        }
+        return members.learners().contains(node) ? new Reform.Promote(node) : new Reform.HandOver(node);
+    }
+}

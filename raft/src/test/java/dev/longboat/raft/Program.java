@@ -1,0 +1,104 @@
+package dev.longboat.raft;
+
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.NewValue;
+import dev.longboat.api.Operation;
+import dev.longboat.api.Retention;
+import dev.longboat.api.Revert;
+import dev.longboat.api.Transaction;
+import dev.longboat.engine.Store;
+import dev.longboat.engine.Upload;
+import dev.longboat.testkit.Samples;
+import dev.longboat.testkit.SimulatedCrash;
+import java.time.Duration;
+import java.util.Arrays;
+
+/// A program that uses the rest of a store: leases, uploads, reverts, trims and settings. Its calls
+/// wait for their answers, and the world goes on meanwhile. Confined to the test's thread.
+final class Program {
+    private static final Duration TTL = Duration.ofSeconds(3);
+    private static final KeyRange FOLDER = KeyRange.prefix("folder/");
+
+    private final World world;
+    private final Samples samples;
+    private final Ledger ledger;
+    private final Clients clients;
+
+    Program(World world, Ledger ledger, Clients clients) {
+        this.world = world;
+        this.samples = world.samples();
+        this.ledger = ledger;
+        this.clients = clients;
+    }
+
+    /// Makes calls, and returns whether they have succeeded.
+    boolean attempt(Runnable calls) {
+        try {
+            calls.run();
+            return true;
+        } catch (RuntimeException | SimulatedCrash e) {
+            clients.isUnknown(e);
+            return false;
+        }
+    }
+
+    void use(Store store) {
+        switch (samples.below(14)) {
+            case 0, 1 -> fill(store);
+            case 2, 3 -> revert(store);
+            case 4 -> store.trimTo(Math.max(1, store.revision() - samples.below(12)));
+            case 5 ->
+                store.configure(store.settings()
+                        .withLeasesMax(5 + samples.below(100))
+                        .withRetention(samples.oneIn(3) ? new Retention.Age(TTL) : new Retention.All()));
+            case 6 -> uploadNothing(store);
+            case 7, 8 -> clients.readWaiting(store);
+            default -> keepLease(store);
+        }
+    }
+
+    /// Puts keys that are sometimes so long that a draft needs several sheets for them.
+    private void fill(Store store) {
+        Operation[] puts = new Operation[1 + samples.below(4)];
+        Arrays.setAll(
+                puts,
+                i -> new Operation.Put(
+                        Key.of("folder/" + i + "-".repeat(i < 2 ? 0 : 2100)),
+                        NewValue.of(Values.of(clients.drawValue()))));
+        store.commit(Transaction.of(puts).by(samples.oneOf("", "ada")));
+    }
+
+    private void revert(Store store) {
+        long then = Math.max(store.oldestRevision(), store.revision() - samples.below(20));
+        if (store.revert(Revert.to(FOLDER, then), samples.oneOf("", "ada", "bob"))
+                        .keys()
+                > 0) {
+            world.note("reverts", then);
+        }
+    }
+
+    private static void uploadNothing(Store store) {
+        try (Upload upload = store.upload()) {
+            store.commit(Transaction.of(
+                    new Operation.Put(Key.of("folder/0"), upload.finish().join())));
+        }
+    }
+
+    private void keepLease(Store store) {
+        long end = world.millis() + TTL.toMillis();
+        if (ledger.leases().isEmpty()) {
+            long lease = store.drawLease();
+            store.commit(Transaction.of(
+                    new Operation.Grant(lease, TTL.toMillis()),
+                    new Operation.Put(Key.of("lock"), NewValue.of(Values.of("1x8")), lease)));
+            ledger.promised(lease, end);
+        } else {
+            long lease = world.anyOf(ledger.leases());
+            if (store.renew(lease).isPresent()) {
+                world.note("leases renewed", lease);
+                ledger.promised(lease, end);
+            }
+        }
+    }
+}

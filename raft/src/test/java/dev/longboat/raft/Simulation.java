@@ -1,0 +1,222 @@
+package dev.longboat.raft;
+
+import dev.longboat.engine.Store;
+import dev.longboat.engine.StoreOptions;
+import dev.longboat.testkit.Samples;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/// A whole cluster in one thread, drawn from a seed: real nodes and stores on simulated machines.
+/// In each episode the [Nemesis] strikes while many calls are under way. At the end the faults
+/// cease, and the cluster must work again (RA9), first without one of its machines. Confined to the
+/// test's thread.
+final class Simulation {
+    private static final int EPISODES = 8;
+
+    private final World world;
+    private final Samples samples;
+    private final List<Machine> machines = new ArrayList<>();
+    private final Cluster cluster;
+    private final NodeOptions options;
+    private final Auditor auditor;
+    private final Wires wires;
+    private final Ledger ledger;
+    private final Clients clients;
+    private final Program program;
+    private final Operator operator;
+    private final Nemesis nemesis;
+    private final List<Watcher> watchers;
+
+    /// One call in so many is a reform.
+    private final int reformOdds;
+
+    private boolean hasReforms = true;
+    private long ledTerm;
+
+    private Simulation(long seed) {
+        world = new World(seed);
+        samples = world.samples();
+        int founders = samples.oneOf(1, 2, 3, 3, 3, 3, 3, 4, 5);
+        for (int left = Math.max(3, founders + samples.below(2)); left > 0; left--) {
+            machines.add(new Machine(this, world));
+        }
+        cluster = new Cluster(
+                new UUID(1, seed),
+                machines.stream().limit(founders).map(Machine::id).toList());
+        StoreOptions store = StoreOptions.tiny().toBuilder()
+                .memoryBytes(1 << 20)
+                .zeroAheadBytes(0)
+                .memtableRowsMax(samples.oneOf(8, 24, 100, 100))
+                .build();
+        options =
+                new NodeOptions(store, samples.oneOf(0, 8 << 10, 64 << 10, 1 << 20), samples.oneOf(32 << 10, 1 << 20));
+        reformOdds = samples.oneOf(6, 15, 100);
+        auditor = new Auditor(world);
+        wires = new Wires(world, auditor);
+        ledger = new Ledger(world, cluster);
+        clients = new Clients(world, ledger);
+        program = new Program(world, ledger, clients);
+        operator = new Operator(this, world);
+        nemesis = new Nemesis(this, world);
+        watchers = List.of(new Watcher(world, ledger), new Watcher(world, ledger));
+    }
+
+    /// Runs the simulation of a seed.
+    ///
+    /// @throws AssertionError when a promise is broken
+    static World.Story run(long seed) {
+        Simulation simulation = new Simulation(seed);
+        try {
+            simulation.live();
+            return simulation.world.story();
+        } finally {
+            simulation.machines.forEach(Machine::kill);
+        }
+    }
+
+    List<Machine> machines() {
+        return machines;
+    }
+
+    Cluster cluster() {
+        return cluster;
+    }
+
+    NodeOptions options() {
+        return options;
+    }
+
+    Wires wires() {
+        return wires;
+    }
+
+    Ledger ledger() {
+        return ledger;
+    }
+
+    Operator operator() {
+        return operator;
+    }
+
+    Nemesis nemesis() {
+        return nemesis;
+    }
+
+    /// Checks a node that has made a step.
+    void stepped(Machine machine, Node node) {
+        NodeStatus status = node.status();
+        auditor.check(machine, status);
+        ledger.check(machine, node);
+        if (status.term() > ledTerm && status.leader().equals(Optional.of(node.id()))) {
+            ledTerm = status.term();
+            world.note("leaders elected", machine);
+            nemesis.tempt(machine);
+            if (samples.oneIn(2)) {
+                callWithin(6, 8 * wires.delayMillisMax());
+            }
+        }
+    }
+
+    private void live() {
+        machines.forEach(wires::connect);
+        machines.forEach(machine -> world.after(samples.below(200), machine::start));
+        world.pass(500);
+        for (int i = 0; i < EPISODES; i++) {
+            episode();
+        }
+        nemesis.retire();
+        if (operator.canSpareOne()) {
+            hasReforms = false;
+            nemesis.isolate(world.anyOf(machines));
+            succeed("a majority takes a write", store -> store.delete("none"));
+            wires.mend();
+        }
+        converge();
+    }
+
+    private void episode() {
+        if (samples.oneIn(2)) {
+            wires.mend();
+        }
+        int rushMillis = 6 * wires.delayMillisMax();
+        int calmMillis = samples.oneOf(300, 1000, 2500, 2500, 4000);
+        long end = world.millis() + calmMillis;
+        callWithin(10, rushMillis);
+        callWithin(10, calmMillis);
+        world.after(
+                samples.below(rushMillis), () -> nemesis.strike(samples.oneIn(2) ? leader() : world.anyOf(machines)));
+        while (world.millis() < end) {
+            mostlyLeader().node().ifPresent(node -> program.attempt(() -> program.use(node.store())));
+            world.pass(1 + samples.below(calmMillis / 3));
+        }
+    }
+
+    /// Has some calls made soon.
+    void callWithin(int count, int millis) {
+        for (int i = 0; i < count; i++) {
+            world.after(samples.below(millis), this::call);
+        }
+    }
+
+    private void call() {
+        if (hasReforms && samples.oneIn(reformOdds)) {
+            leader().node().ifPresent(operator::reform);
+            return;
+        }
+        switch (samples.below(10)) {
+            case 0 -> world.anyOf(machines).look(world.anyOf(watchers)::follow);
+            case 1, 2, 3, 4 -> world.anyOf(machines).node().ifPresent(clients::read);
+            default -> mostlyLeader().node().ifPresent(clients::write);
+        }
+    }
+
+    /// Returns one of the machines that believe they lead, or any if there is none.
+    private Machine leader() {
+        List<Machine> leaders = machines.stream().filter(Machine::leads).toList();
+        return world.anyOf(leaders.isEmpty() ? machines : leaders);
+    }
+
+    private Machine mostlyLeader() {
+        return samples.oneIn(6) ? world.anyOf(machines) : leader();
+    }
+
+    private void succeed(String awaited, Consumer<Store> calls) {
+        long end = world.millis() + 60_000;
+        while (leader().node()
+                .filter(node -> program.attempt(() -> calls.accept(node.store())))
+                .isEmpty()) {
+            world.require(world.millis() < end, () -> "waited in vain until " + awaited);
+            world.pass(200);
+        }
+    }
+
+    private void converge() {
+        hasReforms = false;
+        succeed("the cluster takes a write", store -> store.put("last", ""));
+        world.runUntil("all leases have ended", () -> ledger.leases().isEmpty());
+        succeed("the cluster answers a read", clients::readWaiting);
+        world.runUntil("all calls are answered", () -> clients.areAnswered() && operator.isAnswered());
+        world.runUntil("all members have caught up", () -> members().allMatch(this::hasCaughtUp));
+        members().forEach(member -> {
+            member.look(ledger::checkContents);
+            member.look(new Watcher(world, ledger)::follow);
+        });
+        world.pass(0);
+        clients.checkHistories();
+        machines.forEach(Machine::shutDown);
+    }
+
+    private Stream<Machine> members() {
+        return machines.stream().filter(machine -> ledger.members().all().contains(machine.id()));
+    }
+
+    private boolean hasCaughtUp(Machine machine) {
+        return machine.node()
+                .filter(node -> node.status().appliedIndex() == ledger.index())
+                .isPresent();
+    }
+}

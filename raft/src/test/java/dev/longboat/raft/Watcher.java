@@ -1,0 +1,72 @@
+package dev.longboat.raft;
+
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.WatchBatch;
+import dev.longboat.api.WatchEvent;
+import dev.longboat.api.WatchQuery;
+import dev.longboat.engine.Store;
+import dev.longboat.engine.Watch;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// A client that watches all keys, and goes on at another node now and then. It tells the [Ledger]
+/// of every revision, also of those in which it has seen nothing (RA7). Confined to the test's
+/// thread.
+final class Watcher {
+    private final World world;
+    private final Ledger ledger;
+    private @Nullable Store watched;
+    private @Nullable Watch watch;
+    private long told = 1;
+
+    Watcher(World world, Ledger ledger) {
+        this.world = world;
+        this.ledger = ledger;
+    }
+
+    /// Reads all that a store has to report. What it has trimmed is passed over.
+    void follow(Store store) {
+        if (watch == null || !store.equals(watched) || told < store.oldestRevision()) {
+            long from = Math.max(told, store.oldestRevision()) + 1;
+            Watch next = store.watch(WatchQuery.of(KeyRange.all()).from(from));
+            if (watch != null) {
+                watch.close();
+            }
+            watch = next;
+            watched = store;
+            told = from - 1;
+        }
+        for (boolean more = true; more; ) {
+            try (WatchBatch batch = watch.poll()) {
+                tell(batch);
+                more = batch.more();
+            }
+        }
+        world.require(told >= store.revision(), () -> "a watch stays at revision " + told);
+    }
+
+    private void tell(WatchBatch batch) {
+        world.require(batch.revision() >= told, () -> "a watch goes back behind revision " + told);
+        Deque<WatchEvent> events = new ArrayDeque<>(batch.events());
+        while (told < batch.revision()) {
+            told++;
+            Map<Key, Optional<String>> changes = new TreeMap<>();
+            while (!events.isEmpty() && events.getFirst().revision() == told) {
+                WatchEvent event = events.removeFirst();
+                changes.put(
+                        event.key(),
+                        event instanceof WatchEvent.Put put
+                                ? Optional.of(Values.nameOf(put.now().value()))
+                                : Optional.empty());
+                world.note("events watched", told);
+            }
+            ledger.changed(told, changes);
+        }
+        world.require(events.isEmpty(), () -> "a watch reports out of order: " + events);
+    }
+}

@@ -1,0 +1,91 @@
+package dev.longboat.raft;
+
+import dev.longboat.testkit.Samples;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/// The simulated network. Each direction between two machines can be cut. Letters overtake each
+/// other, and in a storm they are lost, repeated, garbled, or held back for seconds. A machine
+/// keeps its address when it is wiped. Confined to the test's thread.
+final class Wires {
+    private final World world;
+    private final Samples samples;
+    private final Auditor auditor;
+    private final int delayMillisMax;
+    private final Map<NodeId, Machine> addresses = new HashMap<>();
+    private final Set<List<Machine>> cut = new HashSet<>();
+
+    /// One letter in so many meets with each kind of accident; 0 when none does.
+    private int odds;
+
+    Wires(World world, Auditor auditor) {
+        this.world = world;
+        this.samples = world.samples();
+        this.auditor = auditor;
+        this.delayMillisMax = samples.oneOf(4, 15, 40);
+    }
+
+    void connect(Machine machine) {
+        addresses.put(machine.id(), machine);
+    }
+
+    int delayMillisMax() {
+        return delayMillisMax;
+    }
+
+    void cut(Machine from, Machine to) {
+        cut.add(List.of(from, to));
+    }
+
+    void storm(int oneIn) {
+        odds = oneIn;
+    }
+
+    void mend() {
+        cut.clear();
+        odds = 0;
+    }
+
+    void send(Machine from, NodeId id, byte[] bytes) {
+        if (from.disk().crashed()) {
+            return;
+        }
+        Machine to = Objects.requireNonNull(addresses.get(id));
+        Letter letter = LetterCodec.decode(bytes).orElseThrow();
+        world.note("letters", letter);
+        world.trace(bytes);
+        auditor.sent(from, letter);
+        if (cut.contains(List.of(from, to)) || hasAccident()) {
+            return;
+        }
+        do {
+            byte[] carried = hasAccident() && samples.oneIn(4) ? garbled(bytes) : bytes;
+            int delay = 1 + samples.below(hasAccident() ? samples.oneOf(200, 4000) : delayMillisMax);
+            world.after(delay, () -> arrive(to, letter, carried));
+        } while (hasAccident());
+    }
+
+    private boolean hasAccident() {
+        return odds > 0 && samples.oneIn(odds);
+    }
+
+    private byte[] garbled(byte[] bytes) {
+        byte[] copy = Arrays.copyOf(bytes, samples.oneIn(2) ? bytes.length : 1 + samples.below(bytes.length));
+        copy[samples.below(copy.length)] ^= (byte) (1 << samples.below(8));
+        return copy;
+    }
+
+    private void arrive(Machine to, Letter letter, byte[] bytes) {
+        if (to.pauseMillis() > 0) {
+            world.after(to.pauseMillis() + samples.below(delayMillisMax), () -> arrive(to, letter, bytes));
+        } else {
+            auditor.arrived(to, letter);
+            to.node().ifPresent(node -> node.receive(bytes));
+        }
+    }
+}

@@ -1,0 +1,55 @@
+package dev.longboat.raft;
+
+import dev.longboat.engine.Replica;
+import dev.longboat.engine.ReplicaEntry;
+import io.microraft.QueryPolicy;
+import io.microraft.RaftConfig;
+import io.microraft.RaftNode;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/// What a [ClusterBug] calls in place of the method with the same name. Immutable; holds no state.
+final class WrongParts {
+    private WrongParts() {}
+
+    static Optional<NodeId> vote(NodeFile file) {
+        return Optional.empty();
+    }
+
+    static long index(EntryId last) {
+        return Long.MAX_VALUE;
+    }
+
+    static List<ReplicaEntry> takeFound(Replica replica) throws IOException {
+        replica.commit(Long.MAX_VALUE);
+        return replica.takeFound();
+    }
+
+    static boolean equals(Optional<?> found, Object wanted) {
+        return found.isPresent();
+    }
+
+    static CompletableFuture<Long> confirm(Raft raft) {
+        return CompletableFuture.completedFuture(0L);
+    }
+
+    static CompletableFuture<?> query(
+            RaftNode node, Object operation, QueryPolicy policy, Optional<Long> index, Optional<Duration> timeout) {
+        return node.query(operation, QueryPolicy.EVENTUAL_CONSISTENCY, index, timeout);
+    }
+
+    static RaftConfig.RaftConfigBuilder setCommitCountToTakeSnapshot(RaftConfig.RaftConfigBuilder config, int count) {
+        return config.setCommitCountToTakeSnapshot(32);
+    }
+
+    static boolean isReceiver(Post post, Letter letter) {
+        return true;
+    }
+
+    static Optional<String> appliedNote(Replica replica) {
+        return Optional.empty();
+    }
+}
