@@ -1,6 +1,7 @@
 package dev.longboat.engine;
 
 import dev.longboat.disk.DiskFullException;
+import dev.longboat.journal.Position;
 import dev.longboat.manifest.Manifest;
 import java.io.IOException;
 import java.util.Objects;
@@ -117,7 +118,12 @@ final class MemtableLimit {
     private void leaveBehind() throws IOException {
         long journalBytes = log.journal().statistics().payloadBytes();
         if (!state.active().isEmpty()) {
-            state.seal(log.applied());
+            Position applied = log.applied();
+            if (applied.compareTo(log.journal().durable()) < 0) {
+                // Rows may point beyond that position, where a start moves what no mark covers.
+                log.journal().mark();
+            }
+            state.seal(applied);
             Objects.requireNonNull(background).wake();
         } else if (state.sealedCount() == 0) {
             manifest.reach(state.applied(log.applied()));

@@ -12,6 +12,9 @@ import dev.longboat.backup.BackupDirectory;
 import dev.longboat.backup.BackupPart;
 import dev.longboat.backup.BackupSource;
 import dev.longboat.backup.FinishedBackup;
+import dev.longboat.rows.Draft;
+import dev.longboat.rows.Sheet;
+import dev.longboat.testkit.CrashChoice;
 import dev.longboat.testkit.Samples;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
@@ -23,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /// Everything that may still read from a segment of the journal keeps its file (E4, E9): a
@@ -50,6 +54,28 @@ final class StorePinsTest {
     private final SimDisk disk = new SimDisk();
     private final Samples samples = new Samples(4711);
     private final Map<Key, byte[]> written = new HashMap<>();
+
+    /// Shows E4. While a draft is open, a start replays entries that are in tables already.
+    @Test
+    void valueFlushedWhileADraftIsOpen_staysWhereItsTableSays() {
+        SimDisk disk = new SimDisk();
+        StoreOptions options =
+                StoreOptions.tiny().toBuilder().memtableRowsMax(1).build();
+        Store first = Store.open(new StorePorts(disk, new SimClock(), new SimRandomness(1), false), options);
+        Draft draft = new Draft(1, List.of(new Sheet(List.of(), ByteBuffer.allocate(0))));
+        first.parts
+                .writer()
+                .propose(new Proposal.DraftSheet(draft, 0, false, () -> true, new Caller(), new CompletableFuture<>()));
+        String value = "v".repeat(100);
+        first.put("key", value);
+        first.commit(Transaction.of()); // This flushes, and appends no entry.
+        SimDisk left = disk.crash(CrashChoice.dropAll());
+        ModelledStore.abandon(disk, first);
+
+        try (Store second = Store.open(new StorePorts(left, new SimClock(), new SimRandomness(2), false), options)) {
+            assertThat(second.get("key").map(found -> found.value().text())).contains(value);
+        }
+    }
 
     @Test
     void snapshot_readsWhatItBeganWith_whateverIsCollected() {

@@ -22,6 +22,7 @@ enum ClusterBug implements Runnable {
     TRUNCATION_IS_NOT_REPLAYED(Mutation.dropped("engine.StoreOpening", "frame", "EntryLog.foundTruncation")),
     ENTRY_OF_ANOTHER_TERM_COUNTS_AS_HELD(Mutation.replaced("raft.Log", "holds", "Optional.equals")),
     FAILED_WRITE_IS_OVERLOOKED(Mutation.dropped("raft.Raft", "run", "Fuse.check")),
+    TABLE_POINTS_INTO_AN_UNMARKED_TAIL(Mutation.dropped("engine.MemtableLimit", "leaveBehind", "Journal.mark")),
     MICRORAFT_KEEPS_ENTRIES_IT_NEVER_HAD(
             Mutation.replaced("raft.Raft", "<clinit>", "RaftConfig$RaftConfigBuilder.setCommitCountToTakeSnapshot")),
 
