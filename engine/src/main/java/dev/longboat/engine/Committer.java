@@ -165,6 +165,9 @@ final class Committer {
             also.addSuppressed(e);
             failed(lanes, also);
             return;
+        } catch (Error also) {
+            failed(lanes, also);
+            throw also;
         }
         if (lanes.stream().allMatch(lane -> lane.answers().isEmpty())) {
             waiting.remove(first).fail(Failures.ofWrite(e));
