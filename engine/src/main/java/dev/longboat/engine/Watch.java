@@ -2,7 +2,6 @@ package dev.longboat.engine;
 
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.StoreClosedException;
-import dev.longboat.api.View;
 import dev.longboat.api.WatchBatch;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
@@ -80,6 +79,11 @@ public final class Watch implements AutoCloseable {
 
     /// Does what [Store#watch(WatchQuery, Runnable)] says.
     static Watch begin(OpenStore parts, WatchQuery request, Runnable signal) {
+        if (request.fromRevision() == 0) {
+            parts.replicator().awaitCurrent();
+        } else {
+            parts.replicator().awaitRevision(request.fromRevision() - 1);
+        }
         AppliedState state = parts.state();
         long horizon = state.reach().horizon();
         long from = request.fromRevision() == 0 ? state.revision() + 1 : request.fromRevision();
@@ -163,7 +167,7 @@ public final class Watch implements AutoCloseable {
 
     private OpenStore.Beginning beginRead() {
         if (nextSubRevision == 0) {
-            return parts.begin(View.NEWEST);
+            return parts.beginApplied();
         }
         OpenStore.Beginning read = unfinished.get();
         if (read == null || !read.set().tryHold()) {
