@@ -58,10 +58,10 @@ final class JoinedWatch implements AutoCloseable {
             if (isTold()) {
                 letGo();
                 batch = watch.pollPart(account.room() / 2 / parts);
-                heldBytes = batch.events().stream()
+                long eventBytes = batch.events().stream()
                         .mapToLong(event -> WatchBatch.EVENT_BYTES + event.key().size())
                         .sum();
-                account.take(heldBytes);
+                hold(eventBytes + watch.bytesKept());
             }
         }
 
@@ -69,14 +69,20 @@ final class JoinedWatch implements AutoCloseable {
             batch.close();
             batch = new WatchBatch(List.of(), batch.revision(), batch.more(), () -> {});
             told = 0;
+            hold(watch.bytesKept());
+        }
+
+        private void hold(long bytes) {
             account.give(heldBytes);
-            heldBytes = 0;
+            account.take(bytes);
+            heldBytes = bytes;
         }
 
         @Override
         public void close() {
             watch.close();
-            letGo();
+            batch.close();
+            hold(0);
         }
     }
 
