@@ -23,7 +23,7 @@ final class ContestantTest {
     void unknownSystemOrDoor_isRefusedWithThoseThatThereAre() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Contestant.parse("mongo"))
-                .withMessageContaining("longboat, etcd, redis");
+                .withMessageContaining("longboat, longboat-secure, etcd, redis");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Contestant.parse("etcd/session"))
                 .withMessageContaining("etcd has no door 'session'");

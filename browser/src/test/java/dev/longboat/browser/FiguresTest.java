@@ -2,6 +2,7 @@ package dev.longboat.browser;
 
 import static dev.longboat.browser.ConsolePage.soon;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.longboat.client.FileUse;
 import dev.longboat.client.LongboatClient;
@@ -11,6 +12,7 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import java.nio.file.Path;
 import java.text.NumberFormat;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -154,7 +156,8 @@ final class FiguresTest {
         page.open("storage");
         page.sees(".block", "");
         try (LongboatClient client = workplace.server().client(store.token())) {
-            soon(() -> {
+            // The files are measured again after a hundred times as long as it took.
+            await().pollInSameThread().atMost(Duration.ofMinutes(3)).untilAsserted(() -> {
                 List<FileUse> files = client.monitor().files();
                 long live = files.stream().mapToLong(FileUse::liveBytes).sum();
                 assertThat(page.texts("h1"))

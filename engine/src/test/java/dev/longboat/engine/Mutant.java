@@ -133,9 +133,9 @@ enum Mutant {
     RESTORED_REVISION_DOES_NOT_MOVE_ON(
             StoreProof.BACKUPS, Mutation.replaced("engine.StoreRestore", "moveOn", "ManifestState.movedOn")),
     RESTORED_BYTES_ARE_NOT_SUMMED(
-            StoreProof.BACKUPS, Mutation.notLookedAt("engine.StoreRestore", "copy", "HeldFile.crc32c")),
+            StoreProof.BACKUPS, Mutation.notLookedAt("backup.FinishedBackup", "read", "HeldFile.crc32c")),
     RESTORED_BYTES_ARE_NOT_SYNCED(
-            StoreProof.RESTORES, Mutation.dropped("engine.StoreRestore", "copy", "DiskFile.sync")),
+            StoreProof.RESTORES, Mutation.dropped("backup.FinishedBackup", "copyTo", "DiskFile.sync")),
     CHECKPOINT_IS_NAMED_BEFORE_IT_IS_SYNCED(
             StoreProof.CHECKPOINTS, Mutation.dropped("backup.StagedDirectory", "finish", "Disk.syncDirectory")),
     CHECKPOINT_LINKS_A_SEGMENT_THAT_GROWS(

@@ -506,7 +506,7 @@ final class TlsTest {
         tls.look();
 
         assertThat(Certificates.fingerprint(tls.certificate())).isEqualTo(Certificates.fingerprint(good.certificate()));
-        assertThatThrownBy(() -> Tls.open(files)).hasMessageContaining("has expired");
+        assertThatThrownBy(() -> Tls.open(files)).hasMessageContaining("expired on");
     }
 
     @Test
