@@ -257,8 +257,13 @@ final class SessionTest {
             List<Session> sessions =
                     Stream.generate(() -> new Session(small)).limit(8).toList();
             for (Session session : sessions) {
+                // All must have begun before the share is used up, or the last would be refused.
                 session.call.request(Integer.MAX_VALUE);
-                for (int i = 1; i <= 1024; i++) {
+                session.send(request(1).setGet(GetRequest.newBuilder().setKey(bytes("k"))));
+                session.awaitAnswers(1);
+            }
+            for (Session session : sessions) {
+                for (int i = 2; i <= 1024; i++) {
                     session.send(set(i, "k", "v"));
                 }
             }
