@@ -66,6 +66,9 @@ final class CertVerb implements LocalVerb {
                     ? new UsageException("%s takes no %s", "ca", names.getFirst())
                     : new UsageException("missing: %s", action == Action.show ? "FILE" : "NAME");
         }
+        if (action == Action.ca && !authority.toString().isEmpty() && !authority.equals(out)) {
+            throw new UsageException("%s takes no %s", "ca", "--ca");
+        }
         if (action != Action.server && names.size() > 1) {
             throw new UsageException("one at a time: %s", String.join(" ", names));
         }

@@ -104,6 +104,12 @@ final class SecureLoginTest {
     }
 
     @Test
+    void cert_ca_isNotMadeElsewhereThanWasMeant() {
+        assertThat(run("cert", "ca", "--ca=data/tls", "--out=" + folder)).isEqualTo(ExitCode.USAGE);
+        assertThat(said()).contains("ca takes no --ca");
+    }
+
+    @Test
     void cert_withoutAnAuthority_saysHowToGetOne() {
         assertThat(cert("client", "ada")).isEqualTo(ExitCode.LOCAL_FILE);
         assertThat(said()).contains("--ca data/tls", "lbclient cert ca");
