@@ -91,6 +91,9 @@ final class Committer {
             makeRoom();
             switch (first.first()) {
                 case Proposal.Seal seal -> {
+                    if (seal.endsDraft()) {
+                        log.endDraft();
+                    }
                     limit.seal();
                     Position applied = log.applied();
                     waiting.remove(first);

@@ -64,7 +64,7 @@ final class DamagedFiles {
                             + "; everything else goes on");
         }
         if (isReplayed(file)) {
-            writer.proposeOwn(new Proposal.Seal(new CompletableFuture<>()));
+            writer.proposeOwn(Proposal.Seal.endingDraft(new CompletableFuture<>()));
         }
         return finding;
     }

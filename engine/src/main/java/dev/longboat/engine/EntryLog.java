@@ -80,6 +80,11 @@ final class EntryLog {
     /// that no entry has adopted, is garbage.
     void attach(Journal open) {
         journal = open;
+        endDraft();
+    }
+
+    /// Gives up the open draft, if there is one. No further entry can adopt it.
+    void endDraft() {
         isDraftOpen = () -> false;
         sheets.clear();
     }

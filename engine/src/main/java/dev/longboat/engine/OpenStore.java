@@ -196,7 +196,8 @@ record OpenStore(
     }
 
     /// Flushes everything that has been applied to tables, and records this durably, so that no
-    /// start replays what is in the journal now. Blocks until this is done.
+    /// start replays what is in the journal now. An open draft is given up. Blocks until this is
+    /// done.
     ///
     /// @throws DiskFullException when there is no room for it
     void settle() throws DiskFullException {
@@ -204,7 +205,7 @@ record OpenStore(
         boolean isDone;
         do {
             CompletableFuture<Position> sealed = new CompletableFuture<>();
-            writer.proposeOwn(new Proposal.Seal(sealed));
+            writer.proposeOwn(Proposal.Seal.endingDraft(sealed));
             Position applied = Threads.join(sealed);
             BooleanSupplier reached =
                     () -> manifest.state().applied().position().compareTo(applied) >= 0;

@@ -74,9 +74,16 @@ sealed interface Proposal {
     /// Begins a new segment of the journal and seals the memtable. Once this has been flushed,
     /// older segments can be collected. The future completes with the position before which
     /// everything has been applied.
-    record Seal(Caller caller, CompletableFuture<Position> done) implements Proposal {
+    ///
+    /// @param endsDraft whether an open draft is given up, because it holds that position back
+    record Seal(boolean endsDraft, Caller caller, CompletableFuture<Position> done) implements Proposal {
         Seal(CompletableFuture<Position> done) {
-            this(new Caller(), done);
+            this(false, new Caller(), done);
+        }
+
+        /// Returns a seal that no draft holds back.
+        static Seal endingDraft(CompletableFuture<Position> done) {
+            return new Seal(true, new Caller(), done);
         }
 
         @Override

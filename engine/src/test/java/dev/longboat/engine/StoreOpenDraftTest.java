@@ -1,0 +1,68 @@
+package dev.longboat.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longboat.backup.Image;
+import dev.longboat.journal.JournalFiles;
+import dev.longboat.journal.Position;
+import dev.longboat.rows.Draft;
+import dev.longboat.rows.Sheet;
+import dev.longboat.testkit.SimClock;
+import dev.longboat.testkit.SimDisk;
+import dev.longboat.testkit.SimRandomness;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+
+/// An open draft holds the applied position back. It must not keep a store from leaving damage in
+/// its journal behind.
+final class StoreOpenDraftTest {
+    private final SimDisk disk = new SimDisk();
+    private final Draft draft = new Draft(1, List.of(new Sheet(List.of(), ByteBuffer.allocate(0))));
+    private final AtomicBoolean isOpen = new AtomicBoolean(true);
+
+    @Test
+    void damageFoundWhileADraftIsOpen_doesNotStopTheNextStart() {
+        try (Store store = open()) {
+            damageAnEntryBehindASheet(store);
+            store.scrub().start();
+            isOpen.set(false);
+        }
+
+        try (Store store = open()) {
+            assertThat(store.get("key").map(found -> found.value().text())).contains("value");
+        }
+    }
+
+    @Test
+    void imageOfADamagedJournal_isTaken_andTheDraftMustBeMadeAgain() {
+        try (Store store = open()) {
+            damageAnEntryBehindASheet(store);
+
+            try (Image image = store.image()) {
+                assertThat(image.revision()).isEqualTo(store.revision());
+            }
+
+            CompletableFuture<OptionalLong> adopted = new CompletableFuture<>();
+            store.parts.writer().propose(new Proposal.Adopt(draft, () -> true, new Caller(), adopted));
+            assertThat(adopted).isCompletedWithValue(OptionalLong.empty());
+        }
+    }
+
+    private Store open() {
+        return Store.open(new StorePorts(disk, new SimClock(), new SimRandomness(1), false), StoreOptions.tiny());
+    }
+
+    private void damageAnEntryBehindASheet(Store store) {
+        store.parts
+                .writer()
+                .propose(
+                        new Proposal.DraftSheet(draft, 0, false, isOpen::get, new Caller(), new CompletableFuture<>()));
+        Position entry = store.parts.journal().durable();
+        store.put("key", "value");
+        disk.atRest().flipBit(JournalFiles.nameOf(entry.segment()), 8L * entry.offset());
+    }
+}
