@@ -296,7 +296,7 @@ final class BackupTest {
         long revision;
         try (Store store = CopiedStore.open(storeDisk)) {
             for (int i = 0; i < 36; i++) {
-                store.put(Key.of("stays" + i), new byte[3900]);
+                store.put("stays" + i, "v".repeat(3900)); // Zeros would read the same after a loss.
             }
             CopiedStore.fill(store, 1);
             backup(store, backupDisk);
