@@ -12,6 +12,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketException;
+import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -248,10 +249,17 @@ final class SiteTest {
         assertThat(web.get("/").statusCode()).isEqualTo(200);
     }
 
+    /// Sends a body on a connection of its own. One that follows the last answer very closely is
+    /// counted like a long line, for as long as its connection lasts.
     private HttpResponse<String> put(String path, int bytes) throws Exception {
-        return web.send(web.request(path)
-                .header("X-Longboat", "test")
-                .PUT(HttpRequest.BodyPublishers.ofByteArray(new byte[bytes])));
+        try (HttpClient own = HttpClient.newHttpClient()) {
+            return own.send(
+                    web.request(path)
+                            .header("X-Longboat", "test")
+                            .PUT(HttpRequest.BodyPublishers.ofByteArray(new byte[bytes]))
+                            .build(),
+                    HttpResponse.BodyHandlers.ofString());
+        }
     }
 
     @Test
