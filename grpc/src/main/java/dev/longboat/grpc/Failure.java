@@ -109,11 +109,12 @@ public record Failure(ErrorReason reason, String message, Map<String, String> me
             case REVISION_FUTURE, REVISION_TRIMMED, REVISION_LOST, VERSION_FORGOTTEN -> Status.Code.OUT_OF_RANGE;
             case LEASE_NOT_FOUND, ACCESS_NOT_FOUND -> Status.Code.NOT_FOUND;
             case LEASE_EXISTS -> Status.Code.ALREADY_EXISTS;
-            case KEY_NOT_TEXT, VALUE_NOT_TEXT, COMPRESSION_MISSING -> Status.Code.FAILED_PRECONDITION;
+            case KEY_NOT_TEXT, VALUE_NOT_TEXT, COMPRESSION_MISSING, CLUSTER_REFUSED ->
+                Status.Code.FAILED_PRECONDITION;
             case CONFLICT, UPLOAD_CLOSED -> Status.Code.ABORTED;
             case OVERLOADED, ANSWER_TOO_LARGE, DISK_FULL, QUOTA_REACHED, TOO_MANY_FILES, TOO_MANY_LEASES ->
                 Status.Code.RESOURCE_EXHAUSTED;
-            case SERVER_STOPPING, STORE_FAILED, CALLER_SILENT -> Status.Code.UNAVAILABLE;
+            case SERVER_STOPPING, STORE_FAILED, CALLER_SILENT, NO_LEADER -> Status.Code.UNAVAILABLE;
             case UNAUTHENTICATED -> Status.Code.UNAUTHENTICATED;
             case PERMISSION_DENIED -> Status.Code.PERMISSION_DENIED;
             case CORRUPTION -> Status.Code.DATA_LOSS;

@@ -1,0 +1,21 @@
+package dev.longboat.grpc;
+
+import dev.longboat.proto.v1.ClusterChange;
+import dev.longboat.proto.v1.ClusterChanged;
+import dev.longboat.proto.v1.ClusterStatus;
+import dev.longboat.proto.v1.NodeState;
+import java.util.concurrent.CompletableFuture;
+
+/// The place of a server in its cluster, as the doors tell it. No method blocks, and none checks
+/// rights. Safe for concurrent use.
+public interface Membership {
+    /// Tells how this node is.
+    NodeState here();
+
+    /// Asks all nodes how they are. The future completes within about a second, and never fails.
+    CompletableFuture<ClusterStatus> status();
+
+    /// Has the leader change the members or hand over. The future fails with a [RefusedException]
+    /// that says why, or with a [dev.longboat.api.NotLeadingException].
+    CompletableFuture<ClusterChanged> change(ClusterChange change);
+}
