@@ -8,6 +8,7 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.Keyspace;
 import dev.longboat.api.Lease;
+import dev.longboat.api.LeaseRights;
 import dev.longboat.api.LeaseStatus;
 import dev.longboat.api.Lookup;
 import dev.longboat.api.Operation;
@@ -56,6 +57,7 @@ public final class GuardedStore {
 
     private final Store store;
     private final Principal principal;
+    private final LeaseRights leaseRights;
 
     /// Notes in the audit trail what the principal did, and the details.
     private final BiConsumer<String, String> notes;
@@ -68,6 +70,7 @@ public final class GuardedStore {
     GuardedStore(Store store, Principal principal, BiConsumer<String, String> notes) {
         this.store = store;
         this.principal = principal;
+        this.leaseRights = principal.leaseRights();
         this.notes = notes;
     }
 
@@ -143,7 +146,7 @@ public final class GuardedStore {
             });
         }
         // Leases may change while the transaction waits, so the store asks about them again.
-        return principal.name().isEmpty() ? transaction : transaction.by(principal.name(), principal);
+        return principal.name().isEmpty() ? transaction : transaction.by(principal.name(), leaseRights);
     }
 
     /// Notes a refusal, unless it is that of a caller without credentials. Otherwise anybody could
@@ -186,7 +189,7 @@ public final class GuardedStore {
         }
         requireSomewhere(Right.READ);
         Optional<LeaseStatus> found = store.lease(id);
-        if (found.isPresent() && !principal.mayUse(found.get().lease())) {
+        if (found.isPresent() && !leaseRights.mayUse(found.get().lease())) {
             throw refused(DeniedException.to(principal, "use the lease " + id + " of somebody else"));
         }
     }
@@ -353,7 +356,7 @@ public final class GuardedStore {
         List<LeaseStatus> page = store.leases(after, LEASES_AT_ONCE);
         while (!page.isEmpty() && usable.size() < limit) {
             page.stream()
-                    .filter(each -> principal.mayUse(each.lease()))
+                    .filter(each -> leaseRights.mayUse(each.lease()))
                     .limit(limit - usable.size())
                     .forEach(usable::add);
             page = store.leases(page.getLast().lease().id(), LEASES_AT_ONCE);

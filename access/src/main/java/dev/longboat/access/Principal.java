@@ -1,7 +1,6 @@
 package dev.longboat.access;
 
-import dev.longboat.api.Key;
-import dev.longboat.api.Lease;
+import dev.longboat.api.KeyRange;
 import dev.longboat.api.LeaseRights;
 
 /// Who makes a request, and what he may do. Immutable.
@@ -11,7 +10,7 @@ import dev.longboat.api.LeaseRights;
 ///     with the password and the tokens of its user, so whoever finds it cannot keep the access
 /// @param since the revision at which the user was made. Older leases with this name belong to an
 ///     earlier user
-public record Principal(String name, Rights rights, boolean isProgram, long since) implements LeaseRights {
+public record Principal(String name, Rights rights, boolean isProgram, long since) {
     /// Anybody who comes to a store without users.
     public static final Principal EVERYBODY = new Principal("", Rights.ALL);
 
@@ -42,15 +41,11 @@ public record Principal(String name, Rights rights, boolean isProgram, long sinc
         return !isProgram && !user.isEmpty() && user.equals(name) && !user.equals(StoredUser.GUEST);
     }
 
-    /// Whether the lease is his own, or he is an administrator.
-    @Override
-    public boolean mayUse(Lease lease) {
-        return (!name.isEmpty() && lease.author().equals(name) && lease.revision() >= since)
-                || rights.allowOnAll(Right.ADMIN);
-    }
-
-    @Override
-    public boolean mayDelete(Key key) {
-        return rights.allow(Right.WRITE, key);
+    /// Returns what they may do to leases: use their own, or all if they are an administrator.
+    LeaseRights leaseRights() {
+        return rights == Rights.ALL
+                ? LeaseRights.ALL
+                : new LeaseRights(
+                        rights.allowOnAll(Right.ADMIN), name, since, rights.allowedParts(Right.WRITE, KeyRange.all()));
     }
 }

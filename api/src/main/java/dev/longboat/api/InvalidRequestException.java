@@ -13,7 +13,8 @@ public final class InvalidRequestException extends StoreException {
         this(reason, message, Optional.empty());
     }
 
-    private InvalidRequestException(Reason reason, String message, Optional<Key> key) {
+    /// @param key the key that the refusal is about, if there is one
+    public InvalidRequestException(Reason reason, String message, Optional<Key> key) {
         super(message);
         this.reason = reason;
         this.key = key;

@@ -20,6 +20,12 @@ public final class KeyRange {
         this.to = to;
     }
 
+    /// Returns the range with these ends, in the form in which a store holds keys. The arrays are
+    /// not copied or checked, and must not be changed any more.
+    public static KeyRange ofStored(byte[] from, byte[] to) {
+        return new KeyRange(from, to);
+    }
+
     /// Returns the range of all keys.
     public static KeyRange all() {
         return prefix(NOTHING);

@@ -1,26 +1,46 @@
 package dev.longboat.api;
 
-/// What a [Transaction] may do to leases. Whose a lease is, and which keys it holds, is certain
-/// only when the transaction has its turn. So the store asks then, while all writers wait: both
-/// methods must answer at once, from memory. Immutable.
-public interface LeaseRights {
-    /// Allows everything.
-    LeaseRights ALL = new LeaseRights() {
-        @Override
-        public boolean mayUse(Lease lease) {
-            return true;
-        }
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
 
-        @Override
-        public boolean mayDelete(Key key) {
-            return true;
-        }
-    };
+/// What a [Transaction] may do to leases. Whose a lease is, and which keys it holds, is certain
+/// only when the transaction has its turn, so the store checks these rights then. Immutable.
+///
+/// @param usesAll whether it may use the leases of everybody
+/// @param holder the author whose leases it may use; empty for nobody's
+/// @param since the revision from which on leases of this author count
+/// @param deletable the keys that a revocation may delete, as ranges in order that do not overlap
+public record LeaseRights(boolean usesAll, String holder, long since, List<KeyRange> deletable) {
+    /// Allows everything.
+    public static final LeaseRights ALL = new LeaseRights(
+            true,
+            "",
+            0,
+            Stream.of(Keyspace.values())
+                    .map(space -> KeyRange.prefix(space, ""))
+                    .toList());
+
+    /// Allows nothing.
+    public static final LeaseRights NONE = new LeaseRights(false, "", 0, List.of());
+
+    public LeaseRights {
+        deletable = List.copyOf(deletable);
+    }
 
     /// Whether the transaction may put keys on a lease, and revoke it. If not, it is refused as if
     /// there were no such lease.
-    boolean mayUse(Lease lease);
+    public boolean mayUse(Lease lease) {
+        return usesAll || (!holder.isEmpty() && lease.author().equals(holder) && lease.revision() >= since);
+    }
 
     /// Whether a revocation may delete a key. If not, it stops there, and the lease goes on.
-    boolean mayDelete(Key key);
+    public boolean mayDelete(Key key) {
+        int place = Collections.binarySearch(
+                deletable, KeyRange.only(key), Comparator.comparing(KeyRange::storedFrom, Arrays::compareUnsigned));
+        int last = place >= 0 ? place : -place - 2;
+        return last >= 0 && deletable.get(last).contains(key);
+    }
 }

@@ -1,5 +1,7 @@
 package dev.longboat.api;
 
+import java.util.concurrent.CompletableFuture;
+
 /// The answer to a read that looks at memory alone. Immutable.
 public sealed interface Lookup {
     /// The key exists, and its value is in memory.
@@ -14,4 +16,10 @@ public sealed interface Lookup {
 
     /// Memory alone does not give the answer. `Store.get` finds it, but may block.
     record OnDisk() implements Lookup {}
+
+    /// The store is one of several replicas, and must first make sure that it has everything which
+    /// was acknowledged. A store that is opened alone never answers this.
+    ///
+    /// @param later completes with one of the other cases, or fails with a [StoreException]
+    record Unconfirmed(CompletableFuture<Lookup> later) implements Lookup {}
 }

@@ -1,7 +1,7 @@
 package dev.longboat.api;
 
-/// Thrown when another node decides what is committed. A store that is opened alone never throws
-/// it.
+/// Thrown when a node of a cluster cannot reach a leader, or has lost it during a change. A store
+/// that is opened alone never throws it.
 public final class NotLeadingException extends StoreException {
     private static final long serialVersionUID = 1L;
 
@@ -14,12 +14,12 @@ public final class NotLeadingException extends StoreException {
 
     /// Returns the exception for a request that was not begun.
     public static NotLeadingException before() {
-        return new NotLeadingException("another node leads; nothing was done", false);
+        return new NotLeadingException("no leader can be reached from this node; nothing was done", false);
     }
 
     /// Returns the exception for a request during which the lead was lost.
     public static NotLeadingException meanwhile() {
-        return new NotLeadingException("another node leads now; whether it was done is unknown", true);
+        return new NotLeadingException("the leader was lost meanwhile; whether it was done is unknown", true);
     }
 
     /// Whether the request may have been carried out nevertheless.

@@ -31,7 +31,8 @@ public final class ResourceExhaustedException extends StoreException {
         this(reason, message, NONE, NONE);
     }
 
-    private ResourceExhaustedException(Reason reason, String message, long actual, long limit) {
+    /// Creates an exception with the figures that [#actual()] and [#limit()] return.
+    public ResourceExhaustedException(Reason reason, String message, long actual, long limit) {
         super(message);
         this.reason = reason;
         this.actual = actual;

@@ -25,7 +25,8 @@ public final class RevisionException extends StoreException {
         FORGOTTEN
     }
 
-    private RevisionException(Reason reason, long asked, long limit, String message) {
+    /// Creates an exception with the figures that [#asked()] and [#limit()] return.
+    public RevisionException(Reason reason, long asked, long limit, String message) {
         super(message);
         this.reason = reason;
         this.asked = asked;

@@ -101,7 +101,8 @@ public final class BasicDoor implements BindableService {
         switch (responder.store().tryGet(key, View.NEWEST)) {
             case Lookup.Found found -> responder.answer(found(found.pair()));
             case Lookup.Absent _ -> responder.answer(Reply.of(GetResponse.getDefaultInstance()));
-            case Lookup.OnDisk _ -> resources.readers().read(responder, () -> getFromDisk(key, responder));
+            case Lookup.OnDisk _, Lookup.Unconfirmed _ ->
+                resources.readers().read(responder, () -> getFromDisk(key, responder));
         }
     }
 

@@ -152,7 +152,7 @@ public final class CounterDoor implements BindableService {
         switch (responder.store().tryGet(key.get(), view)) {
             case Lookup.Found found -> responder.answer(CounterReplies.of(found.pair()));
             case Lookup.Absent _ -> responder.answer(CounterReplies.blank());
-            case Lookup.OnDisk _ ->
+            case Lookup.OnDisk _, Lookup.Unconfirmed _ ->
                 resources
                         .readers()
                         .read(

@@ -136,7 +136,7 @@ final class TextOperations {
         switch (store.get().tryGet(key, View.NEWEST)) {
             case Lookup.Found found -> answer.accept(shown(found.pair(), line));
             case Lookup.Absent _ -> answer.accept(NULL);
-            case Lookup.OnDisk _ -> {
+            case Lookup.OnDisk _, Lookup.Unconfirmed _ -> {
                 if (!resources.readers().tryExecute(account, () -> getFromDisk(key, line, answer))) {
                     throw new RefusedException(resources.readers().refusal());
                 }

@@ -115,7 +115,7 @@ public final class TimestampDoor {
         switch (responder.store().tryGet(key.get(), view)) {
             case Lookup.Found found -> responder.answer(TimestampReplies.of(found.pair()));
             case Lookup.Absent _ -> responder.answer(TimestampReplies.blank(request.getKey()));
-            case Lookup.OnDisk _ ->
+            case Lookup.OnDisk _, Lookup.Unconfirmed _ ->
                 resources
                         .readers()
                         .read(

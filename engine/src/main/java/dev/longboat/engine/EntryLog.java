@@ -64,6 +64,9 @@ final class EntryLog {
     /// before its sheets, because the next start needs them.
     private BooleanSupplier isDraftOpen = () -> true;
 
+    /// Where entries were last taken back. Any thread may read it.
+    private volatile Position truncation = Position.START;
+
     /// The journal; null until it is open.
     private @Nullable Journal journal;
 
@@ -263,13 +266,20 @@ final class EntryLog {
                     "entries above " + index + " cannot be taken back: " + state.index() + " is committed");
         }
         journal().begin(0);
+        foundTruncation(index, journal().payloadPosition());
         journal().end(new FrameHead(FrameType.TRUNCATION, GROUP, term, index));
-        foundTruncation(index);
     }
 
     /// Drops the entries above an index, because the opening has found that they were taken back.
-    void foundTruncation(long index) {
+    void foundTruncation(long index, Position at) {
         uncommitted.removeIf(entry -> entry.index() > index);
+        truncation = at;
+    }
+
+    /// Returns where entries were last taken back; [Position#START] if none were since the applied
+    /// position of the opening. Safe for concurrent use.
+    Position truncation() {
+        return truncation;
     }
 
     /// Applies the entries up to an index, which are committed and durable here.

@@ -15,11 +15,17 @@ import dev.longboat.disk.ForeignFormatException;
 import dev.longboat.disk.LockedException;
 import dev.longboat.disk.TooManyFilesException;
 import java.io.IOException;
+import java.util.concurrent.CompletionException;
 
 /// Translates exceptions of the disk into those that the store's callers see. Immutable; holds no
 /// state.
 final class Failures {
     private Failures() {}
+
+    /// Returns the failure with which a future was completed.
+    static Throwable unwrapped(Throwable thrown) {
+        return thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
+    }
 
     /// Translates a failed read. The requested key cannot be read, and everything else goes on.
     static StoreException ofRead(IOException e) {

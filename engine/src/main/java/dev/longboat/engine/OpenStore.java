@@ -4,6 +4,7 @@ import dev.longboat.api.HeldKeys;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.Lease;
+import dev.longboat.api.LeaseRights;
 import dev.longboat.api.LeaseStatus;
 import dev.longboat.api.Lookup;
 import dev.longboat.api.RevisionException;
@@ -76,6 +77,11 @@ record OpenStore(
         return new Snapshot(read, view, values);
     }
 
+    /// Does what [Store#localSnapshot] says.
+    Snapshot localSnapshot(View view) {
+        return new Snapshot(beginHere(view), view, values);
+    }
+
     /// The state in which a read begins. The table set is held for the read.
     ///
     /// @param reach how far back the read can look; at least as recent as the merges of the set
@@ -130,9 +136,15 @@ record OpenStore(
     }
 
     Lookup tryGet(Key key, View view) {
-        if (!replicator.isCurrent()) {
-            return new Lookup.OnDisk();
+        if (replicator.isCurrent()) {
+            return tryGetHere(key, view);
         }
+        return view.isNewest()
+                ? new Lookup.Unconfirmed(callers.given(replicator.barrier().thenApply(_ -> tryGetHere(key, view))))
+                : new Lookup.OnDisk();
+    }
+
+    private Lookup tryGetHere(Key key, View view) {
         Beginning read = beginHere(view);
         TableSet set = read.set();
         try {
@@ -238,10 +250,10 @@ record OpenStore(
         return new UploadPins(pins, () -> journal.durable().segment());
     }
 
-    /// Does what [Store#renew] says.
-    Optional<Duration> renew(long lease) {
-        replicator.confirmLead();
-        OptionalLong millis = lessor.renew(lease);
+    /// Renews a lease on this node, if the rights allow it.
+    Optional<Duration> renew(long lease, LeaseRights rights) {
+        boolean isAllowed = state.leases().find(lease).filter(rights::mayUse).isPresent();
+        OptionalLong millis = isAllowed ? lessor.renew(lease) : OptionalLong.empty();
         return millis.isPresent() ? Optional.of(Duration.ofMillis(millis.getAsLong())) : Optional.empty();
     }
 

@@ -126,11 +126,7 @@ final class Proposer {
 
     /// Pins the segments with uploaded values until the entry has been applied.
     private void pinUploads(Map<Key, UploadedValue> uploads) {
-        uploads.forEach((key, uploaded) -> view.inFlight()
-                .keep(pins.tryPin(uploaded)
-                        .orElseThrow(() -> new InvalidRequestException(
-                                InvalidRequestException.Reason.UPLOAD_CLOSED,
-                                "the upload of the value for " + key + " was closed, and its bytes are gone"))));
+        uploads.forEach((key, uploaded) -> view.inFlight().keep(pins.pin(key, uploaded)));
     }
 
     /// Makes a revision the oldest that can be read.

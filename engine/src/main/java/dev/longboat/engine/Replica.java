@@ -47,6 +47,9 @@ public final class Replica implements AutoCloseable {
         /// it.
         boolean isRunningHere();
 
+        /// Runs work that waits for the replica, on another thread than the one that runs it.
+        void runApart(Runnable work);
+
         /// Returns when a future that the replica completes is done, in whichever way.
         void await(CompletableFuture<?> future);
     }
@@ -66,6 +69,7 @@ public final class Replica implements AutoCloseable {
         this.log = parts.log();
         this.writer = writer;
         this.segmentBytes = segmentBytes;
+        writer.errands().attach(store);
     }
 
     /// Opens a replica, which does not lead. From then on its directory cannot be opened alone.
@@ -79,6 +83,21 @@ public final class Replica implements AutoCloseable {
     /// The store. It is closed with the replica, and in no other way.
     public Store store() {
         return store;
+    }
+
+    /// What the callers of the store have asked for and only the leader can do.
+    public Errands errands() {
+        return writer.errands();
+    }
+
+    /// Asks for a step soon. Safe for concurrent use.
+    public void wake() {
+        writer.wake();
+    }
+
+    /// Begins to take the errands of another replica.
+    public Desk openDesk() {
+        return new Desk(writer.errands());
     }
 
     /// Hands out the entries that the opening has found, once. They end with the last one of the
@@ -197,8 +216,8 @@ public final class Replica implements AutoCloseable {
         writer.answerBatch();
     }
 
-    /// Refuses changes from now on, and those that wait. If the last batch has an entry and no
-    /// answer, its callers are told that the outcome is unknown.
+    /// Makes no more changes. Errands that have not begun wait again. If the last batch has an entry
+    /// and no answer, its callers are told that the outcome is unknown.
     public void follow() {
         writer.follow();
     }

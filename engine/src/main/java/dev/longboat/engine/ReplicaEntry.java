@@ -22,20 +22,8 @@ import org.jspecify.annotations.Nullable;
 /// ahead of it: the pieces of the large values that it puts, or the sheets of the draft that it
 /// adopts. Confined to the store-journal thread.
 ///
-/// ```
-/// a part:  kind u8 · id of the upload or draft u64, then
-///   1  a piece: compression u8 · length u32 · its stored bytes
-///   2  an upload without pieces: nothing
-///   3  a sheet: its rows
-/// ```
-///
 /// Lifetime: keeps the segments with its bytes until it is closed.
 public final class ReplicaEntry implements AutoCloseable {
-    private static final byte PIECE = 1;
-    private static final byte EMPTY = 2;
-    private static final byte SHEET = 3;
-    private static final int PART_HEAD_BYTES_MAX = 14;
-
     /// How many bytes of the journal weigh as much as one of the heap.
     private static final int HEAP_WEIGHT = 16;
 
@@ -53,11 +41,6 @@ public final class ReplicaEntry implements AutoCloseable {
 
     /// The payload, while it is kept in memory.
     private @Nullable ByteBuffer payload;
-
-    /// Reads one part.
-    private interface Part {
-        ByteBuffer read() throws IOException;
-    }
 
     private ReplicaEntry(EntryLog log, PlacedEntry entry) {
         this.log = log;
@@ -81,32 +64,16 @@ public final class ReplicaEntry implements AutoCloseable {
     }
 
     private void add(Stored.Uploaded value, Set<Integer> used) {
-        if (value.pieces().isEmpty()) {
-            parts.add(() -> begin(EMPTY, value.upload(), 0).flip());
-        }
+        parts.addAll(Part.of(value, log));
         for (Piece piece : value.pieces()) {
-            Pointer stored = piece.pointer();
-            used.add(stored.segment());
-            weight += stored.length();
-            parts.add(() -> begin(PIECE, value.upload(), stored.length())
-                    .put((byte) piece.compression())
-                    .putInt(piece.length())
-                    .put(read(stored))
-                    .flip());
+            used.add(piece.pointer().segment());
+            weight += piece.pointer().length();
         }
     }
 
     private void add(long draft, ByteBuffer rows) {
+        parts.add(Part.of(draft, rows));
         weight += (long) HEAP_WEIGHT * rows.capacity();
-        parts.add(() ->
-                begin(SHEET, draft, rows.remaining()).put(rows.duplicate()).flip());
-    }
-
-    private static ByteBuffer begin(byte kind, long id, int bytes) {
-        return ByteBuffer.allocate(PART_HEAD_BYTES_MAX + bytes)
-                .order(ByteOrder.LITTLE_ENDIAN)
-                .put(kind)
-                .putLong(id);
     }
 
     private ByteBuffer read(Pointer pointer) throws IOException {
@@ -163,8 +130,10 @@ public final class ReplicaEntry implements AutoCloseable {
         log.pins().release(segments);
     }
 
-    /// The parts of another replica's entry that have come so far. Confined to the store-journal
-    /// thread. Lifetime: keeps the segments with the pieces until it is closed.
+    /// The parts of another replica's entry or request that have come so far. Confined to the
+    /// store-journal thread.
+    ///
+    /// Lifetime: keeps the segments with the pieces until it is closed.
     public static final class Parts implements AutoCloseable {
         private final EntryLog log;
         private final SegmentPins.Range pinned;
@@ -183,9 +152,9 @@ public final class ReplicaEntry implements AutoCloseable {
             byte kind = source.get();
             long id = source.getLong();
             switch (kind) {
-                case PIECE -> addPiece(id, source);
-                case EMPTY -> uploads.put(id, List.of());
-                case SHEET -> {
+                case Part.PIECE -> addPiece(id, source);
+                case Part.EMPTY -> uploads.put(id, List.of());
+                case Part.SHEET -> {
                     draft = id;
                     sheets.add(new Sheet(List.of(), source.slice()));
                 }

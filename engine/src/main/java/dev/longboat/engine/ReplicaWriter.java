@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Carries out the proposals of a [Replica], in steps that its host calls for. No step waits for
 /// another node: the answers of a batch are kept until the host knows what has become of it. Work
-/// on the node's own journal has lanes of its own, and goes on meanwhile.
+/// on the node's own journal has lanes of its own, and goes on meanwhile. The changes of callers
+/// become [Errands] first, because another node may have to make them.
 ///
 /// Safe for concurrent use by those who propose and read; the steps belong to the store-journal
 /// thread.
@@ -30,6 +31,7 @@ final class ReplicaWriter implements Writer, Replicator {
 
     private final StorePorts ports;
     private final Replica.Host host;
+    private final Errands errands;
     private final Lanes changes;
     private final Lanes local;
     private final Deque<ReplicaEntry> found = new ArrayDeque<>();
@@ -58,9 +60,6 @@ final class ReplicaWriter implements Writer, Replicator {
     /// The entry of that batch.
     private Optional<ReplicaEntry> proposed = Optional.empty();
 
-    /// How much [Room] the proposals of that batch take.
-    private long unansweredBytes;
-
     private Position written = Position.START;
     private long writtenNanos;
 
@@ -69,6 +68,7 @@ final class ReplicaWriter implements Writer, Replicator {
     ReplicaWriter(StorePorts ports, Replica.Host host) {
         this.ports = ports;
         this.host = host;
+        this.errands = new Errands(host, this, ports.clock());
         this.changes = new Lanes(ports.clock());
         this.local = new Lanes(ports.clock());
     }
@@ -117,8 +117,32 @@ final class ReplicaWriter implements Writer, Replicator {
         return taken;
     }
 
+    void wake() {
+        host.wake();
+    }
+
+    Errands errands() {
+        return errands;
+    }
+
     @Override
     public void propose(Proposal proposal) {
+        switch (proposal) {
+            case Proposal.Transact it -> ask(new Request.Transact(it.transaction()), it, it.done());
+            case Proposal.Trim it -> ask(new Request.Trim(it.revision()), it, it.done());
+            case Proposal.Ahead _, Proposal.Adopt _, Proposal.Configure _, Proposal.Seal _, Proposal.Cover _ ->
+                proposeHere(proposal);
+        }
+    }
+
+    private <T> void ask(Request<T> request, Proposal proposal, CompletableFuture<T> done) {
+        var _ = done.whenComplete((_, _) -> wired().room().release(proposal.bytes()));
+        var _ = errands.ask(request, proposal.caller(), done);
+    }
+
+    /// Accepts a proposal that is never sent to another node. One that needs the lead takes no
+    /// [Room].
+    void proposeHere(Proposal proposal) {
         accept(proposal, Lanes::add);
     }
 
@@ -200,7 +224,7 @@ final class ReplicaWriter implements Writer, Replicator {
     Optional<Replica.Batch> nextBatch() {
         takeWhatCame();
         while (!changes.isEmpty()) {
-            unansweredBytes = step(changes);
+            step(changes);
             if (proposed.isPresent()) {
                 return Optional.of(new Replica.Batch.Changing(proposed.get()));
             }
@@ -238,8 +262,6 @@ final class ReplicaWriter implements Writer, Replicator {
     }
 
     private void endBatch() {
-        wired().room().release(unansweredBytes);
-        unansweredBytes = 0;
         unanswered = List.of();
         proposed = Optional.empty();
     }
@@ -266,6 +288,7 @@ final class ReplicaWriter implements Writer, Replicator {
         synchronized (this) {
             closed = true;
         }
+        errands.close();
         follow();
         refuse(local, new StoreClosedException("the store is closed"));
         wired().health().everybodyTold();
@@ -283,14 +306,22 @@ final class ReplicaWriter implements Writer, Replicator {
     }
 
     @Override
-    public void awaitCurrent() {
-        checkMayWait();
-        if (!closed) {
-            await(host.barrier());
-        }
-        if (closed) { // The barrier may be that of a replica which has taken the place of this one.
+    public CompletableFuture<?> barrier() {
+        // The host's barrier may be that of a replica which has taken the place of this one.
+        return host.barrier().thenRun(this::checkOpen);
+    }
+
+    private void checkOpen() {
+        if (closed) {
             throw new StoreClosedException("the store is closed");
         }
+    }
+
+    @Override
+    public void awaitCurrent() {
+        checkOpen();
+        checkMayWait();
+        await(barrier());
     }
 
     @Override
@@ -301,12 +332,31 @@ final class ReplicaWriter implements Writer, Replicator {
         }
     }
 
+    /// Returns a future that completes when it is certain that no other node has taken the lead
+    /// before this call. Otherwise it fails with a [NotLeadingException].
+    CompletableFuture<?> confirmLead() {
+        return barrier().thenRun(() -> term.orElseThrow(NotLeadingException::before));
+    }
+
     @Override
-    public void confirmLead() {
-        awaitCurrent();
-        if (term.isEmpty()) {
-            throw NotLeadingException.before();
+    public <T> CompletableFuture<T> ask(Request.Question<T> question, OpenStore here) {
+        return errands.ask(question, new Caller(), new CompletableFuture<>());
+    }
+
+    /// A leader does the work on the calling thread, so that an interrupt can end it.
+    @Override
+    public <T> T perform(Request.Work<T> work, Store here) {
+        checkMayWait();
+        try {
+            if (term.isPresent()) {
+                return work.run(here);
+            }
+        } catch (NotLeadingException e) {
+            if (e.perhapsDone()) {
+                throw e;
+            }
         }
+        return await(errands.ask(work, new Caller(), new CompletableFuture<>()));
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.longboat.engine;
 import java.io.IOException;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 
 /// Commits entries. This is the only thing in which a single store differs from one node of
 /// several. A committed entry stays, whichever node leads. An entry that is not committed may be
@@ -38,6 +39,13 @@ interface Replicator {
     /// Whether everything that any node acknowledged before this call is applied here.
     boolean isCurrent();
 
+    /// Returns a future that completes when everything that any node acknowledged before this call
+    /// is applied here. It fails with a [dev.longboat.api.NotLeadingException] when this node cannot
+    /// tell.
+    default CompletableFuture<?> barrier() {
+        return CompletableFuture.completedFuture(true);
+    }
+
     /// Waits until everything that any node acknowledged before this call is applied here.
     ///
     /// @throws dev.longboat.api.NotLeadingException when this node cannot tell
@@ -48,8 +56,13 @@ interface Replicator {
     /// @throws dev.longboat.api.NotLeadingException when this node cannot tell
     default void awaitRevision(long revision) {}
 
-    /// Waits until it is certain that no other node has taken the lead before this call.
-    ///
-    /// @throws dev.longboat.api.NotLeadingException when this node does not lead, or cannot tell
-    default void confirmLead() {}
+    /// Has the leader answer a question.
+    default <T> CompletableFuture<T> ask(Request.Question<T> question, OpenStore here) {
+        return CompletableFuture.completedFuture(question.answer(here));
+    }
+
+    /// Has the leader do some work, and waits for it.
+    default <T> T perform(Request.Work<T> work, Store here) {
+        return work.run(here);
+    }
 }

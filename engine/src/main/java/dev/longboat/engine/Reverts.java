@@ -73,14 +73,20 @@ final class Reverts {
     /// Does what [Store#undo] says.
     Undone undo(long revision, String author, Consumer<Key> check, int rowsMax) {
         store.writer().checkMayWait();
-        List<byte[]> keys = changedBy(revision, rowsMax);
-        keys.forEach(storedKey -> check.accept(Key.ofStored(storedKey)));
+        List<byte[]> keys = checkedKeys(revision, check, rowsMax);
         List<byte[]> ofPrograms = keys.stream().filter(StoredKeys::isData).toList();
         NavigableSet<byte[]> untouched = new ConcurrentSkipListSet<>(Arrays::compareUnsigned);
         untouched.addAll(ofPrograms);
         RevertAttempt.Plan plan = new RevertAttempt.Plan(
                 around(ofPrograms), untouched::contains, revision - 1, reversal -> reversal.undo(keys, untouched));
         return carryOut(plan, author, Reversal::undone);
+    }
+
+    /// Returns the keys that a revision has changed, after `check` has been told each of them.
+    List<byte[]> checkedKeys(long revision, Consumer<Key> check, int rowsMax) {
+        List<byte[]> keys = changedBy(revision, rowsMax);
+        keys.forEach(storedKey -> check.accept(Key.ofStored(storedKey)));
+        return keys;
     }
 
     /// Says what has been done.

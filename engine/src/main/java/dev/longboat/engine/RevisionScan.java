@@ -27,8 +27,8 @@ final class RevisionScan implements FrameVisitor {
         this.revision = applied.revision();
     }
 
-    /// Returns the revision after all entries of the sealed segments.
-    static long of(Disk disk, UUID store, ManifestState state) throws IOException {
+    /// Reads all entries of the sealed segments.
+    static RevisionScan of(Disk disk, UUID store, ManifestState state) throws IOException {
         RevisionScan scan = new RevisionScan(state.applied());
         JournalVerifier journal = new JournalVerifier(disk, store, scan);
         Position from = state.applied().position();
@@ -38,7 +38,17 @@ final class RevisionScan implements FrameVisitor {
                 journal.verify(segment, Math.max(start, JournalFiles.FIRST_FRAME_OFFSET));
             }
         }
-        return scan.revision;
+        return scan;
+    }
+
+    /// The index of the last entry.
+    long index() {
+        return index;
+    }
+
+    /// The revision after the last entry.
+    long revision() {
+        return revision;
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.longboat.engine;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.longboat.api.InvalidRequestException;
+import dev.longboat.api.Key;
 import dev.longboat.rows.Piece;
 import java.lang.ref.PhantomReference;
 import java.lang.ref.Reference;
@@ -98,18 +99,20 @@ final class SegmentPins {
         return range;
     }
 
-    /// Begins a range that covers the pieces of an upload. Returns nothing if some of their
-    /// segments have been retired.
+    /// Begins a range that covers the pieces of an upload which is put under a key.
     ///
-    /// @throws InvalidRequestException when the value was uploaded to another store, or before this
-    ///     one was opened
-    Optional<Range> tryPin(UploadedValue uploaded) {
+    /// @throws InvalidRequestException when some of the pieces are gone, or when the value was
+    ///     uploaded to another store or before this one was opened
+    Range pin(Key key, UploadedValue uploaded) {
         if (uploaded.store() != this) {
             throw new InvalidRequestException(
                     InvalidRequestException.Reason.UPLOAD_CLOSED,
                     "the value was uploaded to another store, or before this one was opened: upload it here");
         }
-        return tryPin(uploaded.stored().pieces());
+        return tryPin(uploaded.stored().pieces())
+                .orElseThrow(() -> new InvalidRequestException(
+                        InvalidRequestException.Reason.UPLOAD_CLOSED,
+                        "the upload of the value for " + key + " was closed, and its bytes are gone"));
     }
 
     /// Begins a range that covers these pieces. Returns nothing if some of their segments have been

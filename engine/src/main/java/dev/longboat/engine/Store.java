@@ -8,6 +8,7 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.api.Lease;
+import dev.longboat.api.LeaseRights;
 import dev.longboat.api.LeaseStatus;
 import dev.longboat.api.Lookup;
 import dev.longboat.api.NewValue;
@@ -61,7 +62,9 @@ import java.util.function.Consumer;
 /// When a call has returned, or its future has completed, the change is durable: it survives the
 /// end of the process, a crash of the system and a power cut. Every later read sees it. A change
 /// that failed with [StoreFailedException] may or may not have happened. A change that failed with
-/// any other [StoreException] has not happened.
+/// any other [StoreException] has not happened, unless that is a `NotLeadingException` which says
+/// so. Only the store of a node in a cluster throws those: it takes the same calls, has the leader
+/// make its changes, and waits for a [#barrier()] before it reads.
 ///
 /// Reads and writes do not block each other. A blocking call that is interrupted keeps waiting and
 /// leaves the thread interrupted. Reverts and counts end with a `CancellationException` instead.
@@ -231,8 +234,20 @@ public final class Store implements AutoCloseable {
     ///
     /// @return the time to live; empty when there is no such lease, or when it is about to end
     public Optional<Duration> renew(long lease) {
+        if (isReplica()) {
+            parts.writer().checkMayWait();
+        }
+        return parts.writer().await(renewAsync(lease, LeaseRights.ALL));
+    }
+
+    /// Like [#renew], without waiting. A lease that the rights do not allow counts as missing.
+    public CompletableFuture<Optional<Duration>> renewAsync(long lease, LeaseRights rights) {
+        return ask(new Request.Renew(lease, rights));
+    }
+
+    private <T> CompletableFuture<T> ask(Request.Question<T> question) {
         checkOpen();
-        return parts.renew(lease);
+        return parts.callers().given(parts.replicator().ask(question, parts));
     }
 
     /// Ends a lease and deletes the keys that it holds. Up to [Operation.Revoke#KEYS_MAX] keys are
@@ -244,19 +259,25 @@ public final class Store implements AutoCloseable {
         return Sweeping.revokeAll(this, lease);
     }
 
-    /// Returns the state of a lease; empty when there is no such lease. Never blocks.
+    /// Returns the state of a lease; empty when there is no such lease. Never blocks, so a replica
+    /// may not have the newest leases, and knows their times only while it leads.
     public Optional<LeaseStatus> lease(long id) {
         checkOpen();
         return parts.lease(id);
     }
 
-    /// Returns leases in the order of their ids. Never blocks.
+    /// Returns leases in the order of their ids. Never blocks; see [#lease] for replicas.
     ///
     /// @param after only leases with a higher id are returned; 0 to begin with the first
     /// @param limit the highest number of leases to return
     public List<LeaseStatus> leases(long after, int limit) {
         checkOpen();
         return parts.leases(after, limit);
+    }
+
+    /// Like [#leases], but a replica asks the leader.
+    public CompletableFuture<List<LeaseStatus>> leasesAsync(long after, int limit) {
+        return ask(new Request.ListLeases(after, limit));
     }
 
     /// Returns keys that a lease holds, in order. It stops at about 1 MiB of keys, but returns at
@@ -311,7 +332,7 @@ public final class Store implements AutoCloseable {
     ///     was done, or when there is no room on the disk
     /// @throws RevisionException when one of the revisions cannot be read
     public Reverted revert(Revert revert, String author) {
-        return reverts.revert(revert, afterOwn(author));
+        return parts.replicator().perform(new Request.BringBack(revert, afterOwn(author)), this);
     }
 
     /// Returns what [#revert(KeyRange, long)] would do now. May block on disk.
@@ -340,7 +361,12 @@ public final class Store implements AutoCloseable {
 
     /// Like [#undo(long, String, Consumer)], but reads at most `rowsMax` rows to find the keys.
     public Undone undo(long revision, String author, Consumer<Key> check, int rowsMax) {
-        return reverts.undo(revision, afterOwn(author), check, rowsMax);
+        String name = afterOwn(author);
+        if (!isReplica()) {
+            return reverts.undo(revision, name, check, rowsMax);
+        }
+        reverts.checkedKeys(revision, check, rowsMax);
+        return parts.replicator().perform(new Request.Undo(revision, name), this);
     }
 
     /// Waits for what this thread has asked for before, and returns the name as the store keeps it.
@@ -381,7 +407,7 @@ public final class Store implements AutoCloseable {
     public void configure(StoreSettings settings) {
         checkOpen();
         compressor.check(settings);
-        parts.configure(settings);
+        parts.replicator().perform(new Request.Configure(settings), this);
     }
 
     /// Begins the upload of a large value.
@@ -441,6 +467,26 @@ public final class Store implements AutoCloseable {
     public Snapshot snapshot(View view) {
         checkOpen();
         return parts.snapshot(view);
+    }
+
+    /// Like [#snapshot(View)], but a replica does not ask others, and so may lack the newest
+    /// changes. After a [#barrier()] it has all that were acknowledged before that.
+    public Snapshot localSnapshot(View view) {
+        checkOpen();
+        return parts.localSnapshot(view);
+    }
+
+    /// Whether this is the store of a node in a cluster.
+    public boolean isReplica() {
+        return !parts.replicator().isCurrent();
+    }
+
+    /// Returns a future that completes with a revision of this store which has everything that was
+    /// acknowledged before this call, by any node. A replica that no leader has helped within five
+    /// seconds fails it with a [dev.longboat.api.NotLeadingException].
+    public CompletableFuture<Long> barrier() {
+        checkOpen();
+        return parts.callers().given(parts.replicator().barrier().thenApply(_ -> revision()));
     }
 
     /// Begins to watch keys.
@@ -545,7 +591,7 @@ public final class Store implements AutoCloseable {
     /// @throws dev.longboat.api.CorruptionException when a file that all copies need cannot be read
     public Image image() {
         checkOpen();
-        return StoreImage.of(parts, segmentBytes);
+        return isReplica() ? StoreImage.ofCommitted(this, segmentBytes) : StoreImage.of(parts, segmentBytes);
     }
 
     /// Returns what the journal's segments and the tables hold. This walks all rows, which takes

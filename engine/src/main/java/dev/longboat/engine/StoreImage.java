@@ -1,12 +1,14 @@
 package dev.longboat.engine;
 
-import dev.longboat.api.BackupException;
+import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.ScrubFinding;
+import dev.longboat.api.Transaction;
 import dev.longboat.backup.Image;
 import dev.longboat.backup.ImageFile;
 import dev.longboat.disk.DataDirectory;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;
+import dev.longboat.disk.DiskFullException;
 import dev.longboat.disk.ExhaustedException;
 import dev.longboat.journal.ChainedSegment;
 import dev.longboat.journal.JournalFiles;
@@ -55,13 +57,16 @@ import org.jspecify.annotations.Nullable;
 final class StoreImage implements Image {
     private static final String MANIFEST = ManifestFile.nameOf(1);
 
+    /// How often an image of a replica is taken again, because the leader has changed meanwhile.
+    private static final int TRIES_MAX = 3;
+
     private final OpenStore store;
     private final TableSet held;
     private final SegmentPins.Range pinned;
     private final ManifestState state;
     private final Map<String, ByteBuffer> made = new LinkedHashMap<>();
     private final List<ImageFile> files = new ArrayList<>();
-    private final long revision;
+    private final RevisionScan reached;
 
     private @Nullable DiskFile open;
     private boolean closed;
@@ -80,7 +85,7 @@ final class StoreImage implements Image {
         ChainedSegment last = live.segments().getLast();
         int end = durable.segment() == last.id() ? durable.offset() : JournalFiles.FIRST_FRAME_OFFSET;
         ChainedSegment next = new ChainedSegment(live.nextSegment(), 1, ChainedSegment.OPEN);
-        this.state = live.after(new ManifestEdit.Chained(end, next));
+        this.state = live.after(new ManifestEdit.Chained(end, next)).without(ManifestState.REPLICATED);
         make(DataDirectory.IDENTITY, store.directory().identity().encode());
         for (ChainedSegment segment : state.segments()) {
             String name = JournalFiles.nameOf(segment.id());
@@ -95,7 +100,7 @@ final class StoreImage implements Image {
             files.add(new ImageFile(Table.nameOf(table.id()), table.fileBytes(), ImageFile.Kind.TABLE));
         }
         make(MANIFEST, ManifestFile.whole(id(), 1, state));
-        this.revision = RevisionScan.of(disk(), id(), state);
+        this.reached = RevisionScan.of(disk(), id(), state);
     }
 
     /// Takes an image of a store as it is now. What cannot be read in the journal is first written
@@ -107,12 +112,55 @@ final class StoreImage implements Image {
     /// been added meanwhile. This is briefly not so between an edit and its effect, and then the
     /// method tries again.
     static StoreImage of(OpenStore store, int segmentBytes) {
-        if (store.replicator() instanceof ReplicaWriter) {
-            throw new BackupException("a replica cannot be copied as a store: its last entries may not be committed");
-        }
         try {
             return takeReadable(store, segmentBytes);
         } catch (IOException e) {
+            throw Failures.ofRead(e);
+        }
+    }
+
+    /// Takes an image of a replica that can be opened as a store of its own, which commits all
+    /// entries that it finds. So the image is only used when they have all been committed here, and
+    /// none of them has been taken back.
+    ///
+    /// @throws NotLeadingException when that cannot be told
+    static StoreImage ofCommitted(Store replica, int segmentBytes) {
+        OpenStore store = replica.parts;
+        for (int tries = 0; tries < TRIES_MAX; tries++) {
+            replica.commit(Transaction.of());
+            Position truncation = store.log().truncation();
+            if (!isBehindTables(truncation, store.manifest().state())) {
+                settle(store);
+            }
+            StoreImage image = of(store, segmentBytes);
+            boolean isGood = false;
+            try {
+                replica.commit(Transaction.of()); // It is answered after the entry that is under way.
+                isGood = store.state().index() >= image.reached.index()
+                        && store.log().truncation().equals(truncation)
+                        && isBehindTables(truncation, image.state);
+            } finally {
+                if (!isGood) {
+                    image.close();
+                }
+            }
+            if (isGood) {
+                return image;
+            }
+        }
+        throw NotLeadingException.before();
+    }
+
+    /// Whether no start replays a truncation.
+    private static boolean isBehindTables(Position truncation, ManifestState state) {
+        return truncation.equals(Position.START)
+                || truncation.compareTo(state.applied().position()) < 0;
+    }
+
+    private static void settle(OpenStore store) {
+        try {
+            store.settle();
+        } catch (DiskFullException e) {
             throw Failures.ofRead(e);
         }
     }
@@ -182,7 +230,7 @@ final class StoreImage implements Image {
 
     @Override
     public long revision() {
-        return revision;
+        return reached.revision();
     }
 
     @Override

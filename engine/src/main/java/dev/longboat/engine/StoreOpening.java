@@ -259,7 +259,7 @@ final class StoreOpening implements FrameVisitor {
             switch (head.type()) {
                 case MAP -> log.foundMap(payloadAt, generation, payload);
                 case SHEET -> log.foundSheet(payload);
-                case TRUNCATION -> log.foundTruncation(head.index());
+                case TRUNCATION -> log.foundTruncation(head.index(), payloadAt);
                 case ENTRY -> {
                     if (log.found(head, payloadAt, generation, payload)) {
                         replicator.found(log);

@@ -70,9 +70,16 @@ final class StoredValue implements Value {
     ///
     /// @param allowance pays for reading the map of a large value
     Set<Integer> segments(Allowance allowance) {
-        Set<Integer> segments = new HashSet<>();
         if (stored instanceof Stored.Scattered scattered) {
             allowance.read(scattered.map().length());
+        }
+        return segments();
+    }
+
+    /// Returns the segments in which the bytes of the value are.
+    Set<Integer> segments() {
+        Set<Integer> segments = new HashSet<>();
+        if (stored instanceof Stored.Scattered scattered) {
             segments.add(scattered.map().segment());
         }
         piecesOf(stored).forEach(piece -> segments.add(piece.pointer().segment()));

@@ -81,7 +81,8 @@
 /// - Damage: Scrub, ScrubDriver, ScrubPass, ReadingDisk, ValueCheck, DamagedFiles,
 ///   StoreVerifier, StoreDoctor, StoreExamination, JournalExamination, StoreDump, Failures,
 ///   UnreadableException.
-/// - One of several: Replica, ReplicaEntry, ReplicaWriter.
+/// - One of several: Replica, ReplicaEntry, ReplicaWriter, Part, Errands, Errand, Request, Desk,
+///   TransactionCodec, ResultCodec, NamedValue.
 /// - Opening: StoreOpening, OpenStore.
 @NullMarked
 package dev.longboat.engine;

@@ -395,7 +395,7 @@ final class ModelledStore implements AutoCloseable {
         switch (store.tryGet(key, View.NEWEST)) {
             case Lookup.Found found -> assertThat(Told.version(found.pair())).isEqualTo(expected.orElse("nothing"));
             case Lookup.Absent _ -> assertThat(expected).isEmpty();
-            case Lookup.OnDisk _ -> {}
+            case Lookup.OnDisk _, Lookup.Unconfirmed _ -> {}
         }
     }
 

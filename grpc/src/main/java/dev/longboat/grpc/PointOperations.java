@@ -118,7 +118,7 @@ final class PointOperations {
                 statistics.gets().increment();
                 responder.answer(Replies.found(Optional.empty(), revision, keysOnly, inlineBytesMax));
             }
-            case Lookup.OnDisk _ ->
+            case Lookup.OnDisk _, Lookup.Unconfirmed _ ->
                 resources.readers().read(responder, () -> getFromDisk(key, view, keysOnly, inlineBytesMax, responder));
         }
     }

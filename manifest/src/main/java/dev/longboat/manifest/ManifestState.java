@@ -111,6 +111,11 @@ public record ManifestState(
         return new ManifestState(segments, tables, applied, past, nextSegment, nextTable, features | more);
     }
 
+    /// Returns this state without some features.
+    public ManifestState without(long fewer) {
+        return new ManifestState(segments, tables, applied, past, nextSegment, nextTable, features & ~fewer);
+    }
+
     /// Returns the state of a restored store, whose revision is `revisions` above that of the
     /// backup. All changes must be in tables.
     public ManifestState movedOn(long revisions, long atMillis) {

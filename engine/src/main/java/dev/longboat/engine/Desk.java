@@ -1,0 +1,120 @@
+package dev.longboat.engine;
+
+import dev.longboat.api.NotLeadingException;
+import dev.longboat.api.StoreClosedException;
+import dev.longboat.api.StoreException;
+import dev.longboat.disk.ExhaustedException;
+import dev.longboat.disk.Packer;
+import dev.longboat.disk.Unpacker;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/// Where the leader takes the items of another replica's [Errand]s, in their order. Confined to
+/// the store-journal thread. Lifetime: keeps the parts that no request has followed yet.
+public final class Desk implements AutoCloseable {
+    private static final ByteBuffer NOT_DONE = ByteBuffer.allocate(0);
+
+    private final Errands errands;
+    private final OpenStore store;
+    private final Map<Byte, Caller> seats = new HashMap<>();
+
+    /// The parts for the next request; null while there are none.
+    private ReplicaEntry.@Nullable Parts ahead;
+
+    /// Why one of them could not be taken.
+    private Optional<StoreException> refusal = Optional.empty();
+
+    Desk(Errands errands) {
+        this.errands = errands;
+        this.store = errands.store();
+    }
+
+    /// Whether an item is a request, which gets an answer. A part gets none.
+    public static boolean isRequest(ByteBuffer item) {
+        return item.get(item.position()) >= Request.TRANSACT;
+    }
+
+    /// Returns the answer to a request that has come after the lead has ended.
+    public static CompletableFuture<ByteBuffer> notDone() {
+        return CompletableFuture.completedFuture(NOT_DONE);
+    }
+
+    /// Writes a part to the journal. If there is no room for it, its request will be refused.
+    public void takePart(ByteBuffer part) throws IOException {
+        refusal = refusal.or(store.space()::refusal);
+        if (refusal.isPresent()) {
+            return;
+        }
+        if (ahead == null) {
+            ahead = new ReplicaEntry.Parts(store.log());
+        }
+        try {
+            ahead.add(part);
+        } catch (ExhaustedException e) {
+            refusal = Optional.of(Failures.ofWrite(e));
+        }
+    }
+
+    /// Begins to carry out a request.
+    ///
+    /// @return the answer for [Errand#settle], on any thread. It has no bytes if the request was not
+    ///     done because the lead has ended
+    public CompletableFuture<ByteBuffer> takeRequest(ByteBuffer item) {
+        Optional<ReplicaEntry.Parts> parts = Optional.ofNullable(ahead);
+        Optional<StoreException> refused = refusal;
+        ahead = null;
+        refusal = Optional.empty();
+        return refused.map(CompletableFuture::<ByteBuffer>failedFuture)
+                .orElseGet(
+                        () -> begin(new Unpacker(item), parts.map(this::uploads).orElse(List.of())))
+                .whenComplete((_, _) -> parts.ifPresent(ReplicaEntry.Parts::close))
+                .exceptionally(Desk::failed);
+    }
+
+    private List<UploadedValue> uploads(ReplicaEntry.Parts parts) {
+        return parts.uploads().stream()
+                .map(stored -> new UploadedValue(stored, store.pins()))
+                .toList();
+    }
+
+    private CompletableFuture<ByteBuffer> begin(Unpacker item, List<UploadedValue> uploads) {
+        try {
+            return begin(Request.of(item, uploads), seats.computeIfAbsent(item.u8(), _ -> new Caller()));
+        } catch (StoreException | IllegalArgumentException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    private <T> CompletableFuture<ByteBuffer> begin(Request<T> request, Caller caller) {
+        return errands.carryOut(request, caller).thenApply(result -> {
+            Packer answer = new Packer().put(true);
+            request.pack(result, answer);
+            return ByteBuffer.wrap(answer.finish());
+        });
+    }
+
+    private static ByteBuffer failed(Throwable thrown) {
+        Throwable failure = Failures.unwrapped(thrown);
+        if (failure instanceof StoreClosedException
+                || (failure instanceof NotLeadingException lost && !lost.perhapsDone())) {
+            return NOT_DONE;
+        }
+        Packer answer = new Packer().put(false);
+        ResultCodec.pack(failure, answer);
+        return ByteBuffer.wrap(answer.finish());
+    }
+
+    @Override
+    public void close() {
+        if (ahead != null) {
+            ahead.close();
+            ahead = null;
+        }
+    }
+}

@@ -1,0 +1,143 @@
+package dev.longboat.engine;
+
+import dev.longboat.api.NotLeadingException;
+import dev.longboat.api.Operation;
+import dev.longboat.api.StoreException;
+import dev.longboat.disk.Packer;
+import dev.longboat.disk.Unpacker;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/// What a caller of a [Replica] has asked for and only the leader can do. It waits among the
+/// [Errands] until it is either run here or sent to the leader's [Desk]. It is sent as *items*: the
+/// parts of its large values, and then the request. Confined to the store-journal thread.
+///
+/// Lifetime: whoever has taken it must end it in exactly one way: [#runHere()], [#settle],
+/// [#putBack()] or [#giveUp()].
+public final class Errand {
+    private final Errands errands;
+    private final long number;
+    private final long cameNanos;
+    private final Caller caller;
+    private final Asked<?> asked;
+
+    /// The parts; null until it is first sent.
+    private @Nullable List<Part> parts;
+
+    /// A request with the future of its caller.
+    record Asked<T>(Request<T> request, CompletableFuture<T> done) {
+        void complete(Unpacker answer, OpenStore here) {
+            done.complete(request.unpack(answer, here));
+        }
+    }
+
+    /// @param number its place among all errands of the replica
+    Errand(Errands errands, long number, long cameNanos, Caller caller, Asked<?> asked) {
+        this.errands = errands;
+        this.number = number;
+        this.cameNanos = cameNanos;
+        this.caller = caller;
+        this.asked = asked;
+    }
+
+    long number() {
+        return number;
+    }
+
+    long cameNanos() {
+        return cameNanos;
+    }
+
+    /// Carries it out on this node, which leads. If the lead ends before it has begun, it waits
+    /// again at its old place.
+    public void runHere() {
+        runHere(asked);
+    }
+
+    private <T> void runHere(Asked<T> it) {
+        var _ = errands.carryOut(it.request(), caller).whenComplete((result, failure) -> {
+            if (failure == null) {
+                it.done().complete(result);
+            } else if (Failures.unwrapped(failure) instanceof NotLeadingException lost && !lost.perhapsDone()) {
+                putBack();
+            } else {
+                it.done().completeExceptionally(Failures.unwrapped(failure));
+            }
+        });
+    }
+
+    /// Returns an item, from number 0 on. If it cannot be made, the errand ends with the reason and
+    /// nothing is returned.
+    public Optional<ByteBuffer> item(int place) {
+        try {
+            if (parts == null) {
+                parts = gatherParts();
+            }
+            return Optional.of(place < parts.size() ? parts.get(place).read() : request());
+        } catch (IOException e) {
+            fail(Failures.ofRead(e));
+        } catch (StoreException e) {
+            fail(e);
+        } catch (RuntimeException e) {
+            fail(Failures.ofEvaluation(e));
+        }
+        return Optional.empty();
+    }
+
+    private List<Part> gatherParts() {
+        if (!(asked.request() instanceof Request.Transact(var transaction))) {
+            return List.of();
+        }
+        Map<Long, List<Part>> uploads = new LinkedHashMap<>();
+        TransactionCodec.operations(transaction).forEach(operation -> {
+            if (operation instanceof Operation.Put put && put.value() instanceof UploadedValue value) {
+                SegmentPins.Range pinned = errands.store().pins().pin(put.key(), value);
+                var _ = asked.done().whenComplete((_, _) -> pinned.close());
+                uploads.put(
+                        value.stored().upload(),
+                        Part.of(value.stored(), errands.store().log()));
+            }
+        });
+        return uploads.values().stream().flatMap(List::stream).toList();
+    }
+
+    private ByteBuffer request() {
+        Packer target = new Packer();
+        asked.request().pack(target);
+        return ByteBuffer.wrap(target.put(errands.seatOf(caller)).finish());
+    }
+
+    /// Gives the caller the leader's answer. This node should have applied what the leader had
+    /// when it answered.
+    public void settle(ByteBuffer answer) {
+        Unpacker source = new Unpacker(answer);
+        if (source.flag()) {
+            asked.complete(source, errands.store());
+        } else {
+            fail(ResultCodec.failure(source));
+        }
+    }
+
+    /// Lets it wait again at its old place, because it has certainly not been done.
+    public void putBack() {
+        errands.add(this);
+    }
+
+    /// Tells the caller that the outcome is unknown.
+    public void giveUp() {
+        fail(
+                asked.request() instanceof Request.Question
+                        ? NotLeadingException.before()
+                        : NotLeadingException.meanwhile());
+    }
+
+    void fail(StoreException e) {
+        asked.done().completeExceptionally(e);
+    }
+}

@@ -1,0 +1,142 @@
+package dev.longboat.engine;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.longboat.api.NotLeadingException;
+import dev.longboat.api.StoreClosedException;
+import dev.longboat.disk.Clock;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.WeakHashMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// The errands of a [Replica]'s callers that wait for a leader, in the order in which they came.
+///
+/// Safe for concurrent use by those who ask; the public methods belong to the store-journal thread.
+public final class Errands {
+    private final Replica.Host host;
+    private final ReplicaWriter writer;
+    private final Clock clock;
+
+    @GuardedBy("this")
+    private final Queue<Errand> waiting = new PriorityQueue<>(Comparator.comparingLong(Errand::number));
+
+    @GuardedBy("this")
+    private long count;
+
+    @GuardedBy("this")
+    private boolean closed;
+
+    /// The seat at the leader's desk of each caller that has had one. Only store-journal uses it.
+    private final Map<Caller, Byte> seats = new WeakHashMap<>();
+
+    private byte nextSeat;
+
+    /// Null until the store is open.
+    private volatile @Nullable Store store;
+
+    Errands(Replica.Host host, ReplicaWriter writer, Clock clock) {
+        this.host = host;
+        this.writer = writer;
+        this.clock = clock;
+    }
+
+    void attach(Store open) {
+        store = open;
+    }
+
+    OpenStore store() {
+        return Objects.requireNonNull(store).parts;
+    }
+
+    /// Has the leader do something, whichever node that is.
+    ///
+    /// @param done is completed on the store-journal thread or on that of a [Request.Work], and is
+    ///     returned
+    <T> CompletableFuture<T> ask(Request<T> request, Caller caller, CompletableFuture<T> done) {
+        add(new Errand(this, nextNumber(), clock.monotonicNanos(), caller, new Errand.Asked<>(request, done)));
+        return done;
+    }
+
+    private synchronized long nextNumber() {
+        return count++;
+    }
+
+    void add(Errand errand) {
+        if (offer(errand)) {
+            host.wake();
+        } else {
+            errand.fail(new StoreClosedException("the store is closed"));
+        }
+    }
+
+    private synchronized boolean offer(Errand errand) {
+        return !closed && waiting.add(errand);
+    }
+
+    public synchronized boolean isEmpty() {
+        return waiting.isEmpty();
+    }
+
+    /// Takes the errand that came first.
+    public synchronized Optional<Errand> take() {
+        return Optional.ofNullable(waiting.poll());
+    }
+
+    /// Takes all errands, in order.
+    public List<Errand> takeAll() {
+        return takeWhile(_ -> true);
+    }
+
+    /// Refuses the errands that have waited at least this long, as not done.
+    public void refuseAfter(long millis) {
+        long cameNanos = clock.monotonicNanos() - TimeUnit.MILLISECONDS.toNanos(millis);
+        takeWhile(errand -> errand.cameNanos() - cameNanos <= 0)
+                .forEach(errand -> errand.fail(NotLeadingException.before()));
+    }
+
+    private synchronized List<Errand> takeWhile(Predicate<Errand> isDue) {
+        List<Errand> due = new ArrayList<>();
+        while (!waiting.isEmpty() && isDue.test(waiting.element())) {
+            due.add(waiting.remove());
+        }
+        return due;
+    }
+
+    /// Returns the seat of a caller. Callers take the 256 seats in turn, and those who share one
+    /// are one caller to the leader.
+    byte seatOf(Caller caller) {
+        return seats.computeIfAbsent(caller, _ -> nextSeat++);
+    }
+
+    /// Carries out a request on this node. Unless the node leads, the future fails with a
+    /// [NotLeadingException].
+    <T> CompletableFuture<T> carryOut(Request<T> request, Caller caller) {
+        Store here = Objects.requireNonNull(store);
+        return switch (request) {
+            case Request.Change<T> change -> {
+                CompletableFuture<T> done = new CompletableFuture<>();
+                writer.proposeHere(change.proposal(caller, done));
+                yield done;
+            }
+            case Request.Question<T> question -> writer.confirmLead().thenApply(_ -> question.answer(here.parts));
+            case Request.Work<T> work -> writer.confirmLead().thenApplyAsync(_ -> work.run(here), host::runApart);
+        };
+    }
+
+    /// Refuses all that wait, and all that come from now on.
+    void close() {
+        synchronized (this) {
+            closed = true;
+        }
+        takeAll().forEach(this::add);
+    }
+}

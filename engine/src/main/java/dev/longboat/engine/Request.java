@@ -1,0 +1,276 @@
+package dev.longboat.engine;
+
+import dev.longboat.api.Commit;
+import dev.longboat.api.Key;
+import dev.longboat.api.LeaseRights;
+import dev.longboat.api.LeaseStatus;
+import dev.longboat.api.Revert;
+import dev.longboat.api.Reverted;
+import dev.longboat.api.StoreSettings;
+import dev.longboat.api.Transaction;
+import dev.longboat.api.Undone;
+import dev.longboat.disk.Packer;
+import dev.longboat.disk.Unpacker;
+import dev.longboat.rows.SettingsCodec;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/// Something that only the leader of several replicas can do. Each kind knows how it is carried
+/// out, and how it and its result travel between nodes. `docs/formats/node.md` has the bytes.
+/// Immutable.
+///
+/// @param <T> the result
+sealed interface Request<T> {
+    /// The first byte of each kind. Lower numbers are those of a [Part].
+    byte TRANSACT = 16;
+
+    byte TRIM = 17;
+    byte CONFIGURE = 18;
+    byte BRING_BACK = 19;
+    byte UNDO = 20;
+    byte RENEW = 21;
+    byte LIST_LEASES = 22;
+
+    /// Writes the kind and the fields.
+    void pack(Packer target);
+
+    /// Writes the result.
+    void pack(T result, Packer target);
+
+    /// Reads the result at the node that has asked for it.
+    T unpack(Unpacker source, OpenStore here);
+
+    /// Reads what [#pack(Packer)] has written.
+    ///
+    /// @param uploads the large values that have gone ahead of it
+    static Request<?> of(Unpacker source, List<UploadedValue> uploads) {
+        byte kind = source.u8();
+        return switch (kind) {
+            case TRANSACT -> new Transact(TransactionCodec.unpack(source, uploads));
+            case TRIM -> new Trim(source.u64());
+            case CONFIGURE -> new Configure(SettingsCodec.decode(source.view()));
+            case BRING_BACK ->
+                new BringBack(
+                        new Revert(TransactionCodec.range(source), source.u64(), source.flag(), source.u64()),
+                        source.text());
+            case UNDO -> new Undo(source.u64(), source.text());
+            case RENEW -> new Renew(source.u64(), TransactionCodec.rights(source));
+            case LIST_LEASES -> new ListLeases(source.u64(), source.u32());
+            default -> throw new IllegalArgumentException("a request of unknown kind " + kind);
+        };
+    }
+
+    /// A request that takes its turn in a batch.
+    sealed interface Change<T> extends Request<T> {
+        Proposal proposal(Caller caller, CompletableFuture<T> done);
+    }
+
+    /// A request that waits for the store, and so needs a thread of its own.
+    sealed interface Work<T> extends Request<T> {
+        T run(Store store);
+    }
+
+    /// A request that is answered from memory, when the lead has been confirmed.
+    sealed interface Question<T> extends Request<T> {
+        T answer(OpenStore store);
+    }
+
+    /// Commits a transaction.
+    record Transact(Transaction transaction) implements Change<Commit> {
+        @Override
+        public Proposal proposal(Caller caller, CompletableFuture<Commit> done) {
+            return new Proposal.Transact(transaction, caller, 0, done);
+        }
+
+        @Override
+        public void pack(Packer target) {
+            TransactionCodec.pack(transaction, target.put(TRANSACT));
+        }
+
+        @Override
+        public void pack(Commit result, Packer target) {
+            ResultCodec.pack(result, target);
+        }
+
+        @Override
+        public Commit unpack(Unpacker source, OpenStore here) {
+            return ResultCodec.commit(
+                    source,
+                    version -> transaction.keepsPrevious()
+                            ? new NamedValue(here, version).kept()
+                            : new NamedValue(here, version));
+        }
+    }
+
+    /// Makes a revision the oldest readable one.
+    record Trim(long revision) implements Change<Void> {
+        @Override
+        public Proposal proposal(Caller caller, CompletableFuture<Void> done) {
+            return new Proposal.Trim(revision, caller, 0, done);
+        }
+
+        @Override
+        public void pack(Packer target) {
+            target.put(TRIM).put(revision);
+        }
+
+        @Override
+        public void pack(Void result, Packer target) {}
+
+        @Override
+        @SuppressWarnings("NullAway") // Null is the only Void.
+        public Void unpack(Unpacker source, OpenStore here) {
+            return null;
+        }
+    }
+
+    /// Changes the settings of the store. The result is these settings.
+    record Configure(StoreSettings settings) implements Work<StoreSettings> {
+        @Override
+        public StoreSettings run(Store store) {
+            store.parts.configure(settings);
+            return settings;
+        }
+
+        @Override
+        public void pack(Packer target) {
+            ByteBuffer bytes = ByteBuffer.allocate(SettingsCodec.BYTES_MAX).order(ByteOrder.LITTLE_ENDIAN);
+            SettingsCodec.encode(bytes, settings);
+            target.put(CONFIGURE).put(bytes.flip());
+        }
+
+        @Override
+        public void pack(StoreSettings result, Packer target) {}
+
+        @Override
+        public StoreSettings unpack(Unpacker source, OpenStore here) {
+            return settings;
+        }
+    }
+
+    /// Brings the keys of a range back to what they were.
+    record BringBack(Revert revert, String author) implements Work<Reverted> {
+        @Override
+        public Reverted run(Store store) {
+            return store.reverts.revert(revert, author);
+        }
+
+        @Override
+        public void pack(Packer target) {
+            TransactionCodec.pack(revert.keys(), target.put(BRING_BACK));
+            target.put(revert.revision())
+                    .put(revert.keepsNewer())
+                    .put(revert.unchangedSince())
+                    .put(author);
+        }
+
+        @Override
+        public void pack(Reverted result, Packer target) {
+            target.put(result.revision())
+                    .put(result.created())
+                    .put(result.changed())
+                    .put(result.deleted());
+            target.put(result.unchanged()).put(result.unknown());
+            target.put(result.unknownKeys(), key -> target.put(key.stored()));
+        }
+
+        @Override
+        public Reverted unpack(Unpacker source, OpenStore here) {
+            return new Reverted(
+                    source.u64(),
+                    source.u64(),
+                    source.u64(),
+                    source.u64(),
+                    source.u64(),
+                    source.u64(),
+                    source.list(() -> Key.ofStored(source.bytes())));
+        }
+    }
+
+    /// Takes back a revision whose keys have been checked.
+    record Undo(long revision, String author) implements Work<Undone> {
+        @Override
+        public Undone run(Store store) {
+            return store.reverts.undo(revision, author, _ -> {}, Integer.MAX_VALUE);
+        }
+
+        @Override
+        public void pack(Packer target) {
+            target.put(UNDO).put(revision).put(author);
+        }
+
+        @Override
+        public void pack(Undone result, Packer target) {
+            target.put(result.revision())
+                    .put(result.keys())
+                    .put(result.unchanged())
+                    .put(result.left());
+            target.put(result.leftKeys(), key -> target.put(key.stored()));
+        }
+
+        @Override
+        public Undone unpack(Unpacker source, OpenStore here) {
+            return new Undone(
+                    source.u64(),
+                    source.u64(),
+                    source.u64(),
+                    source.u64(),
+                    source.list(() -> Key.ofStored(source.bytes())));
+        }
+    }
+
+    /// Gives a lease its whole time again, if the caller may use it.
+    record Renew(long lease, LeaseRights rights) implements Question<Optional<Duration>> {
+        @Override
+        public Optional<Duration> answer(OpenStore store) {
+            return store.renew(lease, rights);
+        }
+
+        @Override
+        public void pack(Packer target) {
+            LeaseRights ofUse = new LeaseRights(rights.usesAll(), rights.holder(), rights.since(), List.of());
+            TransactionCodec.pack(ofUse, target.put(RENEW).put(lease));
+        }
+
+        @Override
+        public void pack(Optional<Duration> result, Packer target) {
+            target.put(result.orElse(Duration.ZERO).toMillis());
+        }
+
+        @Override
+        public Optional<Duration> unpack(Unpacker source, OpenStore here) {
+            return Optional.of(Duration.ofMillis(source.u64())).filter(Duration::isPositive);
+        }
+    }
+
+    /// Lists leases with the times that they have left.
+    record ListLeases(long after, int limit) implements Question<List<LeaseStatus>> {
+        @Override
+        public List<LeaseStatus> answer(OpenStore store) {
+            return store.leases(after, limit);
+        }
+
+        @Override
+        public void pack(Packer target) {
+            target.put(LIST_LEASES).put(after).put(limit);
+        }
+
+        @Override
+        public void pack(List<LeaseStatus> result, Packer target) {
+            target.put(
+                    result,
+                    status -> ResultCodec.pack(status.lease(), target)
+                            .put(status.remaining().toMillis()));
+        }
+
+        @Override
+        public List<LeaseStatus> unpack(Unpacker source, OpenStore here) {
+            return source.list(() -> new LeaseStatus(ResultCodec.lease(source), Duration.ofMillis(source.u64())));
+        }
+    }
+}
