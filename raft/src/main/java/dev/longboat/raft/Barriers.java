@@ -19,6 +19,7 @@ final class Barriers {
     private final Deque<Barrier> answered = new ArrayDeque<>();
     private long question;
     private long askedMillis;
+    private int askedTerm;
 
     /// A read that waits.
     ///
@@ -34,15 +35,18 @@ final class Barriers {
     }
 
     /// Returns the question that the leader is to be asked now, for the first time or again.
-    Optional<Message.WantIndex> nextQuestion() {
+    ///
+    /// @param term that of the leader
+    Optional<Message.WantIndex> nextQuestion(int term) {
         if (asked.isEmpty() && !unasked.isEmpty()) {
             asked.addAll(unasked);
             unasked.clear();
             question = post.draw();
-        } else if (asked.isEmpty() || post.millis() - askedMillis < Post.BEAT_MILLIS) {
+        } else if (asked.isEmpty() || (term == askedTerm && post.millis() - askedMillis < Post.BEAT_MILLIS)) {
             return Optional.empty();
         }
         askedMillis = post.millis();
+        askedTerm = term;
         return Optional.of(new Message.WantIndex(question));
     }
 

@@ -22,6 +22,14 @@ sealed interface Call {
         }
     }
 
+    /// The wish that the node makes itself dispensable.
+    record Retire(CompletableFuture<Void> done) implements Call {
+        @Override
+        public void refuse() {
+            done.complete(null);
+        }
+    }
+
     /// A reform that somebody has asked for.
     record Motion(Reform reform, CompletableFuture<Reform.Outcome> outcome) implements Call {
         @Override

@@ -3,6 +3,7 @@ package dev.longboat.raft;
 import dev.longboat.engine.ReplicaEntry;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -115,6 +116,15 @@ final class Followers {
         return progress != null
                 && answers(node)
                 && progress.index() >= Math.max(log.base().index(), log.last().index() - Raft.ENTRIES_MAX);
+    }
+
+    /// The voter that would take over the lead soonest; empty when none has caught up.
+    Optional<NodeId> successor() {
+        return log.lastNote().members().voters().stream()
+                .filter(this::hasCaughtUp)
+                .max(Comparator.comparing(
+                        node -> Objects.requireNonNull(known.get(node)),
+                        Comparator.comparingLong(Progress::index).thenComparingLong(Progress::heardMillis)));
     }
 
     /// The lowest index of the nodes that have answered lately.

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 /// a reform. It begins when the first entry of its term is applied, and with it all earlier ones.
 /// Confined to the store-journal thread.
 final class Leading {
-
     private final Post post;
     private final Replica replica;
     private final Log log;
@@ -41,6 +40,22 @@ final class Leading {
         return term != 0;
     }
 
+    /// Whether the store takes changes in this term.
+    boolean isOnIn(int wanted) {
+        return term == wanted && raft.leadsIn(term);
+    }
+
+    /// Hands over to the voter that is furthest, unless something else waits to be decided.
+    ///
+    /// @return whether there is a voter that could take over
+    boolean handOver() {
+        Optional<NodeId> successor = raft.followers().successor();
+        if (successor.isPresent() && motions.isEmpty()) {
+            add(new Call.Motion(new Reform.HandOver(successor.get()), new CompletableFuture<>()));
+        }
+        return successor.isPresent();
+    }
+
     void add(Call.Motion motion) {
         if (isOn()) {
             motions.addLast(motion);
@@ -49,10 +64,8 @@ final class Leading {
         }
     }
 
-    /// Ends what is done, and begins the next thing.
-    ///
-    /// @return whether another step may have something to do at once
-    boolean step() throws IOException {
+    /// Ends what is done, and notices when the lead has begun or ended.
+    void settle() {
         if (underWay != null && underWay.future().isDone()) {
             finish(!underWay.future().isCompletedExceptionally());
         }
@@ -63,6 +76,12 @@ final class Leading {
             term = raft.term();
             replica.lead(term);
         }
+    }
+
+    /// Begins the next thing, unless one is under way.
+    ///
+    /// @return whether another step may have something to do at once
+    boolean proceed() throws IOException {
         if (!isOn() || underWay != null) {
             return false;
         }

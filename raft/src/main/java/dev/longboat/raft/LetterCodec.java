@@ -1,11 +1,9 @@
 package dev.longboat.raft;
 
-import java.nio.BufferUnderflowException;
+import dev.longboat.disk.Packer;
+import dev.longboat.disk.Unpacker;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.zip.CRC32C;
@@ -19,8 +17,7 @@ import java.util.zip.CRC32C;
 /// +---------+----------+--------+--------+------+-- ... --+--------+
 /// ```
 ///
-/// The fields are those of the [Message], in their order. A list, a text and bytes follow their
-/// length, which has four bytes.
+/// The fields are those of the [Message], in their order, as a [Packer] puts them.
 final class LetterCodec {
     private static final byte VERSION = 1;
 
@@ -36,203 +33,176 @@ final class LetterCodec {
     private static final byte INDEX = 10;
     private static final byte WANT_RANGE = 11;
     private static final byte RANGE = 12;
+    private static final byte WANT_DESK = 13;
+    private static final byte DESK_OPENED = 14;
+    private static final byte ITEMS = 15;
+    private static final byte ANSWERS = 16;
 
     private LetterCodec() {}
 
     static byte[] encode(Letter letter) {
         UUID cluster = letter.cluster();
-        return new Writing()
-                .put(VERSION)
-                .put(cluster.getMostSignificantBits())
-                .put(cluster.getLeastSignificantBits())
-                .put(letter.from().number())
-                .put(letter.to().number())
-                .message(letter.message())
-                .finish();
+        Packer target = new Packer().put(VERSION);
+        target.put(cluster.getMostSignificantBits()).put(cluster.getLeastSignificantBits());
+        target.put(letter.from().number()).put(letter.to().number());
+        byte[] bytes = pack(letter.message(), target).put(0).finish();
+        int end = bytes.length - Integer.BYTES;
+        ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).putInt(end, checksum(bytes, end));
+        return bytes;
     }
 
     /// Returns the letter in some bytes, which it shares; empty when they are not a whole letter.
     static Optional<Letter> decode(byte[] bytes) {
-        ByteBuffer source = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
+        ByteBuffer whole = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
         int end = bytes.length - Integer.BYTES;
-        if (end < 1 || source.getInt(end) != checksum(source.slice(0, end)) || source.get() != VERSION) {
+        if (end < 1 || whole.getInt(end) != checksum(bytes, end) || whole.get() != VERSION) {
             return Optional.empty();
         }
         try {
-            Letter letter = new Reading(source.limit(end)).letter();
-            return source.hasRemaining() ? Optional.empty() : Optional.of(letter);
-        } catch (BufferUnderflowException | IndexOutOfBoundsException | IllegalArgumentException _) {
+            Unpacker source = new Unpacker(whole.limit(end));
+            UUID cluster = new UUID(source.u64(), source.u64());
+            Letter letter = new Letter(cluster, new NodeId(source.u64()), new NodeId(source.u64()), message(source));
+            return Optional.of(letter).filter(_ -> source.isAtEnd());
+        } catch (IllegalArgumentException _) {
             return Optional.empty();
         }
     }
 
-    private static int checksum(ByteBuffer bytes) {
+    private static int checksum(byte[] bytes, int end) {
         CRC32C crc = new CRC32C();
-        crc.update(bytes);
+        crc.update(bytes, 0, end);
         return (int) crc.getValue();
     }
 
-    /// A letter being written. Confined to one thread.
-    private static final class Writing {
-        private ByteBuffer target = ByteBuffer.allocate(128).order(ByteOrder.LITTLE_ENDIAN);
-
-        Writing message(Message message) {
-            return switch (message) {
-                case Message.Canvass(var term, var last, var isTrial, var isInvited) ->
-                    put(CANVASS).put(term).put(last).put(isTrial).put(isInvited);
-                case Message.Vote(var term, var isTrial, var isGranted) ->
-                    put(VOTE).put(term).put(isTrial).put(isGranted);
-                case Message.TakeOver(var term, var last) ->
-                    put(TAKE_OVER).put(term).put(last);
-                case Message.Append append -> put(APPEND).put(append);
-                case Message.Appended(var term, var echo, var index) ->
-                    put(APPENDED).put(term).put(echo).put(index);
-                case Message.Outdated(var term) -> put(OUTDATED).put(term);
-                case Message.WantPart wanted -> put(WANT_PART).put(wanted);
-                case Message.Part(var wanted, var bytes) ->
-                    put(PART).put(wanted).put(bytes);
-                case Message.WantIndex(var question) -> put(WANT_INDEX).put(question);
-                case Message.Index(var question, var index) ->
-                    put(INDEX).put(question).put(index);
-                case Message.WantRange wanted -> put(WANT_RANGE).put(wanted);
-                case Message.Range(var wanted, var fileCount, var name, var fileBytes, var bytes) ->
-                    put(RANGE)
-                            .put(wanted)
-                            .put(fileCount)
-                            .put(StandardCharsets.UTF_8.encode(name))
-                            .put(fileBytes)
-                            .put(bytes);
-            };
-        }
-
-        Writing put(Message.Append append) {
-            put(append.term()).put(append.echo()).put(append.previous()).put(append.isOldest());
-            put(append.committed()).put(append.entries().size());
-            append.entries()
-                    .forEach(entry -> put(entry.term()).put(entry.partCount()).put(entry.payload()));
-            return this;
-        }
-
-        Writing put(Message.WantPart wanted) {
-            return put(wanted.term()).put(wanted.index()).put(wanted.number());
-        }
-
-        Writing put(Message.WantRange wanted) {
-            return put(wanted.image()).put(wanted.file()).put(wanted.offset());
-        }
-
-        Writing put(Message.Echo echo) {
-            return put(echo.round()).put(echo.flow());
-        }
-
-        Writing put(EntryId id) {
-            return put(id.term()).put(id.index());
-        }
-
-        Writing put(boolean flag) {
-            return put((byte) (flag ? 1 : 0));
-        }
-
-        Writing put(byte number) {
-            room(1).put(number);
-            return this;
-        }
-
-        Writing put(int number) {
-            room(Integer.BYTES).putInt(number);
-            return this;
-        }
-
-        Writing put(long number) {
-            room(Long.BYTES).putLong(number);
-            return this;
-        }
-
-        Writing put(ByteBuffer bytes) {
-            put(bytes.remaining()).room(bytes.remaining()).put(bytes.duplicate());
-            return this;
-        }
-
-        private ByteBuffer room(int bytes) {
-            if (target.remaining() < bytes) {
-                target = ByteBuffer.allocate(2 * target.capacity() + bytes)
-                        .order(ByteOrder.LITTLE_ENDIAN)
-                        .put(target.flip());
-            }
-            return target;
-        }
-
-        byte[] finish() {
-            put(checksum(target.duplicate().flip()));
-            byte[] bytes = new byte[target.position()];
-            target.get(0, bytes);
-            return bytes;
-        }
+    private static Packer pack(Message message, Packer target) {
+        return switch (message) {
+            case Message.Canvass(var term, var last, var isTrial, var isInvited) ->
+                pack(last, target.put(CANVASS).put(term)).put(isTrial).put(isInvited);
+            case Message.Vote(var term, var isTrial, var isGranted) ->
+                target.put(VOTE).put(term).put(isTrial).put(isGranted);
+            case Message.TakeOver(var term, var last) ->
+                pack(last, target.put(TAKE_OVER).put(term));
+            case Message.Append append -> packAppend(append, target.put(APPEND));
+            case Message.Appended(var term, var echo, var index) ->
+                pack(echo, target.put(APPENDED).put(term)).put(index);
+            case Message.Outdated(var term) -> target.put(OUTDATED).put(term);
+            case Message.WantPart wanted -> packWanted(wanted, target.put(WANT_PART));
+            case Message.Part(var wanted, var bytes) ->
+                packWanted(wanted, target.put(PART)).put(bytes);
+            case Message.WantIndex(var question) -> target.put(WANT_INDEX).put(question);
+            case Message.Index(var question, var index) ->
+                target.put(INDEX).put(question).put(index);
+            case Message.WantRange wanted -> packWanted(wanted, target.put(WANT_RANGE));
+            case Message.Range range -> packRange(range, target.put(RANGE));
+            case Message.WantDesk(var term, var question) ->
+                target.put(WANT_DESK).put(term).put(question);
+            case Message.DeskOpened(var question, var desk) ->
+                target.put(DESK_OPENED).put(question).put(desk);
+            case Message.Items items -> packItems(items, target.put(ITEMS));
+            case Message.Answers answers -> packAnswers(answers, target.put(ANSWERS));
+        };
     }
 
-    /// A letter being read. Confined to one thread.
-    private record Reading(ByteBuffer source) {
-        Letter letter() {
-            UUID cluster = new UUID(source.getLong(), source.getLong());
-            return new Letter(cluster, new NodeId(source.getLong()), new NodeId(source.getLong()), message());
-        }
+    private static Message message(Unpacker source) {
+        byte kind = source.u8();
+        return switch (kind) {
+            case CANVASS -> new Message.Canvass(source.u32(), id(source), source.flag(), source.flag());
+            case VOTE -> new Message.Vote(source.u32(), source.flag(), source.flag());
+            case TAKE_OVER -> new Message.TakeOver(source.u32(), id(source));
+            case APPEND -> append(source);
+            case APPENDED -> new Message.Appended(source.u32(), echo(source), source.u64());
+            case OUTDATED -> new Message.Outdated(source.u32());
+            case WANT_PART -> wantPart(source);
+            case PART -> new Message.Part(wantPart(source), source.view());
+            case WANT_INDEX -> new Message.WantIndex(source.u64());
+            case INDEX -> new Message.Index(source.u64(), source.u64());
+            case WANT_RANGE -> wantRange(source);
+            case RANGE ->
+                new Message.Range(wantRange(source), source.u32(), source.text(), source.u64(), source.view());
+            case WANT_DESK -> new Message.WantDesk(source.u32(), source.u64());
+            case DESK_OPENED -> new Message.DeskOpened(source.u64(), source.u64());
+            case ITEMS -> items(source);
+            case ANSWERS -> answers(source);
+            default -> throw new IllegalArgumentException("a message of unknown kind " + kind);
+        };
+    }
 
-        private Message message() {
-            byte kind = source.get();
-            return switch (kind) {
-                case CANVASS -> new Message.Canvass(source.getInt(), id(), flag(), flag());
-                case VOTE -> new Message.Vote(source.getInt(), flag(), flag());
-                case TAKE_OVER -> new Message.TakeOver(source.getInt(), id());
-                case APPEND -> new Message.Append(source.getInt(), echo(), id(), flag(), source.getLong(), entries());
-                case APPENDED -> new Message.Appended(source.getInt(), echo(), source.getLong());
-                case OUTDATED -> new Message.Outdated(source.getInt());
-                case WANT_PART -> wantPart();
-                case PART -> new Message.Part(wantPart(), bytes());
-                case WANT_INDEX -> new Message.WantIndex(source.getLong());
-                case INDEX -> new Message.Index(source.getLong(), source.getLong());
-                case WANT_RANGE -> wantRange();
-                case RANGE -> new Message.Range(wantRange(), source.getInt(), text(), source.getLong(), bytes());
-                default -> throw new IllegalArgumentException("a message of unknown kind " + kind);
-            };
-        }
+    private static Packer packAppend(Message.Append append, Packer target) {
+        pack(append.echo(), target.put(append.term()));
+        pack(append.previous(), target).put(append.isOldest()).put(append.committed());
+        return target.put(
+                append.entries(),
+                each -> target.put(each.term()).put(each.partCount()).put(each.payload()));
+    }
 
-        private List<Message.Entry> entries() {
-            List<Message.Entry> entries = new ArrayList<>();
-            for (int left = source.getInt(); left > 0; left--) {
-                entries.add(new Message.Entry(source.getInt(), source.getInt(), bytes()));
-            }
-            return entries;
-        }
+    private static Message append(Unpacker source) {
+        return new Message.Append(
+                source.u32(),
+                echo(source),
+                id(source),
+                source.flag(),
+                source.u64(),
+                source.list(() -> new Message.Entry(source.u32(), source.u32(), source.view())));
+    }
 
-        private Message.WantPart wantPart() {
-            return new Message.WantPart(source.getInt(), source.getLong(), source.getInt());
-        }
+    private static Packer packRange(Message.Range range, Packer target) {
+        packWanted(range.wanted(), target).put(range.fileCount());
+        return target.put(range.name()).put(range.fileBytes()).put(range.bytes());
+    }
 
-        private Message.WantRange wantRange() {
-            return new Message.WantRange(source.getLong(), source.getInt(), source.getLong());
-        }
+    private static Packer packItems(Message.Items items, Packer target) {
+        target.put(items.desk()).put(items.isReminder()).put(items.awaited(), number -> target.put((long) number));
+        return target.put(items.first()).put(items.items(), target::put);
+    }
 
-        private Message.Echo echo() {
-            return new Message.Echo(source.getLong(), source.getLong());
-        }
+    private static Message items(Unpacker source) {
+        return new Message.Items(
+                source.u64(), source.flag(), source.list(source::u64), source.u64(), source.list(source::view));
+    }
 
-        private EntryId id() {
-            return new EntryId(source.getInt(), source.getLong());
-        }
+    private static Packer packAnswers(Message.Answers answers, Packer target) {
+        target.put(answers.desk()).put(answers.taken()).put(answers.hasGap()).put(answers.applied());
+        return target.put(answers.answers(), each -> target.put(each.number()).put(each.bytes()));
+    }
 
-        private boolean flag() {
-            return source.get() != 0;
-        }
+    private static Message answers(Unpacker source) {
+        return new Message.Answers(
+                source.u64(),
+                source.u64(),
+                source.flag(),
+                source.u64(),
+                source.list(() -> new Message.Answer(source.u64(), source.view())));
+    }
 
-        private String text() {
-            return StandardCharsets.UTF_8.decode(bytes()).toString();
-        }
+    private static Packer packWanted(Message.WantPart wanted, Packer target) {
+        return target.put(wanted.term()).put(wanted.index()).put(wanted.number());
+    }
 
-        private ByteBuffer bytes() {
-            int length = source.getInt();
-            ByteBuffer bytes = source.slice(source.position(), length);
-            source.position(source.position() + length);
-            return bytes;
-        }
+    private static Message.WantPart wantPart(Unpacker source) {
+        return new Message.WantPart(source.u32(), source.u64(), source.u32());
+    }
+
+    private static Packer packWanted(Message.WantRange wanted, Packer target) {
+        return target.put(wanted.image()).put(wanted.file()).put(wanted.offset());
+    }
+
+    private static Message.WantRange wantRange(Unpacker source) {
+        return new Message.WantRange(source.u64(), source.u32(), source.u64());
+    }
+
+    private static Packer pack(Message.Echo echo, Packer target) {
+        return target.put(echo.round()).put(echo.flow());
+    }
+
+    private static Message.Echo echo(Unpacker source) {
+        return new Message.Echo(source.u64(), source.u64());
+    }
+
+    private static Packer pack(EntryId id, Packer target) {
+        return target.put(id.term()).put(id.index());
+    }
+
+    private static EntryId id(Unpacker source) {
+        return new EntryId(source.u32(), source.u64());
     }
 }

@@ -5,7 +5,7 @@ import java.util.List;
 
 /// What one node tells another. Immutable, and so are its buffers.
 sealed interface Message {
-    /// A message of Raft itself. The others concern parts of entries, reads and copies.
+    /// A message of Raft itself. The others concern parts of entries, reads, copies and errands.
     sealed interface OfRaft extends Message {}
 
     /// Asks for a vote.
@@ -86,4 +86,33 @@ sealed interface Message {
 
     /// Answers a [WantRange].
     record Range(WantRange wanted, int fileCount, String name, long fileBytes, ByteBuffer bytes) implements Message {}
+
+    /// Asks the leader of a term for a desk that takes the sender's errands.
+    ///
+    /// @param question a random number
+    record WantDesk(int term, long question) implements Message {}
+
+    /// Answers a [WantDesk].
+    ///
+    /// @param desk a random number, so that no item for an earlier desk is taken for a new one
+    record DeskOpened(long question, long desk) implements Message {}
+
+    /// Brings items of errands. The items of a desk are numbered from 0.
+    ///
+    /// @param isReminder whether the sender has waited for long, and wants all answers again
+    /// @param awaited the numbers of all requests whose answers the sender lacks, in order
+    /// @param first the number of the first of these items; that of the next one if there are none
+    record Items(long desk, boolean isReminder, List<Long> awaited, long first, List<ByteBuffer> items)
+            implements Message {}
+
+    /// Answers [Items].
+    ///
+    /// @param taken how many items the desk has taken
+    /// @param hasGap whether later ones have come before the next one
+    /// @param applied the index that the leader has applied
+    record Answers(long desk, long taken, boolean hasGap, long applied, List<Answer> answers) implements Message {}
+
+    /// The answer to a request. It has no bytes if the request was not done because the lead has
+    /// ended.
+    record Answer(long number, ByteBuffer bytes) {}
 }

@@ -18,14 +18,14 @@ import java.util.concurrent.CompletableFuture;
 /// NodeId id = Node.prepare(disk, randomness);    // on each machine
 /// Cluster cluster = new Cluster(randomId, ids);  // the same for all of them
 /// try (Node node = Node.open(cluster, ports, NodeOptions.of(StoreOptions.defaults()))) {
-///     node.store().put("greeting", "hello");     // where the node leads
-///     node.store().get("greeting");              // at any node
+///     node.store().put("greeting", "hello");     // at any node
+///     node.store().get("greeting");
 /// }
 /// ```
 ///
-/// The store of every node answers reads, and each sees all that was acknowledged before it. Only
-/// that of the leader takes changes and renews leases. The others throw a
-/// [dev.longboat.api.NotLeadingException], which tells whether the change may have happened.
+/// The store of every node takes every call. A read sees all that was acknowledged before it, and
+/// changes are passed on to the leader. A call that no leader has helped within five seconds fails
+/// with a [dev.longboat.api.NotLeadingException], which tells whether a change may have happened.
 ///
 /// The futures of this class complete on the store-journal thread. What depends on them must not
 /// block.
@@ -134,6 +134,21 @@ public final class Node implements AutoCloseable {
         return outcome;
     }
 
+    /// Prepares the node for its end. It hands over if it leads, and never stands for election
+    /// again. The future completes within three seconds, when closing the node fails no call at
+    /// another one. Its own store goes on working.
+    public CompletableFuture<Void> retire() {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        call(new Call.Retire(done));
+        return done;
+    }
+
+    /// Returns a future that completes when the present store has been closed for a copy, and
+    /// [#store()] returns another one. To miss no exchange, ask for this before the store.
+    public CompletableFuture<Void> exchanged() {
+        return peer.exchanged().copy();
+    }
+
     private void call(Call call) {
         if (inbox.offer(call)) {
             runner.wake();
@@ -186,21 +201,24 @@ public final class Node implements AutoCloseable {
     /// node's, it has every entry that may have been committed with this node's help. Otherwise it
     /// is discarded, as is one from a term of which this node has not heard.
     private void exchange(Disk copy) throws IOException {
-        EntryId own = peer.last();
-        peer.close();
-        peer = openPeer(copy);
-        if (peer.last().isBefore(own) || peer.last().term() > directory.file().term()) {
-            peer.close();
+        Peer old = peer;
+        EntryId own = old.last();
+        old.close();
+        Peer next = openPeer(copy);
+        if (next.last().isBefore(own) || next.last().term() > directory.file().term()) {
+            next.close();
             directory.discardNext();
             peer = openPeer(directory.store());
         } else {
+            peer = next;
             directory.switchToNext();
         }
+        old.exchanged().complete(null);
     }
 
     /// Ends the node, and waits for this unless it is called on the store-journal thread. Changes
-    /// that wait are refused, and the outcome of those under way is unknown. So a leader should
-    /// hand over first.
+    /// that wait are refused, and the outcome of those under way is unknown. So call [#retire()]
+    /// first.
     @Override
     public void close() {
         closing = true;
@@ -225,6 +243,11 @@ public final class Node implements AutoCloseable {
         @Override
         public boolean isRunningHere() {
             return runner.isRunningHere();
+        }
+
+        @Override
+        public void runApart(Runnable work) {
+            runner.runApart(work);
         }
 
         @Override

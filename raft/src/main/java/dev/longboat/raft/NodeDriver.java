@@ -45,6 +45,11 @@ final class NodeDriver implements Runner {
     }
 
     @Override
+    public void runApart(Runnable work) {
+        Thread.ofVirtual().name("store-caller").start(work);
+    }
+
+    @Override
     public void await(CompletableFuture<?> future) {
         future.handle((_, _) -> true).join();
     }

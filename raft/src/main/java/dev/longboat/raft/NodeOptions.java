@@ -18,6 +18,11 @@ public record NodeOptions(StoreOptions store, long backlogBytes, int messageByte
         }
     }
 
+    /// How many bytes of errands, or of their answers, may be on their way between two nodes.
+    long windowBytes() {
+        return 4L * messageBytes;
+    }
+
     /// Returns options with a backlog of 512 MiB and messages of 1 MiB.
     public static NodeOptions of(StoreOptions store) {
         return new NodeOptions(store, 512L << 20, 1 << 20);

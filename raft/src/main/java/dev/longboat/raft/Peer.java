@@ -6,6 +6,7 @@ import dev.longboat.engine.Store;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /// A node for as long as it has one store. When a copy takes the place of the store, a new peer
 /// begins from its files, exactly as after a restart. Confined to the store-journal thread.
@@ -21,6 +22,10 @@ final class Peer implements Closeable {
     private final Following following;
     private final Loans loans;
     private final Barriers barriers;
+    private final Forwarding forwarding;
+    private final Desks desks;
+    private final Retirement retirement;
+    private final CompletableFuture<Void> exchanged = new CompletableFuture<>();
     private boolean isStarted;
     private boolean closed;
 
@@ -35,10 +40,18 @@ final class Peer implements Closeable {
         this.following = new Following(post, replica, log, raft, directory);
         this.loans = new Loans(post, replica, options.messageBytes());
         this.barriers = new Barriers(post);
+        this.forwarding = new Forwarding(post, replica, options.windowBytes());
+        this.desks = new Desks(post, replica, leading, options.windowBytes());
+        this.retirement = new Retirement(post, raft, leading, desks);
     }
 
     Store store() {
         return replica.store();
+    }
+
+    /// The future that the node completes when another peer has taken the place of this one.
+    CompletableFuture<Void> exchanged() {
+        return exchanged;
     }
 
     /// The last entry of the log.
@@ -64,12 +77,17 @@ final class Peer implements Closeable {
                 case Call.Mail mail -> read(mail.letter().from(), mail.letter().message());
                 case Call.Read(var passed) -> barriers.add(passed);
                 case Call.Motion motion -> leading.add(motion);
+                case Call.Retire wish -> retirement.add(wish);
             }
         }
         raft.advance();
-        boolean more = leading.step();
-        ask();
+        leading.settle();
         barriers.pass(replica);
+        desks.step();
+        forwarding.step(raft.lead());
+        retirement.step();
+        boolean more = leading.proceed(); // It waits for the disk, so all answers have left before.
+        ask();
         following.step();
         loans.step();
         log.shorten(backlogBytes, raft.followers().slowestIndex());
@@ -89,20 +107,26 @@ final class Peer implements Closeable {
             case Message.Index index -> barriers.take(index);
             case Message.WantRange wanted -> loans.send(from, wanted);
             case Message.Range range -> following.take(from, range);
+            case Message.WantDesk wanted -> desks.open(from, wanted);
+            case Message.DeskOpened opened -> forwarding.take(opened);
+            case Message.Items items -> desks.take(from, items);
+            case Message.Answers answers -> forwarding.take(answers);
         }
     }
 
     /// Asks the leader on behalf of the reads that wait.
     private void ask() throws IOException {
-        Optional<NodeId> leader = raft.leader();
-        Optional<Message.WantIndex> question = leader.flatMap(_ -> barriers.nextQuestion());
+        Optional<Lead> lead = raft.lead();
+        Optional<Message.WantIndex> question = lead.flatMap(it -> barriers.nextQuestion(it.term()));
         if (question.isEmpty()) {
             return;
         }
-        if (leader.orElseThrow().equals(post.self())) {
+        NodeId leader = lead.orElseThrow().node();
+        if (leader.equals(post.self())) {
             leading.confirm(question.get(), barriers::take);
+            barriers.pass(replica); // The only voter needs no answer.
         } else {
-            post.send(leader.orElseThrow(), question.get());
+            post.send(leader, question.get());
         }
     }
 
@@ -136,6 +160,9 @@ final class Peer implements Closeable {
                 Following _ = following) {
             leading.end();
             barriers.refuseAll();
+            desks.end();
+            forwarding.end();
+            retirement.end();
         }
     }
 }

@@ -46,6 +46,7 @@ final class Raft implements Transport {
     private final Storage storage;
     private final RaftNode node;
     private @Nullable Followers followers;
+    private boolean hasRetired;
 
     Raft(Post post, Log log, NodeDirectory directory, int messageBytes) {
         this.post = post;
@@ -80,6 +81,17 @@ final class Raft implements Transport {
         return Optional.ofNullable(node.getTerm().getLeaderEndpoint()).map(Dialect::node);
     }
 
+    /// Who leads, as soon as this node has applied the entry with which that leader has begun.
+    Optional<Lead> lead() {
+        int term = term();
+        return leader().filter(_ -> log.applied().term() == term).map(leader -> new Lead(leader, term));
+    }
+
+    /// Lets this node never stand for election again. It still votes.
+    void retire() {
+        hasRetired = true;
+    }
+
     /// Whether this node has been elected in a term, and still believes that it leads.
     boolean leadsIn(int term) {
         return term == term() && leader().equals(Optional.of(post.self()));
@@ -106,8 +118,10 @@ final class Raft implements Transport {
 
     /// Handles a message that brings no entries.
     void handle(NodeId from, Message.OfRaft message) throws IOException {
-        node.handle(Dialect.incoming(from, message));
-        run();
+        if (!(hasRetired && message instanceof Message.TakeOver)) {
+            node.handle(Dialect.incoming(from, message));
+            run();
+        }
     }
 
     void deliver(NodeId from, Delivery delivery) throws IOException {
@@ -182,7 +196,7 @@ final class Raft implements Transport {
     private void transmit(NodeId to, RaftMessage original) throws IOException {
         Message.OfRaft message = Dialect.outgoing(to, original, followers());
         if (!(message instanceof Message.Canvass)
-                || log.lastNote().members().voters().contains(post.self())) {
+                || (!hasRetired && log.lastNote().members().voters().contains(post.self()))) {
             post.send(to, message);
         }
     }

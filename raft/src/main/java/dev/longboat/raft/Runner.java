@@ -13,6 +13,9 @@ interface Runner {
     /// Whether the caller is within a step.
     boolean isRunningHere();
 
+    /// Runs work that waits for steps, outside of any step.
+    void runApart(Runnable work);
+
     /// Lets steps be made until a future is done, in whichever way.
     void await(CompletableFuture<?> future);
 }

@@ -6,7 +6,8 @@
 /// which a [Note] begins each term and says who the members are. [Raft] is MicroRaft, with its
 /// [Agenda], [Storage] and [Dialect]; no other type knows the library. [Followers] says what each
 /// node is sent. Reads wait at [Barriers]. A node that lags too far makes a [Copy] of an image from
-/// the leader's [Loans]. No server uses this room yet, and only tests have a network.
+/// the leader's [Loans]. [Forwarding] brings what callers ask for to the [Lead], over a [Line] to
+/// one of its [Desks]. A [Retirement] prepares a planned end.
 ///
 /// **Files.** `NODE`, and the data directory `store-N` that it names. They are described in
 /// `docs/formats/node.md`, with notes and letters.
@@ -24,6 +25,8 @@
 /// - RA7. A watch that goes on at another node misses nothing and repeats nothing.
 /// - RA8. A lease does not end before its time, whichever nodes have led.
 /// - RA9. While a majority of the voters reach each other, the store works. Every call is answered.
+/// - RA10. A change is made at most once, and after the earlier ones of its caller that were
+///   acknowledged, at whichever node it was asked for. A hand-over fails none.
 @NullMarked
 package dev.longboat.raft;
 

@@ -27,15 +27,19 @@ import dev.longboat.testkit.Samples;
 import dev.longboat.testkit.SimulatedCrash;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// Clients that put, delete, swap and read a few keys at any node, many of them at once. What they
-/// are told about each key must be linearizable (RA1, RA2). Confined to the test's thread.
+/// are told about each key must be linearizable (RA1, RA2), and the writes of one caller must keep
+/// their order (RA10). Confined to the test's thread.
 final class Clients {
     private static final KeyCall GET = new KeyCall.Get(Long.MAX_VALUE);
     private static final KeyAnswer NOTHING = new KeyAnswer(false, 0, Optional.empty());
@@ -47,6 +51,12 @@ final class Clients {
             Stream.of("a", "b").map(Register::new).toList();
     private int calls;
     private int unanswered;
+    private int failures;
+
+    /// A caller for each store, with the revisions that its writes have made, by their numbers.
+    private final Map<Store, Writer> writers = new WeakHashMap<>();
+
+    private record Writer(Caller caller, NavigableMap<Integer, Long> revisions) {}
 
     /// A key with its history, and the value that some client has last seen.
     private static final class Register {
@@ -67,6 +77,11 @@ final class Clients {
 
     boolean areAnswered() {
         return unanswered == 0;
+    }
+
+    /// How many calls have failed.
+    int failures() {
+        return failures;
     }
 
     /// Returns the name of a new value, which will lie in a row, in an entry or in pieces.
@@ -104,13 +119,17 @@ final class Clients {
 
     private void commit(Node node, Register register, KeyCall call, Transaction transaction, Optional<String> value) {
         var asked = register.history.ask(calls, call);
+        int number = calls;
+        Writer writer = writers.computeIfAbsent(node.store(), _ -> new Writer(new Caller(), new TreeMap<>()));
+        boolean isForwarded = node.status().role() != NodeStatus.Role.LEADING;
         await(
-                node.store().commitAsync(transaction, new Caller()),
+                node.store().commitAsync(transaction, writer.caller()),
                 commit -> {
-                    world.note("writes answered", call);
+                    world.note(isForwarded ? "writes answered at a follower" : "writes answered", call);
                     register.history.told(asked, answer(commit));
                     if (commit.changed()) {
                         register.seen = value;
+                        checkOrder(writer.revisions(), number, commit.revision());
                         ledger.changed(commit.revision(), Map.of(register.key, value));
                     }
                 },
@@ -121,6 +140,15 @@ final class Clients {
                         register.history.refused(asked);
                     }
                 });
+    }
+
+    private void checkOrder(NavigableMap<Integer, Long> revisions, int number, long revision) {
+        Map.Entry<Integer, Long> earlier = revisions.lowerEntry(number);
+        Map.Entry<Integer, Long> later = revisions.higherEntry(number);
+        world.require(
+                (earlier == null || earlier.getValue() < revision) && (later == null || revision < later.getValue()),
+                () -> "write " + number + " has revision " + revision + ", between " + earlier + " and " + later);
+        revisions.put(number, revision);
     }
 
     private static KeyAnswer answer(Commit commit) {
@@ -190,6 +218,7 @@ final class Clients {
             if (failure == null) {
                 answered.accept(answer);
             } else {
+                failures++;
                 failed.accept(failure);
             }
             unanswered--;

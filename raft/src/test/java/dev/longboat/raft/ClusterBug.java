@@ -28,8 +28,15 @@ enum ClusterBug implements Runnable {
 
     // Outcomes
     LOST_LEAD_IS_TAKEN_FOR_SUCCESS(
-            Mutation.dropped("raft.Leading", "step", "CompletableFuture.isCompletedExceptionally")),
+            Mutation.dropped("raft.Leading", "settle", "CompletableFuture.isCompletedExceptionally")),
     UNKNOWN_OUTCOME_IS_TOLD_AS_NOT_DONE(Mutation.dropped("engine.ReplicaWriter", "follow", "Optional.isPresent")),
+
+    // Errands
+    ERRAND_OF_UNKNOWN_OUTCOME_IS_SENT_AGAIN(Mutation.replaced("raft.Line", "close", "Errand.giveUp")),
+    ALL_DESKS_HAVE_ONE_NUMBER(Mutation.replaced("raft.Desks$Counter", "<init>", "Post.draw")),
+    LOST_ITEMS_ARE_NOT_SENT_AGAIN(Mutation.dropped("raft.Line", "take", "Message$Answers.hasGap")),
+    ERRANDS_ARE_RUN_IN_ANY_ORDER(Mutation.replaced("raft.Forwarding", "passOn", "Errands.takeAll")),
+    LEADER_RETIRES_WITHOUT_A_SUCCESSOR(Mutation.dropped("raft.Retirement", "isNeeded", "Leading.handOver")),
 
     // Reads
     FAILED_CONDITION_IS_TOLD_UNCONFIRMED(Mutation.replaced("raft.Leading", "begin", "Raft.confirm")),
@@ -41,7 +48,7 @@ enum ClusterBug implements Runnable {
 
     // Leases
     NEW_LEADER_KEEPS_OLD_TIMES(Mutation.dropped("engine.Replica", "lead", "Leases.attach")),
-    ANY_NODE_RENEWS(Mutation.dropped("engine.OpenStore", "renew", "Replicator.confirmLead")),
+    DEPOSED_LEADER_RENEWS(Mutation.replaced("engine.ReplicaWriter", "confirmLead", "CompletableFuture.thenRun")),
 
     // Large values and drafts
     REPEATED_PART_IS_TAKEN_AGAIN(Mutation.notLookedAt("raft.Following", "take", "Message$WantPart.equals")),

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
 
-/// Runs the [Simulation] with many seeds. It shows RA1 to RA9, and most seeds make copies (RA6).
+/// Runs the [Simulation] with many seeds. It shows RA1 to RA10, and most seeds make copies (RA6).
 /// `make sim TEST=cluster COUNT=10000` runs it at length.
 final class ClusterTest {
     @Test
@@ -24,6 +24,8 @@ final class ClusterTest {
             assertThat(tally)
                     .containsKeys(
                             "writes of unknown outcome",
+                            "writes answered at a follower",
+                            "planned stops",
                             "parts",
                             "reverts",
                             "leases renewed",

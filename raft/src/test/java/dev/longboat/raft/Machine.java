@@ -93,7 +93,6 @@ final class Machine implements Runner, Clock {
 
     /// Closes the node in good order.
     void stop() {
-
         end();
         kill();
     }
@@ -265,6 +264,11 @@ final class Machine implements Runner, Clock {
     @Override
     public boolean isRunningHere() {
         return isInStep;
+    }
+
+    @Override
+    public void runApart(Runnable work) {
+        world.after(0, work);
     }
 
     @Override

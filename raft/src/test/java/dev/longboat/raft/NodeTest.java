@@ -3,7 +3,6 @@ package dev.longboat.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.longboat.api.BackupException;
 import dev.longboat.api.Key;
 import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.StoreClosedException;
@@ -123,9 +122,8 @@ final class NodeTest {
     }
 
     @Test
-    void replica_isNeitherOpenedAlone_norCopiedAsAStore() throws IOException {
+    void replica_isNotOpenedAlone() throws IOException {
         Node node = open(cluster.founders().getFirst());
-        assertThatThrownBy(() -> node.store().image()).isInstanceOf(BackupException.class);
         node.close();
 
         for (Disk disk : List.of(disk(node.id()), new Subtree(disk(node.id()), "store-1"))) {

@@ -181,7 +181,7 @@ final class Simulation {
     }
 
     private Machine mostlyLeader() {
-        return samples.oneIn(6) ? world.anyOf(machines) : leader();
+        return samples.oneIn(3) ? world.anyOf(machines) : leader();
     }
 
     private void succeed(String awaited, Consumer<Store> calls) {
@@ -200,7 +200,11 @@ final class Simulation {
         world.runUntil("all leases have ended", () -> ledger.leases().isEmpty());
         succeed("the cluster answers a read", clients::readWaiting);
         world.runUntil("all calls are answered", () -> clients.areAnswered() && operator.isAnswered());
-        world.runUntil("all members have caught up", () -> members().allMatch(this::hasCaughtUp));
+        awaitMembers();
+        if (operator.canSpareOne() && samples.oneIn(4)) {
+            stopLeaderInOrder();
+            awaitMembers();
+        }
         members().forEach(member -> {
             member.look(ledger::checkContents);
             member.look(new Watcher(world, ledger)::follow);
@@ -208,6 +212,34 @@ final class Simulation {
         world.pass(0);
         clients.checkHistories();
         machines.forEach(Machine::shutDown);
+    }
+
+    private void awaitMembers() {
+        world.runUntil("all members have caught up", () -> members().allMatch(this::hasCaughtUp));
+    }
+
+    /// Lets the leader retire and stop, while the other members are called. No call may fail (RA10).
+    private void stopLeaderInOrder() {
+        world.pass(Post.PATIENCE_MILLIS); // Letters of the last storm may still be on their way.
+        Machine leader = leader();
+        List<Machine> others =
+                members().filter(member -> !member.equals(leader)).toList();
+        int failures = clients.failures();
+        for (int i = 0; i < 20; i++) {
+            Consumer<Node> call = samples.oneIn(4) ? clients::read : clients::write;
+            world.after(
+                    samples.below(i < 14 ? 10 * wires.delayMillisMax() : 1000),
+                    () -> world.anyOf(others).node().ifPresent(call));
+        }
+        world.pass(samples.below(5 * wires.delayMillisMax()));
+        leader.node().map(Node::retire).ifPresent(leader::await);
+        leader.stop();
+        world.pass(1000);
+        world.runUntil("all calls are answered", clients::areAnswered);
+        world.require(clients.failures() == failures, () -> "a planned stop has failed a call");
+        world.note("planned stops", leader);
+        leader.start();
+        succeed("the cluster answers a read", clients::readWaiting);
     }
 
     private Stream<Machine> members() {

@@ -1,5 +1,7 @@
 package dev.longboat.raft;
 
+import dev.longboat.engine.Errand;
+import dev.longboat.engine.Errands;
 import dev.longboat.engine.Replica;
 import dev.longboat.engine.ReplicaEntry;
 import io.microraft.QueryPolicy;
@@ -43,6 +45,22 @@ final class WrongParts {
 
     static RaftConfig.RaftConfigBuilder setCommitCountToTakeSnapshot(RaftConfig.RaftConfigBuilder config, int count) {
         return config.setCommitCountToTakeSnapshot(32);
+    }
+
+    static CompletableFuture<?> thenRun(CompletableFuture<?> barrier, Runnable check) {
+        return CompletableFuture.completedFuture(true).thenRun(check);
+    }
+
+    static void giveUp(Errand errand) {
+        errand.putBack();
+    }
+
+    static long draw(Post post) {
+        return 1;
+    }
+
+    static List<Errand> takeAll(Errands errands) {
+        return errands.takeAll().reversed();
     }
 
     static boolean isReceiver(Post post, Letter letter) {

@@ -1,0 +1,166 @@
+package dev.longboat.raft;
+
+import dev.longboat.engine.Desk;
+import dev.longboat.engine.Replica;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/// The desks at which a leader takes the errands of other nodes, one for each. A desk outlasts the
+/// lead, so that it can tell which errands were not done. Confined to the store-journal thread.
+final class Desks {
+    private final Post post;
+    private final Replica replica;
+    private final Leading leading;
+    private final long windowBytes;
+    private final Map<NodeId, Counter> counters = new TreeMap<>();
+
+    /// @param windowBytes a desk takes no items while it keeps this many bytes of answers
+    Desks(Post post, Replica replica, Leading leading, long windowBytes) {
+        this.post = post;
+        this.replica = replica;
+        this.leading = leading;
+        this.windowBytes = windowBytes;
+    }
+
+    /// Opens a desk in place of the node's last one, if this node leads in the term.
+    void open(NodeId sender, Message.WantDesk wanted) {
+        if (!leading.isOnIn(wanted.term())) {
+            return;
+        }
+        Counter counter = counters.get(sender);
+        if (counter == null || counter.wanted.question() != wanted.question()) {
+            Optional.ofNullable(counter).ifPresent(last -> last.desk.close());
+            counter = new Counter(sender, wanted);
+            counters.put(sender, counter);
+        }
+        post.send(sender, new Message.DeskOpened(wanted.question(), counter.number));
+    }
+
+    void take(NodeId sender, Message.Items items) throws IOException {
+        Counter counter = counters.get(sender);
+        if (counter != null && counter.number == items.desk()) {
+            counter.take(items);
+        }
+    }
+
+    /// Sends the answers that are new, and closes the desks that nobody uses any more.
+    void step() {
+        counters.values().forEach(Counter::answer);
+        counters.values().removeIf(counter -> {
+            boolean isLeft = counter.silentMillis() >= 2 * Post.PATIENCE_MILLIS;
+            if (isLeft) {
+                counter.desk.close();
+            }
+            return isLeft;
+        });
+    }
+
+    /// Whether no node seems to wait for an answer.
+    boolean areQuiet() {
+        return counters.values().stream()
+                .allMatch(counter -> counter.underWay == 0 && counter.silentMillis() >= Post.BEAT_MILLIS);
+    }
+
+    /// Sends the last answers, and closes all desks.
+    void end() {
+        counters.values().forEach(Counter::answer);
+        counters.values().forEach(counter -> counter.desk.close());
+    }
+
+    /// Counts the items of a desk, and keeps each answer until its node has it.
+    private final class Counter {
+        private final NodeId sender;
+        private final Message.WantDesk wanted;
+        private final long number = post.draw();
+        private final Desk desk = replica.openDesk();
+
+        /// The answers that have not been sent yet. Any thread may add one.
+        private final Queue<Message.Answer> fresh = new ConcurrentLinkedQueue<>();
+
+        private final List<Message.Answer> kept = new ArrayList<>();
+
+        /// Whether a request was not done. No later one may be done then, because it would overtake
+        /// that one.
+        private volatile boolean isOver;
+
+        private long taken;
+        private int underWay;
+        private long heardMillis = post.millis();
+
+        /// What the next letter must tell besides new answers.
+        private boolean owesReceipt;
+
+        private boolean owesAll;
+        private boolean hasGap;
+
+        Counter(NodeId sender, Message.WantDesk wanted) {
+            this.sender = sender;
+            this.wanted = wanted;
+        }
+
+        long silentMillis() {
+            return post.millis() - heardMillis;
+        }
+
+        void take(Message.Items letter) throws IOException {
+            heardMillis = post.millis();
+            kept.removeIf(answer -> answer.number() < letter.first()
+                    && Collections.binarySearch(letter.awaited(), answer.number()) < 0);
+            owesAll |= letter.isReminder();
+            hasGap |= letter.first() > taken;
+            if (letter.first() > taken
+                    || kept.stream().mapToLong(each -> each.bytes().remaining()).sum() >= windowBytes) {
+                return;
+            }
+            while (taken < letter.first() + letter.items().size()) {
+                take(taken, letter.items().get((int) (taken - letter.first())));
+                taken++;
+            }
+        }
+
+        private void take(long place, ByteBuffer item) throws IOException {
+            boolean leads = !isOver && leading.isOnIn(wanted.term());
+            if (Desk.isRequest(item)) {
+                underWay++;
+                var _ = (leads ? desk.takeRequest(item) : Desk.notDone())
+                        .thenAccept(answer -> add(new Message.Answer(place, answer)));
+            } else {
+                owesReceipt = true;
+                if (leads) {
+                    desk.takePart(item);
+                }
+            }
+        }
+
+        private void add(Message.Answer answer) {
+            if (!answer.bytes().hasRemaining()) {
+                isOver = true;
+            }
+            fresh.add(answer);
+            replica.wake();
+        }
+
+        void answer() {
+            int old = kept.size();
+            for (Message.Answer answer = fresh.poll(); answer != null; answer = fresh.poll()) {
+                kept.add(answer);
+                underWay--;
+            }
+            if (kept.size() > old || owesReceipt || owesAll || hasGap) {
+                List<Message.Answer> told = kept.subList(owesAll ? 0 : old, kept.size());
+                post.send(sender, new Message.Answers(number, taken, hasGap, replica.appliedIndex(), told));
+                owesReceipt = false;
+                owesAll = false;
+                hasGap = false;
+            }
+        }
+    }
+}

@@ -1,0 +1,106 @@
+package dev.longboat.raft;
+
+import dev.longboat.engine.Errand;
+import dev.longboat.engine.Errands;
+import dev.longboat.engine.Replica;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Brings the errands of this node's callers to the leader, in their order. If that is this node,
+/// they are run here. Otherwise they go over a [Line]. Those that an old leader has not done wait
+/// for the next one, and none goes to the next before the fate of all earlier ones is settled.
+/// Confined to the store-journal thread.
+final class Forwarding {
+    private final Post post;
+    private final Replica replica;
+    private final Errands errands;
+    private final long windowBytes;
+
+    /// The answers that wait until this node has applied what they tell of.
+    private final Deque<Answered> answered = new ArrayDeque<>();
+
+    private @Nullable Line line;
+
+    /// When a leader last took errands, or none waited.
+    private long servedMillis;
+
+    /// @param index the index that the leader had applied
+    private record Answered(Errand errand, ByteBuffer answer, long index, long cameMillis) {}
+
+    /// @param windowBytes how many bytes of errands may be on their way
+    Forwarding(Post post, Replica replica, long windowBytes) {
+        this.post = post;
+        this.replica = replica;
+        this.errands = replica.errands();
+        this.windowBytes = windowBytes;
+        this.servedMillis = post.millis();
+    }
+
+    void take(Message.DeskOpened opened) {
+        if (line != null) {
+            line.take(opened);
+        }
+    }
+
+    void take(Message.Answers answers) {
+        if (line != null) {
+            line.take(
+                    answers,
+                    (errand, answer) ->
+                            answered.addLast(new Answered(errand, answer, answers.applied(), post.millis())));
+        }
+    }
+
+    /// Gives the answers that are due, and passes on the errands that wait.
+    void step(Optional<Lead> lead) {
+        settle(post.millis() - Post.SILENCE_MILLIS);
+        if (line != null && !line.tend(lead)) {
+            line.close();
+            line = null;
+        }
+        if (errands.isEmpty() || passOn(lead)) {
+            servedMillis = post.millis();
+        } else if (post.millis() - servedMillis >= Post.SILENCE_MILLIS) {
+            errands.refuseAfter(Post.PATIENCE_MILLIS);
+        }
+        if (line != null) {
+            line.fill(errands);
+        }
+    }
+
+    /// @return whether a leader takes errands now
+    private boolean passOn(Optional<Lead> lead) {
+        if (line != null) {
+            return line.isOpen();
+        }
+        if (lead.isPresent() && lead.get().node().equals(post.self())) {
+            errands.takeAll().forEach(Errand::runHere);
+            return true;
+        }
+        line = lead.map(it -> new Line(post, it, windowBytes)).orElse(null);
+        return false;
+    }
+
+    /// Gives the answers whose index is applied. One that has waited for long is given anyway,
+    /// because it is true wherever this node is.
+    private void settle(long overdueMillis) {
+        while (!answered.isEmpty()
+                && (answered.getFirst().index() <= replica.appliedIndex()
+                        || answered.getFirst().cameMillis() <= overdueMillis)) {
+            Answered first = answered.removeFirst();
+            first.errand().settle(first.answer());
+        }
+    }
+
+    /// Ends all errands that have left the store's queue.
+    void end() {
+        settle(Long.MAX_VALUE);
+        if (line != null) {
+            line.close();
+            line = null;
+        }
+    }
+}

@@ -1,0 +1,192 @@
+package dev.longboat.raft;
+
+import dev.longboat.engine.Desk;
+import dev.longboat.engine.Errand;
+import dev.longboat.engine.Errands;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/// The way from this node to a desk of one leader. Items are numbered, and sent again if some were
+/// lost. The desk takes each of them once and in order, so an errand is never done twice. Confined
+/// to the store-journal thread.
+final class Line {
+    /// The most requests that may lack their answers.
+    private static final int AWAITED_MAX = 4096;
+
+    private final Post post;
+    private final Lead lead;
+    private final long windowBytes;
+    private final long question;
+
+    /// The items that the desk may not have taken yet. The last one has the number `next - 1`.
+    private final Deque<ByteBuffer> untaken = new ArrayDeque<>();
+
+    /// The errands whose requests have been sent, by the numbers of those.
+    private final SequencedMap<Long, Sent> awaited = new LinkedHashMap<>();
+
+    /// The number of the desk; 0 until the leader has told it.
+    private long desk;
+
+    private long next;
+    private long untakenBytes;
+    private long awaitedBytes;
+
+    /// The errand of which some items have been sent, and how many.
+    private @Nullable Errand begun;
+
+    private int begunItems;
+
+    /// Whether the lead has ended, so that only answers are awaited.
+    private boolean isOver;
+
+    private long heardMillis;
+    private long remindedMillis;
+    private long repeatedMillis;
+
+    /// The items below this number had been sent at the last look at the time.
+    private long overdueBelow;
+
+    private record Sent(Errand errand, int bytes) {}
+
+    /// Asks for a desk.
+    Line(Post post, Lead lead, long windowBytes) {
+        this.post = post;
+        this.lead = lead;
+        this.windowBytes = windowBytes;
+        this.question = post.draw();
+        this.heardMillis = post.millis();
+        this.remindedMillis = heardMillis;
+        this.repeatedMillis = heardMillis - Post.BEAT_MILLIS;
+        post.send(lead.node(), new Message.WantDesk(lead.term(), question));
+    }
+
+    /// Whether errands may be sent. None is sent to a desk that has gone silent, because its outcome
+    /// would most likely become unknown.
+    boolean isOpen() {
+        return desk != 0 && !isOver && silentMillis() < 2 * Post.BEAT_MILLIS;
+    }
+
+    private long silentMillis() {
+        return post.millis() - heardMillis;
+    }
+
+    void take(Message.DeskOpened opened) {
+        if (opened.question() == question && desk == 0) {
+            desk = opened.desk();
+            heardMillis = post.millis();
+        }
+    }
+
+    /// @param answered is given each errand that has been answered, with its answer
+    void take(Message.Answers answers, BiConsumer<Errand, ByteBuffer> answered) {
+        if (answers.desk() != desk) {
+            return;
+        }
+        heardMillis = post.millis();
+        while (next - untaken.size() < answers.taken()) {
+            untakenBytes -= untaken.removeFirst().remaining();
+        }
+        for (Message.Answer answer : answers.answers()) {
+            Sent sent = awaited.remove(answer.number());
+            if (sent != null) {
+                awaitedBytes -= sent.bytes();
+                if (answer.bytes().hasRemaining()) {
+                    answered.accept(sent.errand(), answer.bytes());
+                } else {
+                    isOver = true;
+                    sent.errand().putBack();
+                }
+            }
+        }
+        if (answers.hasGap() && post.millis() - repeatedMillis >= Post.BEAT_MILLIS) {
+            repeatedMillis = post.millis();
+            send(false, List.copyOf(untaken));
+        }
+    }
+
+    /// Reminds the leader of what is overdue.
+    ///
+    /// @param now who leads now
+    /// @return whether the line is still needed, and there is hope for it
+    boolean tend(Optional<Lead> now) {
+        isOver |= !now.equals(Optional.of(lead));
+        if (post.millis() - remindedMillis >= Post.BEAT_MILLIS) {
+            remindedMillis = post.millis();
+            if (desk == 0) {
+                post.send(lead.node(), new Message.WantDesk(lead.term(), question));
+            } else if (oldest() < overdueBelow) {
+                send(true, List.of());
+            }
+            overdueBelow = next;
+        }
+        if (isOver) {
+            return !awaited.isEmpty() && silentMillis() < Post.SILENCE_MILLIS;
+        }
+        boolean isIdle = desk != 0 && oldest() == next && begun == null;
+        return silentMillis() < (isIdle ? Post.BEAT_MILLIS : Post.PATIENCE_MILLIS);
+    }
+
+    /// The number of the first item that lacks its receipt or its answer.
+    private long oldest() {
+        return Math.min(
+                next - untaken.size(),
+                awaited.isEmpty() ? next : awaited.firstEntry().getKey());
+    }
+
+    /// Sends as many items as there is room for.
+    void fill(Errands errands) {
+        List<ByteBuffer> items = new ArrayList<>();
+        while (isOpen() && Math.max(untakenBytes, awaitedBytes) < windowBytes && awaited.size() < AWAITED_MAX) {
+            Errand errand = begun != null ? begun : errands.take().orElse(null);
+            if (errand == null) {
+                break;
+            }
+            int place = begun != null ? begunItems : 0;
+            begun = null;
+            errand.item(place).ifPresent(item -> items.add(count(errand, place, item)));
+        }
+        if (!items.isEmpty()) {
+            send(false, items);
+        }
+    }
+
+    private ByteBuffer count(Errand errand, int place, ByteBuffer item) {
+        if (Desk.isRequest(item)) {
+            awaited.put(next, new Sent(errand, item.remaining()));
+            awaitedBytes += item.remaining();
+        } else {
+            begun = errand;
+            begunItems = place + 1;
+        }
+        untaken.addLast(item);
+        untakenBytes += item.remaining();
+        next++;
+        return item;
+    }
+
+    /// @param items the last ones that have been counted
+    private void send(boolean isReminder, List<ByteBuffer> items) {
+        post.send(
+                lead.node(),
+                new Message.Items(desk, isReminder, List.copyOf(awaited.keySet()), next - items.size(), items));
+    }
+
+    /// Gives up the errands that have no answer. One whose request has not left may wait for
+    /// another line.
+    void close() {
+        if (begun != null) {
+            begun.putBack();
+        }
+        for (Sent sent : awaited.values()) {
+            sent.errand().giveUp();
+        }
+    }
+}
