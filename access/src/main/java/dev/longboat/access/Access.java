@@ -128,6 +128,13 @@ public final class Access implements AutoCloseable {
         }
     }
 
+    /// Notes in the audit trail that the members or the leader were changed, if there are users.
+    public void noteClusterChange(Principal by, String detail) {
+        if (isOn()) {
+            trail.note(by, "cluster", detail);
+        }
+    }
+
     /// Tells a caller who they are and what they may do. Never blocks.
     public Identity identity(Principal by) {
         People people = register.known().people();
@@ -356,7 +363,10 @@ public final class Access implements AutoCloseable {
         return refusal;
     }
 
-    private void requireAdmin(Principal by, String what) {
+    /// Makes sure that a caller has the right `ADMIN` on all keys.
+    ///
+    /// @param what what they want to do, for the refusal
+    public void requireAdmin(Principal by, String what) {
         if (!by.rights().allowOnAll(Right.ADMIN)) {
             throw denied(by, what);
         }

@@ -10,6 +10,7 @@ import dev.longboat.engine.StoreOptions;
 import dev.longboat.engine.StorePorts;
 import dev.longboat.grpc.AccessDoor;
 import dev.longboat.grpc.AdminDoor;
+import dev.longboat.grpc.Alone;
 import dev.longboat.grpc.ByteBudget;
 import dev.longboat.grpc.DoorResources;
 import dev.longboat.grpc.DoorStatistics;
@@ -63,7 +64,8 @@ final class PastServer implements AutoCloseable {
                 timer,
                 new Draining(),
                 64 << 20,
-                "of the past");
+                "of the past",
+                new Alone("localhost:50051", "of the past", store::revision));
         this.server = resources
                 .prepare(
                         NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)),

@@ -48,7 +48,7 @@ final class TextOperations {
 
     /// Returns the answer to a command that failed: `ERROR REASON in words`, on one line.
     static byte[] shown(Failure failure) {
-        String unknown = "unknown".equals(failure.metadata().get("applied")) ? " (it may have been applied)" : "";
+        String unknown = failure.isPerhapsApplied() ? " (it may have been applied)" : "";
         return ("ERROR " + failure.reason() + " " + failure.message().replaceAll("\\s", " ") + unknown)
                 .getBytes(StandardCharsets.UTF_8);
     }

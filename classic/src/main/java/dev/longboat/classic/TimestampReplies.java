@@ -114,8 +114,10 @@ final class TimestampReplies {
     /// Returns whether the store could not be reached, so that the client can only wait and ask
     /// again. This is never said of a request that was refused, or of a write that is done. Nor is
     /// it said to a caller who was cut off: their writes may be done, and only the answers unread.
+    /// And it is not said of a write during which the leader was lost, because the cluster goes on
+    /// and may well have it.
     static boolean isUnreachable(Failure failure) {
-        if (failure.isApplied()) {
+        if (failure.isApplied() || (failure.reason() == ErrorReason.NO_LEADER && failure.isPerhapsApplied())) {
             return false;
         }
         return switch (failure.code()) {

@@ -8,6 +8,7 @@ import dev.longboat.disk.Randomness;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.engine.StorePorts;
+import dev.longboat.grpc.Alone;
 import dev.longboat.grpc.ByteBudget;
 import dev.longboat.grpc.DoorResources;
 import dev.longboat.grpc.DoorStatistics;
@@ -78,7 +79,8 @@ final class BasicScript implements ScriptInterpreter, AutoCloseable {
                 timer,
                 new Draining(),
                 32 << 20,
-                "test");
+                "test",
+                new Alone("localhost:50051", "test", store::revision));
         try {
             return resources
                     .prepare(

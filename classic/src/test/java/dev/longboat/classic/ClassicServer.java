@@ -5,6 +5,7 @@ import dev.longboat.disk.Randomness;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.engine.StorePorts;
+import dev.longboat.grpc.Alone;
 import dev.longboat.grpc.ByteBudget;
 import dev.longboat.grpc.DoorResources;
 import dev.longboat.grpc.DoorStatistics;
@@ -80,7 +81,8 @@ final class ClassicServer implements AutoCloseable {
                 timer,
                 new Draining(),
                 32 << 20,
-                "test");
+                "test",
+                new Alone("localhost:50051", "test", store::revision));
         text = new TextDoor(resources, idleSeconds);
         try {
             NettyServerBuilder builder = resources

@@ -6,6 +6,7 @@ import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.grpc.AccessDoor;
 import dev.longboat.grpc.AdminDoor;
+import dev.longboat.grpc.Alone;
 import dev.longboat.grpc.ByteBudget;
 import dev.longboat.grpc.DoorResources;
 import dev.longboat.grpc.DoorStatistics;
@@ -61,7 +62,8 @@ final class ServedStore {
                 timer,
                 new Draining(),
                 8 << 20,
-                "0.1.0-test");
+                "0.1.0-test",
+                new Alone("localhost:50051", "0.1.0-test", store::revision));
         this.server = resources
                 .prepare(
                         NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)),

@@ -6,6 +6,7 @@ import dev.longboat.access.Principal;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.grpc.Alone;
 import dev.longboat.grpc.ByteBudget;
 import dev.longboat.grpc.DoorResources;
 import dev.longboat.grpc.DoorStatistics;
@@ -49,7 +50,8 @@ final class OpenConsole implements AutoCloseable {
                 timer,
                 new Draining(),
                 1 << 20,
-                "0.1.0-test");
+                "0.1.0-test",
+                new Alone("localhost:50051", "0.1.0-test", store::revision));
         site = new ConsoleSite(resources, new GuardedStore(store, Principal.EVERYBODY), SETTINGS, measurements::add);
     }
 

@@ -299,8 +299,13 @@ public final class BatchedMethod<Q> implements ServerCallHandler<Received<Q>, Re
             }
         }
 
+        /// Ends the call with the failure of a batch, even if it has another reason to end: only
+        /// this one says whether the batch may have been applied.
         private void batchFailed(Failure why) {
-            fail(why);
+            synchronized (this) {
+                failure = null;
+                failWith(why);
+            }
             batchDone();
         }
 

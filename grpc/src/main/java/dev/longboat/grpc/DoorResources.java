@@ -2,6 +2,7 @@ package dev.longboat.grpc;
 
 import dev.longboat.access.Access;
 import dev.longboat.access.CertifiedUser;
+import dev.longboat.proto.v1.NodeState;
 import io.grpc.Attributes;
 import io.grpc.Codec;
 import io.grpc.DecompressorRegistry;
@@ -20,6 +21,7 @@ import java.util.function.Function;
 /// @param draining tells long calls that the server is stopping
 /// @param memoryBytes the most bytes that the store may hold in caches and memtables
 /// @param serverVersion such as "0.1.0"
+/// @param membership the place of the server in its cluster; [Alone] for a single server
 public record DoorResources(
         Access access,
         DoorStatistics statistics,
@@ -28,11 +30,17 @@ public record DoorResources(
         ScheduledExecutorService timer,
         Draining draining,
         long memoryBytes,
-        String serverVersion) {
+        String serverVersion,
+        Membership membership) {
     /// The user that the certificate of a client names, in the attributes of its connection. The
     /// program that assembles the server sets it when it has verified one.
     public static final Attributes.Key<CertifiedUser> CERTIFIED_USER =
             Attributes.Key.create("dev.longboat.certified-user");
+
+    /// Tells how this node is. Never blocks.
+    public NodeState node() {
+        return membership.here();
+    }
 
     /// How much all gRPC doors have read and written in each of the last seconds.
     public Pulse pulse() {

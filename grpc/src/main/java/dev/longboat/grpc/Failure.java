@@ -79,6 +79,11 @@ public record Failure(ErrorReason reason, String message, Map<String, String> me
         return "yes".equals(metadata.get("applied"));
     }
 
+    /// Returns whether it is unknown if the write is done.
+    public boolean isPerhapsApplied() {
+        return "unknown".equals(metadata.get("applied"));
+    }
+
     private Failure with(String name, String value) {
         Map<String, String> all = new LinkedHashMap<>(metadata);
         all.put(name, value);
@@ -109,8 +114,7 @@ public record Failure(ErrorReason reason, String message, Map<String, String> me
             case REVISION_FUTURE, REVISION_TRIMMED, REVISION_LOST, VERSION_FORGOTTEN -> Status.Code.OUT_OF_RANGE;
             case LEASE_NOT_FOUND, ACCESS_NOT_FOUND -> Status.Code.NOT_FOUND;
             case LEASE_EXISTS -> Status.Code.ALREADY_EXISTS;
-            case KEY_NOT_TEXT, VALUE_NOT_TEXT, COMPRESSION_MISSING, CLUSTER_REFUSED ->
-                Status.Code.FAILED_PRECONDITION;
+            case KEY_NOT_TEXT, VALUE_NOT_TEXT, COMPRESSION_MISSING, CLUSTER_REFUSED -> Status.Code.FAILED_PRECONDITION;
             case CONFLICT, UPLOAD_CLOSED -> Status.Code.ABORTED;
             case OVERLOADED, ANSWER_TOO_LARGE, DISK_FULL, QUOTA_REACHED, TOO_MANY_FILES, TOO_MANY_LEASES ->
                 Status.Code.RESOURCE_EXHAUSTED;

@@ -56,11 +56,11 @@ public final class Failures {
     }
 
     /// Returns the failure of a write, which also says whether the write may have been applied.
-    /// This is uncertain only if the store failed during the write, the server has an error, or a
-    /// previous value cannot be answered (G4).
+    /// This is uncertain only if the store failed or the leader was lost during the write, the
+    /// server has an error, or a previous value cannot be answered (G4).
     public static Failure ofWrite(Throwable thrown) {
         Failure failure = ofRead(thrown);
-        if (failure.isApplied()) {
+        if (failure.isApplied() || failure.isPerhapsApplied()) {
             return failure;
         }
         return switch (failure.reason()) {
@@ -82,8 +82,11 @@ public final class Failures {
             case StoreClosedException _ ->
                 Failure.of(ErrorReason.SERVER_STOPPING, "the server is stopping: " + message);
             case StoreFailedException _ -> logged(Failure.of(ErrorReason.STORE_FAILED, message), failed);
-            case StoreFormatException _, StoreLockedException _, BackupException _, NotLeadingException _ ->
-                incident(failed);
+            case NotLeadingException lost -> {
+                Failure failure = Failure.of(ErrorReason.NO_LEADER, message);
+                yield lost.perhapsDone() ? failure.perhapsApplied() : failure;
+            }
+            case StoreFormatException _, StoreLockedException _, BackupException _ -> incident(failed);
         };
     }
 

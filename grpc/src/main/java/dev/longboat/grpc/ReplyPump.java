@@ -181,7 +181,7 @@ final class ReplyPump {
         Failure silent = cut;
         if (silent != null) {
             close(from);
-            whenFailed.accept(silent);
+            whenFailed.accept(from.reportsDoneWork() ? silent.perhapsApplied() : silent);
             return false;
         }
         try {

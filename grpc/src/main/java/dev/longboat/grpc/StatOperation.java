@@ -65,6 +65,7 @@ final class StatOperation {
                 .setRetention(retention(settings.retention()))
                 .setLeasesMax(settings.leasesMax())
                 .setCompression(settings.compression().orElse("none"))
+                .setNode(resources.node())
                 .build();
     }
 

@@ -3,6 +3,9 @@ package dev.longboat.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.api.InvalidRequestException;
+import dev.longboat.api.NotLeadingException;
+import dev.longboat.proto.v1.ErrorReason;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -13,5 +16,17 @@ final class FailuresTest {
         Failure failure = Failures.ofRead(new InvalidRequestException(reason, "no"));
 
         assertThat(failure.reason()).hasToString(reason.name());
+    }
+
+    /// G4. A door that writes in several steps translates a failure more than once.
+    @Test
+    void lostLeader_saysWhetherTheWriteMayBeDone_howeverOftenItIsTranslated() {
+        Failure unknown = Failures.ofWrite(NotLeadingException.meanwhile());
+
+        assertThat(Failures.ofWrite(NotLeadingException.before()).metadata()).containsEntry("applied", "no");
+        assertThat(unknown.reason()).isEqualTo(ErrorReason.NO_LEADER);
+        assertThat(unknown.metadata()).containsEntry("applied", "unknown");
+        assertThat(Failures.ofWrite(new RefusedException(unknown))).isEqualTo(unknown);
+        assertThat(Failures.ofRead(NotLeadingException.meanwhile())).isEqualTo(unknown);
     }
 }

@@ -64,7 +64,8 @@ final class OpenDoor implements AutoCloseable {
                 timer,
                 new Draining(),
                 32 << 20,
-                "0.1.0-test");
+                "0.1.0-test",
+                new Alone("localhost:50051", "0.1.0-test", store::revision));
         try {
             server = resources
                     .prepare(
@@ -74,6 +75,7 @@ final class OpenDoor implements AutoCloseable {
                     .maxInboundMessageSize(Limits.INBOUND_BYTES_MAX)
                     .addService(new LongboatDoor(resources))
                     .addService(new AccessDoor(resources))
+                    .addService(new ClusterDoor(resources))
                     .build()
                     .start();
         } catch (IOException e) {

@@ -48,7 +48,8 @@ final class SlowCallsTest {
             door.timer,
             door.resources.draining(),
             32 << 20,
-            "0.1.0-test");
+            "0.1.0-test",
+            door.resources.membership());
     private final ThreadPoolExecutor readers = (ThreadPoolExecutor) door.readers;
     private final Server server;
     private final ManagedChannel channel;

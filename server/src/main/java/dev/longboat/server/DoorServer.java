@@ -7,6 +7,7 @@ import dev.longboat.classic.CounterDoor;
 import dev.longboat.classic.TimestampDoor;
 import dev.longboat.grpc.AccessDoor;
 import dev.longboat.grpc.AdminDoor;
+import dev.longboat.grpc.ClusterDoor;
 import dev.longboat.grpc.DoorResources;
 import dev.longboat.grpc.ForeignCalls;
 import dev.longboat.grpc.Limits;
@@ -134,6 +135,7 @@ final class DoorServer {
                     .addService(new LongboatDoor(resources))
                     .addService(new AdminDoor(resources))
                     .addService(new AccessDoor(resources))
+                    .addService(new ClusterDoor(resources))
                     .addService(new BasicDoor(resources, config.largeAnswerBytesMax(), ZoneId.systemDefault()))
                     .addService(new CounterDoor(resources))
                     .addService(foreign(health.getHealthService(), resources, GuardedStore::requireAnyRight))

@@ -3,6 +3,7 @@ package dev.longboat.server;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.grpc.Alone;
 import dev.longboat.grpc.ByteBudget;
 import dev.longboat.grpc.DoorResources;
 import dev.longboat.grpc.DoorStatistics;
@@ -92,7 +93,8 @@ final class RunningServer implements AutoCloseable {
                 threads.timer(),
                 draining,
                 config.memoryBytes(),
-                version);
+                version,
+                new Alone(listening.names().getFirst(), version, store::revision));
         watchPatience(config, resources);
         Optional<TextServer> text = Optional.empty();
         Optional<DoorServer> doors = Optional.empty();

@@ -19,6 +19,7 @@ import dev.longboat.client.Transaction;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.grpc.Alone;
 import dev.longboat.grpc.ByteBudget;
 import dev.longboat.grpc.DoorResources;
 import dev.longboat.grpc.DoorStatistics;
@@ -115,7 +116,8 @@ final class DoorServerTest {
                 threads.timer(),
                 new Draining(),
                 MIB,
-                "test");
+                "test",
+                new Alone("localhost:50051", "test", store::revision));
         server = DoorServer.prepare(config, listening).start(config, resources, List.of(), Optional.empty());
         listening.free().close();
     }

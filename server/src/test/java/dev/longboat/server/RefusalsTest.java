@@ -11,12 +11,14 @@ import dev.longboat.api.Key;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.grpc.Alone;
 import dev.longboat.grpc.ByteBudget;
 import dev.longboat.grpc.DoorResources;
 import dev.longboat.grpc.DoorStatistics;
 import dev.longboat.grpc.Draining;
 import dev.longboat.grpc.ReaderPool;
 import dev.longboat.proto.v1.AccessGrpc;
+import dev.longboat.proto.v1.ClusterGrpc;
 import dev.longboat.proto.v1.CreateTokenRequest;
 import dev.longboat.proto.v1.ListTokensRequest;
 import dev.longboat.proto.v1.PutUserRequest;
@@ -57,6 +59,7 @@ final class RefusalsTest {
     /// The methods that are for callers who have no rights.
     private static final Set<String> FOR_ANYBODY = Set.of(
             AccessGrpc.getLoginMethod().getFullMethodName(),
+            ClusterGrpc.getDescribeMethod().getFullMethodName(),
             AccessGrpc.getWhoAmIMethod().getFullMethodName());
 
     /// Requests that ask for something of somebody else, where an empty request would ask for
@@ -96,7 +99,8 @@ final class RefusalsTest {
                 threads.timer(),
                 new Draining(),
                 MIB,
-                "test");
+                "test",
+                new Alone("localhost:50051", "test", store::revision));
         server = DoorServer.prepare(config, listening).start(config, resources, List.of(), Optional.empty());
         channel = NettyChannelBuilder.forAddress("127.0.0.1", listening.port())
                 .usePlaintext()
@@ -144,6 +148,7 @@ final class RefusalsTest {
                         "longboat.v1.Longboat",
                         "longboat.v1.Admin",
                         "longboat.v1.Access",
+                        "longboat.v1.Cluster",
                         "keyvalue.KeyValue",
                         "kvs.KVS",
                         "project.KeyValueStore",

@@ -8,6 +8,7 @@ import dev.longboat.access.Principal;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.grpc.Alone;
 import dev.longboat.grpc.ByteBudget;
 import dev.longboat.grpc.DoorResources;
 import dev.longboat.grpc.DoorStatistics;
@@ -84,7 +85,15 @@ final class OpenWeb implements AutoCloseable {
         store = Store.open(directory.resolve("data"), StoreOptions.tiny());
         access = Access.open(store, Clock.system());
         DoorResources resources = new DoorResources(
-                access, statistics, new ReaderPool(Runnable::run, 10), budget, timer, new Draining(), 1 << 20, "test");
+                access,
+                statistics,
+                new ReaderPool(Runnable::run, 10),
+                budget,
+                timer,
+                new Draining(),
+                1 << 20,
+                "test",
+                new Alone("localhost:50051", "test", store::revision));
         metrics = new Metrics(resources, store::statistics, () -> 12_345_678, calls);
         port = freePort();
         WebNetwork network = new WebNetwork(

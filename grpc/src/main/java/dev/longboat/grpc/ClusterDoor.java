@@ -1,0 +1,99 @@
+package dev.longboat.grpc;
+
+import com.google.protobuf.Message;
+import com.google.protobuf.Parser;
+import dev.longboat.access.GuardedStore;
+import dev.longboat.access.Principal;
+import dev.longboat.access.Right;
+import dev.longboat.proto.v1.ClusterChange;
+import dev.longboat.proto.v1.ClusterChanged;
+import dev.longboat.proto.v1.ClusterGrpc;
+import dev.longboat.proto.v1.ClusterStatusRequest;
+import dev.longboat.proto.v1.DescribeNodeRequest;
+import dev.longboat.proto.v1.ErrorReason;
+import dev.longboat.proto.v1.NodeState;
+import io.grpc.BindableService;
+import io.grpc.ServerServiceDefinition;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+
+/// Implements the service `longboat.v1.Cluster`: it checks rights, and asks the [Membership]. Its
+/// handlers never block. Safe for concurrent use.
+public final class ClusterDoor implements BindableService {
+    private final DoorResources resources;
+
+    public ClusterDoor(DoorResources resources) {
+        this.resources = resources;
+    }
+
+    @Override
+    public ServerServiceDefinition bindService() {
+        return new ServiceAssembly(ClusterGrpc.getServiceDescriptor())
+                .method(
+                        ClusterGrpc.getDescribeMethod(),
+                        received(DescribeNodeRequest.parser()),
+                        UnaryMethod.forAnybody(
+                                resources, (_, responder) -> responder.answer(Reply.of(describe(responder.store())))))
+                .method(
+                        ClusterGrpc.getStatusMethod(),
+                        received(ClusterStatusRequest.parser()),
+                        UnaryMethod.forAnybody(resources, (_, responder) -> status(responder)))
+                .method(
+                        ClusterGrpc.getChangeMethod(),
+                        received(ClusterChange.parser()),
+                        UnaryMethod.<ClusterChange>forAnybody(
+                                resources,
+                                (change, responder) -> Writing.start(
+                                        responder,
+                                        () -> change(responder.store().principal(), change),
+                                        changed -> responder.done(Reply.of(changed)))))
+                .build();
+    }
+
+    private NodeState describe(GuardedStore store) {
+        NodeState node = resources.node();
+        return store.principal().rights().allowSomewhere(Right.READ)
+                ? node
+                : NodeState.newBuilder()
+                        .setRole(node.getRole())
+                        .setReady(node.getReady())
+                        .build();
+    }
+
+    private void status(Responder responder) {
+        responder.store().requireReadingAll();
+        Reading.when(resources.membership().status(), responder, status -> responder.answer(Reply.of(status)));
+    }
+
+    /// Changes the members or the leader for an administrator. The audit trail notes what was done,
+    /// and what may have been.
+    public CompletableFuture<ClusterChanged> change(Principal by, ClusterChange change) {
+        resources.access().requireAdmin(by, "change the cluster");
+        String asked = inWords(change);
+        return resources.membership().change(change).whenComplete((changed, thrown) -> {
+            if (thrown == null) {
+                resources.access().noteClusterChange(by, asked + ": " + changed.getMessage());
+            } else if (Failures.ofWrite(thrown).isPerhapsApplied()) {
+                resources.access().noteClusterChange(by, asked + ": the outcome is unknown");
+            }
+        });
+    }
+
+    private static String inWords(ClusterChange change) {
+        String node = switch (change.getChangeCase()) {
+            case ADD -> change.getAdd();
+            case PROMOTE -> change.getPromote();
+            case REMOVE -> change.getRemove();
+            case TRANSFER -> change.getTransfer();
+            case CHANGE_NOT_SET ->
+                throw new RefusedException(Failure.of(
+                        ErrorReason.OPERATION_MISSING,
+                        "the request names no change: add, promote, remove or transfer"));
+        };
+        return (change.getChangeCase().name().toLowerCase(Locale.ROOT) + " " + node).strip();
+    }
+
+    private static <M extends Message> ReceivedMarshaller<M> received(Parser<M> parser) {
+        return new ReceivedMarshaller<>(ReceivedMarshaller.Decoder.of(parser), Limits.REQUEST_BYTES_MAX);
+    }
+}
