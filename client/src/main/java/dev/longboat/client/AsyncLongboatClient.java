@@ -32,7 +32,7 @@ public final class AsyncLongboatClient {
     /// at most 8 MiB.
     public CompletableFuture<OperationResult.Put> put(Operation.Put set) {
         return set.value().size() > calls.options().streamThresholdBytes() && !set.returnPrevious()
-                ? LargeSet.start(calls, set)
+                ? calls.start(() -> LargeSet.start(calls, set))
                 : calls.start(UnaryCall.set(set));
     }
 
@@ -58,7 +58,7 @@ public final class AsyncLongboatClient {
     public CompletableFuture<Optional<KeyValue>> get(Key key, View view) {
         return calls.start(UnaryCall.get(key, view, false))
                 .thenCompose(found -> found.filter(KeyValue::valueOmitted)
-                        .map(omitted -> LargeGet.start(calls, view, omitted.version()))
+                        .map(omitted -> calls.start(() -> LargeGet.start(calls, view, omitted.version())))
                         .orElseGet(() -> CompletableFuture.completedFuture(found)));
     }
 

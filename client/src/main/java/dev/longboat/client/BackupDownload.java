@@ -4,6 +4,7 @@ import dev.longboat.proto.v1.AdminGrpc;
 import dev.longboat.proto.v1.BackupRequest;
 import dev.longboat.proto.v1.BackupResponse;
 import dev.longboat.proto.v1.HeldFile;
+import io.grpc.Deadline;
 import io.grpc.Status.Code;
 import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
@@ -16,7 +17,7 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /// Streams a backup from the server to a sink, as fast as the sink takes it. The client never
-/// resumes a backup by itself: if it breaks off, the caller asks for a new one and names the files
+/// resumes a backup that has begun: if it breaks off, the caller asks for a new one and names the files
 /// that it already has. Confined to the caller's thread.
 final class BackupDownload {
     /// The shortest time without data after which a backup is given up. The server checks a whole
@@ -25,6 +26,7 @@ final class BackupDownload {
 
     private final CallDriver calls;
     private final BackupSink sink;
+    private boolean begun;
     private boolean ended;
 
     BackupDownload(CallDriver calls, BackupSink sink) {
@@ -39,10 +41,25 @@ final class BackupDownload {
                 .setBytes(file.bytes())
                 .setCrc32C(file.crc32c())
                 .setListed(file.listed())));
+        Deadline patience = calls.deadline();
+        for (int attempt = 1; ; attempt++) {
+            try {
+                once(request.build());
+                return;
+            } catch (LongboatException failure) {
+                if (begun || !calls.pauseBeforeRetry(failure, attempt, patience)) {
+                    throw failure;
+                }
+            }
+        }
+    }
+
+    private void once(BackupRequest request) throws IOException {
         BlockingClientCall<?, BackupResponse> call = ClientCalls.blockingV2ServerStreamingCall(
-                calls.channel(), AdminGrpc.getBackupMethod(), CallDriver.readerOptions(), request.build());
+                calls.channel(), AdminGrpc.getBackupMethod(), CallDriver.readerOptions(), request);
         try {
             for (BackupResponse part = read(call); part != null; part = read(call)) {
+                begun = true;
                 take(part);
             }
         } catch (IOException | RuntimeException e) {

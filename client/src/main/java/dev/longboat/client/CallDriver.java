@@ -1,5 +1,6 @@
 package dev.longboat.client;
 
+import dev.longboat.proto.v1.ErrorReason;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Deadline;
@@ -27,8 +28,10 @@ final class CallDriver {
     private final ManagedChannel channel;
     private final ClientOptions options;
     private final RetryPolicy retry;
+    private final boolean severalNodes;
 
-    CallDriver(ManagedChannel channel, ClientOptions options) {
+    CallDriver(ManagedChannel channel, ClientOptions options, boolean severalNodes) {
+        this.severalNodes = severalNodes;
         this.channel = channel;
         this.options = options;
         this.retry = RetryPolicy.of(options);
@@ -40,6 +43,23 @@ final class CallDriver {
 
     ClientOptions options() {
         return options;
+    }
+
+    boolean hasSeveralNodes() {
+        return severalNodes;
+    }
+
+    /// Returns whether a call is at a node of a cluster to which new calls no longer go.
+    boolean isMisplaced(ClientCall<?, ?> call) {
+        return severalNodes && call instanceof RoutedCall<?, ?> routed && routed.isMisplaced();
+    }
+
+    /// Returns whether a call may be sent again after its attempt number `attempt`, counted from 1,
+    /// has failed. A store that has failed is the end of a single server, but not of a cluster.
+    boolean mayRepeat(LongboatException failure, int attempt) {
+        return attempt < retry.attemptsMax()
+                && Failures.mayRepeat(failure)
+                && (severalNodes || !failure.reason().equals(ErrorReason.STORE_FAILED.name()));
     }
 
     /// Sends a call and waits for its answer. Sends it again while that is safe and the deadline
@@ -92,7 +112,7 @@ final class CallDriver {
     ///
     /// @return false if the call must not be sent again, or if there is no time for it
     boolean pauseBeforeRetry(LongboatException failure, int attempt, Deadline deadline) {
-        return retry.again(failure, attempt) && pause(attempt, deadline);
+        return mayRepeat(failure, attempt) && !Failures.hasWaited(failure) && pause(attempt, deadline);
     }
 
     /// Waits before a broken stream is resumed. Unlike [#pauseBeforeRetry], it does not limit the
@@ -100,7 +120,7 @@ final class CallDriver {
     ///
     /// @return false if the stream must not be resumed, or if there is no time for it
     boolean pauseBeforeResuming(LongboatException failure, int attempt, Deadline deadline) {
-        return retry.again(failure, 1) && pause(attempt, deadline);
+        return mayRepeat(failure, 1) && pause(attempt, deadline);
     }
 
     /// Returns the exception that tells the caller why a call failed.
@@ -127,7 +147,7 @@ final class CallDriver {
         }
     }
 
-    private long delayMs(int attempt) {
+    long delayMs(int attempt) {
         return retry.delayMs(attempt, ThreadLocalRandom.current().nextDouble());
     }
 
@@ -147,13 +167,17 @@ final class CallDriver {
         return future;
     }
 
-    /// Makes later calls use a new connection. Calls under way stay on the present one.
+    /// Makes later calls use a new connection. Calls under way stay on the present one. In a cluster
+    /// this does nothing, because the scout replaces a connection that has gone silent.
     void leaveConnection() {
         channel.enterIdle();
     }
 
     private <Q, R, T> void attempt(
             UnaryCall<Q, R, T> call, CompletableFuture<T> future, Deadline deadline, int attempt) {
+        if (future.isCancelled()) {
+            return;
+        }
         SentWitness witness = new SentWitness();
         ClientCall<Q, R> sending = channel.newCall(call.method(), callOptions(deadline, witness));
         cancelWith(future, sending);
@@ -168,11 +192,7 @@ final class CallDriver {
             @Override
             public void onError(Throwable thrown) {
                 LongboatException failure = failure(thrown, call.effect(), witness.sent());
-                long delayMs = delayMs(attempt);
-                if (retry.again(failure, attempt) && deadline.timeRemaining(TimeUnit.MILLISECONDS) > delayMs) {
-                    channel.resetConnectBackoff();
-                    later(delayMs, () -> attempt(call, future, deadline, attempt + 1));
-                } else {
+                if (!retryLater(failure, attempt, deadline, () -> attempt(call, future, deadline, attempt + 1))) {
                     Delivery.run(() -> future.completeExceptionally(failure));
                 }
             }
@@ -182,6 +202,44 @@ final class CallDriver {
                 Delivery.run(() -> complete(future, call, answer));
             }
         });
+    }
+
+    /// Starts a step that fails with a [LongboatException], as a call does. Starts it again while
+    /// that is safe and the deadline allows it. Cancelling the future cancels the step.
+    <T> CompletableFuture<T> start(Supplier<CompletableFuture<T>> step) {
+        CompletableFuture<T> future = new CompletableFuture<>();
+        attempt(step, future, deadline(), 1);
+        return future;
+    }
+
+    private <T> void attempt(
+            Supplier<CompletableFuture<T>> step, CompletableFuture<T> future, Deadline deadline, int attempt) {
+        if (future.isCancelled()) {
+            return;
+        }
+        CompletableFuture<T> running = step.get();
+        CompletableFuture<?> _ = future.whenComplete((_, _) -> running.cancel(false));
+        CompletableFuture<?> _ = running.whenComplete((result, thrown) -> {
+            if (thrown == null) {
+                future.complete(result);
+            } else if (!(thrown instanceof LongboatException failure
+                    && retryLater(failure, attempt, deadline, () -> attempt(step, future, deadline, attempt + 1)))) {
+                future.completeExceptionally(thrown);
+            }
+        });
+    }
+
+    /// Has the next attempt made after a delay.
+    ///
+    /// @return false if the call must not be sent again, or if there is no time for it
+    private boolean retryLater(LongboatException failure, int attempt, Deadline deadline, Runnable next) {
+        long delayMs = delayMs(attempt);
+        if (!mayRepeat(failure, attempt) || deadline.timeRemaining(TimeUnit.MILLISECONDS) <= delayMs) {
+            return false;
+        }
+        channel.resetConnectBackoff();
+        later(delayMs, next);
+        return true;
     }
 
     private static <R, T> void complete(CompletableFuture<T> future, UnaryCall<?, R, T> call, @Nullable R answer) {

@@ -1,5 +1,8 @@
 package dev.longboat.client;
 
+import java.util.ArrayList;
+import java.util.List;
+
 /// The address at which a server listens. Immutable.
 ///
 /// @param host a name, an IPv4 address, or an IPv6 address without brackets
@@ -36,6 +39,17 @@ public record Endpoint(String host, int port) {
             return new Endpoint(bare.substring(0, colon), port(bare.substring(colon), text));
         }
         return new Endpoint(bare, PORT_DEFAULT);
+    }
+
+    /// Parses endpoints that are separated by commas, such as `a:50051,b:50051,c:50051`.
+    ///
+    /// @throws IllegalArgumentException if one of them cannot be parsed
+    public static List<Endpoint> parseAll(String text) {
+        List<Endpoint> endpoints = new ArrayList<>();
+        for (String each : text.split(",", -1)) {
+            endpoints.add(parse(each));
+        }
+        return List.copyOf(endpoints);
     }
 
     private static int port(String suffix, String text) {

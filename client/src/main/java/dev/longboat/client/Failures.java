@@ -5,56 +5,23 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.rpc.ErrorInfo;
 import dev.longboat.proto.v1.ErrorReason;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.Status.Code;
 import io.grpc.protobuf.StatusProto;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Turns the status of a failed call into the exception that the caller sees. The difficult case is
-/// a failed write, see [Applied]. Immutable.
+/// a failed write, see [#outcome]. Immutable.
 final class Failures {
-    /// Whether a failed write was applied all the same. The server says so in the details of the
-    /// failure. If there are no details, a write has certainly not been applied only if none of its
-    /// bytes were sent, or if the status is one that is given before a request is looked at (K2).
-    private enum Applied {
-        YES,
-        NO,
-        UNKNOWN;
-
-        static Applied of(Code code, Map<String, String> details, boolean sent) {
-            return switch (details.getOrDefault("applied", "")) {
-                case "yes" -> YES;
-                case "no" -> NO;
-                case "unknown" -> UNKNOWN;
-                default -> sent && mayComeLate(code) ? UNKNOWN : NO;
-            };
-        }
-
-        /// Returns whether a failure with this code may have come after the write was applied. Such
-        /// a status has no details: it comes from the transport, or from a server that met an
-        /// unexpected error. The other codes are only given before a request is looked at.
-        private static boolean mayComeLate(Code code) {
-            return switch (code) {
-                case UNAVAILABLE, DEADLINE_EXCEEDED, CANCELLED, INTERNAL, UNKNOWN, DATA_LOSS, OK -> true;
-                case RESOURCE_EXHAUSTED -> true; // The transport says so of an answer that is too long.
-
-                case INVALID_ARGUMENT,
-                        OUT_OF_RANGE,
-                        NOT_FOUND,
-                        FAILED_PRECONDITION,
-                        ALREADY_EXISTS,
-                        ABORTED,
-                        PERMISSION_DENIED,
-                        UNAUTHENTICATED,
-                        UNIMPLEMENTED -> false;
-            };
-        }
-    }
-
     private static final Pattern TRANSPORT_DEADLINE = Pattern.compile("(CallOptions|ClientCall|Context) deadline");
+
+    /// The trailer in which a [RoutedCall] says at which node it has failed.
+    static final Metadata.Key<String> NODE = Metadata.Key.of("longboat-node", Metadata.ASCII_STRING_MARSHALLER);
 
     private Failures() {}
 
@@ -66,7 +33,9 @@ final class Failures {
         if (status.getCause() instanceof LongboatException known) {
             return known; // The client threw it while it read the answer.
         }
-        com.google.rpc.Status rich = StatusProto.fromStatusAndTrailers(status, Status.trailersFromThrowable(thrown));
+        Metadata trailers = Status.trailersFromThrowable(thrown);
+        String server = trailers != null && trailers.containsKey(NODE) ? trailers.get(NODE) : channel.authority();
+        com.google.rpc.Status rich = StatusProto.fromStatusAndTrailers(status, trailers);
         boolean serverSpoke = rich.getDetailsCount() > 0;
         if (!serverSpoke && channel.isShutdown()) {
             return local(Code.CANCELLED, "the client is closed", effect, sent);
@@ -75,7 +44,7 @@ final class Failures {
                 ? Optional.empty()
                 : Encryption.fault(thrown);
         if (unsafe.isPresent()) { // No call begins before the connection is safe.
-            return of(Code.UNAVAILABLE, channel.authority() + ": " + unsafe.get(), rich, effect, false, thrown);
+            return of(Code.UNAVAILABLE, server + ": " + unsafe.get(), rich, effect, false, thrown);
         }
         Code code = status.getCode();
         String message = message(code, rich, thrown);
@@ -86,7 +55,7 @@ final class Failures {
                 code = Code.FAILED_PRECONDITION; // The address is wrong, not the user or the rights.
             }
         }
-        return of(code, serverSpoke ? message : channel.authority() + ": " + message, rich, effect, sent, thrown);
+        return of(code, serverSpoke ? message : server + ": " + message, rich, effect, sent, thrown);
     }
 
     /// Returns the exception for an operation that the server refused within a session.
@@ -112,13 +81,30 @@ final class Failures {
         return new LongboatException.AnswerLost(new LongboatException.Cause(message, "", Map.of(), origin));
     }
 
+    /// Returns the exception for a call that was not sent, because no node of a cluster answers.
+    static LongboatException noNode(String troubles) {
+        return local(Code.UNAVAILABLE, "no node can be reached (" + troubles + ")", Effect.READ, false);
+    }
+
+    /// Returns the exception for a call that was not sent, because it has waited in vain for a node
+    /// of a cluster to become ready.
+    static LongboatException noLeader(String troubles) {
+        String message = "no node is ready (" + troubles + ")";
+        return new LongboatException.Unavailable(new LongboatException.Cause(
+                message, ErrorReason.NO_LEADER.name(), Map.of(), new TimeoutException(message)));
+    }
+
+    /// Returns whether a call has used up its time by waiting for a node.
+    static boolean hasWaited(LongboatException failure) {
+        return failure.getCause() instanceof TimeoutException;
+    }
+
     /// Returns whether the same call may be sent again: it changed nothing, and it may succeed next
     /// time (K1).
     static boolean mayRepeat(LongboatException failure) {
         return switch (failure) {
             case LongboatException.Unavailable unavailable ->
-                !unavailable.reason().equals(ErrorReason.STORE_FAILED.name())
-                        && Encryption.fault(unavailable.getCause()).isEmpty();
+                Encryption.fault(unavailable.getCause()).isEmpty();
             case LongboatException.ResourceExhausted exhausted ->
                 exhausted.reason().equals(ErrorReason.OVERLOADED.name());
             case LongboatException.InvalidRequest _,
@@ -138,11 +124,42 @@ final class Failures {
         String reason = info == null ? "" : info.getReason();
         Map<String, String> details = info == null ? Map.of() : info.getMetadataMap();
         var cause = new LongboatException.Cause(message, reason, details, origin);
-        Applied applied = effect == Effect.WRITE ? Applied.of(code, details, sent) : Applied.NO;
-        return switch (applied) {
-            case YES -> new LongboatException.AnswerLost(cause);
+        return switch (effect == Effect.WRITE ? outcome(code, details, sent) : Outcome.NOT_APPLIED) {
+            case APPLIED -> new LongboatException.AnswerLost(cause);
             case UNKNOWN -> new LongboatException.OutcomeUnknown(cause);
-            case NO -> withoutEffect(code, cause);
+            case NOT_APPLIED -> withoutEffect(code, cause);
+        };
+    }
+
+    /// Returns whether a failed write was applied all the same. The server says so in the details
+    /// of the failure. If there are no details, a write has certainly not been applied only if it
+    /// was not sent, or if the status is one that is given before a request is looked at (K2).
+    private static Outcome outcome(Code code, Map<String, String> details, boolean sent) {
+        return switch (details.getOrDefault("applied", "")) {
+            case "yes" -> Outcome.APPLIED;
+            case "no" -> Outcome.NOT_APPLIED;
+            case "unknown" -> Outcome.UNKNOWN;
+            default -> sent && mayComeLate(code) ? Outcome.UNKNOWN : Outcome.NOT_APPLIED;
+        };
+    }
+
+    /// Returns whether a failure with this code may have come after the write was applied. Such a
+    /// status has no details: it comes from the transport, or from a server that met an unexpected
+    /// error. The other codes are only given before a request is looked at.
+    private static boolean mayComeLate(Code code) {
+        return switch (code) {
+            case UNAVAILABLE, DEADLINE_EXCEEDED, CANCELLED, INTERNAL, UNKNOWN, DATA_LOSS, OK -> true;
+            case RESOURCE_EXHAUSTED -> true; // The transport says so of an answer that is too long.
+
+            case INVALID_ARGUMENT,
+                    OUT_OF_RANGE,
+                    NOT_FOUND,
+                    FAILED_PRECONDITION,
+                    ALREADY_EXISTS,
+                    ABORTED,
+                    PERMISSION_DENIED,
+                    UNAUTHENTICATED,
+                    UNIMPLEMENTED -> false;
         };
     }
 

@@ -1,5 +1,6 @@
 package dev.longboat.client;
 
+import io.grpc.Deadline;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.netty.NettyChannelBuilder;
@@ -13,13 +14,14 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/// A connection to one server. Its calls block; [#async] makes the same calls with futures. A call
-/// that fails throws a [LongboatException]. Safe for concurrent use: one client serves any number
-/// of threads.
+/// A connection to one server or to a cluster. Its calls block; [#async] makes the same calls with
+/// futures. A call that fails throws a [LongboatException]. Safe for concurrent use: one client
+/// serves any number of threads.
 ///
 /// ```java
 /// try (LongboatClient client = LongboatClient.connect("localhost:50051")) {
@@ -31,6 +33,10 @@ import java.util.concurrent.TimeUnit;
 /// If the server cannot be reached or is overloaded, the client sends a call again, with growing
 /// pauses and until the deadline. It does so only if that is safe: for reads, and for writes that
 /// certainly changed nothing. [ClientOptions] sets the limits.
+///
+/// With several endpoints, which must be nodes of one cluster, calls go to the leader, or else to
+/// any node that is ready. While there is none, as during an election, they wait until their
+/// deadline. Sessions, ranges, watches and kept leases go on at another node if theirs is lost.
 public final class LongboatClient implements AutoCloseable {
     /// The largest answer that the client accepts. The answers of `longboat.v1` are always smaller.
     private static final int ANSWER_BYTES_MAX = 16 * 1024 * 1024;
@@ -48,40 +54,51 @@ public final class LongboatClient implements AutoCloseable {
     /// The client's own network thread. Empty if the client shares the threads of other clients.
     private final Optional<EventLoopGroup> threads;
 
-    private LongboatClient(ManagedChannel channel, ClientOptions options, Optional<EventLoopGroup> threads) {
-        this.channel = channel;
+    private LongboatClient(List<Endpoint> endpoints, ClientOptions options, Optional<EventLoopGroup> threads) {
+        List<Endpoint> distinct = List.copyOf(new LinkedHashSet<>(endpoints));
+        if (distinct.isEmpty()) {
+            throw new IllegalArgumentException("a client needs an endpoint");
+        }
+        boolean several = distinct.size() > 1;
+        this.channel = several
+                ? Nodes.of(distinct, endpoint -> channel(endpoint, options, threads), options)
+                : channel(distinct.getFirst(), options, threads).build();
         this.threads = threads;
-        this.calls = new CallDriver(channel, options);
+        this.calls = new CallDriver(channel, options, several);
         this.async = new AsyncLongboatClient(calls);
     }
 
-    /// Returns a client of the server at `endpoint`, such as `localhost:50051`. It connects when
-    /// the first call is made.
-    public static LongboatClient connect(String endpoint) {
-        return connect(endpoint, ClientOptions.DEFAULTS);
+    /// Returns a client of one server, such as `localhost:50051`, or of the nodes of a cluster, such
+    /// as `a:50051,b:50051,c:50051`. It connects when the first call is made.
+    public static LongboatClient connect(String endpoints) {
+        return connect(endpoints, ClientOptions.DEFAULTS);
     }
 
-    /// Returns a client with these options for the server at `endpoint`, such as `localhost:50051`.
-    /// It connects when the first call is made.
-    public static LongboatClient connect(String endpoint, ClientOptions options) {
-        return new LongboatClient(channel(endpoint, options).build(), options, Optional.empty());
+    /// Returns a client with these options for one server, or for the nodes of a cluster with commas
+    /// between them. It connects when the first call is made.
+    public static LongboatClient connect(String endpoints, ClientOptions options) {
+        return connect(Endpoint.parseAll(endpoints), options);
+    }
+
+    /// Returns a client with these options for one server, or for the nodes of a cluster. It
+    /// connects when the first call is made.
+    public static LongboatClient connect(List<Endpoint> endpoints, ClientOptions options) {
+        return new LongboatClient(endpoints, options, Optional.empty());
     }
 
     /// Returns a client for a program that makes a few calls and exits. It connects when the first
     /// call is made, and has a network thread of its own, which ends when the client is closed. The
     /// threads that other clients share live on for a second, and a JVM that exits meanwhile waits
     /// 0.3 s for them.
-    public static LongboatClient connectBriefly(String endpoint, ClientOptions options) {
-        EventLoopGroup thread = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
-        ManagedChannel channel = channel(endpoint, options)
-                .eventLoopGroup(thread)
-                .channelType(NioSocketChannel.class)
-                .build();
-        return new LongboatClient(channel, options, Optional.of(thread));
+    public static LongboatClient connectBriefly(String endpoints, ClientOptions options) {
+        return new LongboatClient(
+                Endpoint.parseAll(endpoints),
+                options,
+                Optional.of(new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory())));
     }
 
-    private static NettyChannelBuilder channel(String endpoint, ClientOptions options) {
-        Endpoint where = Endpoint.parse(endpoint);
+    private static NettyChannelBuilder channel(
+            Endpoint where, ClientOptions options, Optional<EventLoopGroup> threads) {
         NettyChannelBuilder channel = NettyChannelBuilder.forAddress(where.host(), where.port())
                 .directExecutor()
                 .disableServiceConfigLookUp()
@@ -89,6 +106,9 @@ public final class LongboatClient implements AutoCloseable {
                 .maxInboundMessageSize(ANSWER_BYTES_MAX)
                 .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
                 .keepAliveTimeout(KEEP_ALIVE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        if (threads.isPresent()) {
+            channel.eventLoopGroup(threads.get()).channelType(NioSocketChannel.class);
+        }
         if (options.tls().isEncrypted()) {
             channel.sslContext(Encryption.context(options.tls()));
         } else {
@@ -120,6 +140,11 @@ public final class LongboatClient implements AutoCloseable {
     /// Returns the calls that tell what the server does and holds. They use the same connection.
     public MonitorCalls monitor() {
         return new MonitorCalls(calls);
+    }
+
+    /// Returns the calls about the nodes of a cluster. They use the same connection.
+    public ClusterCalls cluster() {
+        return new ClusterCalls(calls);
     }
 
     /// Stores a value of any length. The write is durable when the method returns.
@@ -155,7 +180,8 @@ public final class LongboatClient implements AutoCloseable {
     }
 
     /// Stores everything that `source` returns until its end. The value is streamed and never held
-    /// in memory as a whole. The client does not retry a failed upload.
+    /// in memory as a whole. Once the client has read from the source, it does not retry a failed
+    /// upload.
     ///
     /// @param bytesTotal the length of the source, or -1 if it is not known; if the source has
     ///     another length, nothing is stored
@@ -166,8 +192,8 @@ public final class LongboatClient implements AutoCloseable {
     }
 
     /// Stores everything that `source` returns until its end, under a key with a lifetime. The
-    /// value is streamed and never held in memory as a whole. The client does not retry a failed
-    /// upload.
+    /// value is streamed and never held in memory as a whole. Once the client has read from the
+    /// source, it does not retry a failed upload.
     ///
     /// @param bytesTotal the length of the source, or -1 if it is not known; if the source has
     ///     another length, nothing is stored
@@ -175,9 +201,17 @@ public final class LongboatClient implements AutoCloseable {
     /// @throws IOException if the source fails; nothing is stored then
     public KeyVersion putStream(Key key, Lifetime lifetime, InputStream source, long bytesTotal, Progress progress)
             throws IOException {
-        return new ValueUpload(calls, progress)
-                .send(key, lifetime, source, bytesTotal)
-                .written();
+        Deadline patience = calls.deadline();
+        for (int attempt = 1; ; attempt++) {
+            ValueUpload upload = new ValueUpload(calls, progress);
+            try {
+                return upload.send(key, lifetime, source, bytesTotal).written();
+            } catch (LongboatException failure) {
+                if (upload.hasRead() || !calls.pauseBeforeRetry(failure, attempt, patience)) {
+                    throw failure;
+                }
+            }
+        }
     }
 
     /// Reads the newest version of a key with its value. Returns empty if the key does not exist.

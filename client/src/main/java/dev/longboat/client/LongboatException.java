@@ -35,6 +35,14 @@ public abstract sealed class LongboatException extends RuntimeException {
         return details;
     }
 
+    /// Returns whether the call took effect although it failed.
+    public final Outcome outcome() {
+        if (this instanceof AnswerLost) {
+            return Outcome.APPLIED;
+        }
+        return this instanceof OutcomeUnknown ? Outcome.UNKNOWN : Outcome.NOT_APPLIED;
+    }
+
     /// Describes a failure before it is decided which subclass tells the caller about it.
     record Cause(String message, String reason, Map<String, String> details, Throwable origin) {}
 
@@ -48,7 +56,8 @@ public abstract sealed class LongboatException extends RuntimeException {
         }
     }
 
-    /// The server could not be reached or cannot serve requests now. Nothing was changed.
+    /// The server could not be reached or cannot serve requests now, or no node of a cluster can.
+    /// Nothing was changed.
     public static final class Unavailable extends LongboatException {
         private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package dev.longboat.client;
 
-/// Decides whether a failed call is sent again, and after which delay. The delay doubles with each
+/// Says how often a failed call is sent again, and after which delay. The delay doubles with each
 /// attempt. A random part of it, up to one half, is subtracted so that many clients do not return
 /// at the same time. Immutable.
 ///
@@ -13,12 +13,6 @@ record RetryPolicy(int attemptsMax, long delayMsFirst, long delayMsMax) {
                 options.retryAttemptsMax(),
                 options.retryDelayFirst().toMillis(),
                 options.retryDelayMax().toMillis());
-    }
-
-    /// Returns whether a call is sent again after its attempt number `attempt`, counted from 1, has
-    /// failed.
-    boolean again(LongboatException failure, int attempt) {
-        return attempt < attemptsMax && Failures.mayRepeat(failure);
     }
 
     /// Returns the delay after attempt number `attempt` has failed.

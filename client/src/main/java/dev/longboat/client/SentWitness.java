@@ -1,10 +1,11 @@
 package dev.longboat.client;
 
+import io.grpc.Attributes;
 import io.grpc.ClientStreamTracer;
 import io.grpc.Metadata;
 
-/// Records whether any byte of a call was sent to the network. If a call failed before that,
-/// certainly no server has received it. Safe for concurrent use: one flag, set once.
+/// Records whether a call was given to a connection. If a call failed before that, certainly no
+/// server has received it. Safe for concurrent use: one flag.
 final class SentWitness extends ClientStreamTracer.Factory {
     private volatile boolean sent;
 
@@ -14,9 +15,12 @@ final class SentWitness extends ClientStreamTracer.Factory {
 
     @Override
     public ClientStreamTracer newClientStreamTracer(ClientStreamTracer.StreamInfo info, Metadata headers) {
+        if (info.isTransparentRetry()) {
+            sent = false; // gRPC begins anew only if the server has certainly not taken the call.
+        }
         return new ClientStreamTracer() {
             @Override
-            public void outboundHeaders() {
+            public void streamCreated(Attributes transport, Metadata sending) {
                 sent = true;
             }
         };

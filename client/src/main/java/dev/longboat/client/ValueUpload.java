@@ -25,6 +25,7 @@ final class ValueUpload {
     private final Progress progress;
     private final SentWitness witness = new SentWitness();
     private final BlockingClientCall<SetStreamRequest, SetResponse> call;
+    private boolean hasRead;
     private boolean committing;
 
     ValueUpload(CallDriver calls, Progress progress) {
@@ -43,6 +44,7 @@ final class ValueUpload {
         boolean answered = false;
         try {
             if (write(head(key, lifetime, bytesTotal))) {
+                hasRead = true;
                 sendChunks(source, bytesTotal);
             }
             committing = true;
@@ -66,6 +68,11 @@ final class ValueUpload {
                 call.cancel("given up", null);
             }
         }
+    }
+
+    /// Returns whether the source has been touched. Until then, another upload can take over.
+    boolean hasRead() {
+        return hasRead;
     }
 
     private void sendChunks(InputStream source, long bytesTotal)

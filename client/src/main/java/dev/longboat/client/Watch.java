@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Reports every visible change of some keys once, in the order of revisions. All changes of one
 /// revision come in the same batch. The server sends ahead of the reader only as much as the
-/// flow-control window allows. If the connection breaks, the watch connects again and continues
-/// after the last revision that it received. It gives up after the time that
-/// [ClientOptions#idleDeadline] allows.
+/// flow-control window allows. If the connection breaks, the watch connects again, in a cluster to
+/// another node, and continues after the last revision that it received. It gives up after the time
+/// that [ClientOptions#idleDeadline] allows.
 ///
 /// ```java
 /// try (Watch watch = client.watch(WatchQuery.prefix("user/").from(lastSeen + 1))) {

@@ -1,20 +1,21 @@
 /// The Java client: blocking calls, the same calls with futures, streams and sessions.
 ///
-/// **Nouns.** A [LongboatClient] is a connection to one server, and an [AsyncLongboatClient] makes
-/// the same calls but returns futures. A [Key] and a [Value] are bytes. A [KeyVersion] describes
-/// one version of a key, and a [KeyValue] adds its value. A [RangeCursor] reads the pairs that a
-/// [RangeQuery] selects. A [Watch] reports what happens to keys. A [Transaction] is built from
-/// [Condition]s and [Operation]s. A [Session] keeps many operations in flight. [AccessCalls] manage
-/// users, roles and tokens, [SurveyCalls] look at many keys at once, and [MonitorCalls] tell what
-/// the server does. [TlsSettings] say which servers the client trusts. Every failed call throws a
-/// [LongboatException].
+/// **Nouns.** A [LongboatClient] is a connection to one server or to the nodes of a cluster, and an
+/// [AsyncLongboatClient] makes the same calls but returns futures. A [Key] and a [Value] are bytes.
+/// A [KeyVersion] describes one version of a key, and a [KeyValue] adds its value. A [RangeCursor]
+/// reads the pairs that a [RangeQuery] selects. A [Watch] reports what happens to keys. A
+/// [Transaction] is built from [Condition]s and [Operation]s. A [Session] keeps many operations in
+/// flight. [AccessCalls] manage users, roles and tokens, [SurveyCalls] look at many keys at once,
+/// [MonitorCalls] tell what the server does, and [ClusterCalls] look after the nodes. [TlsSettings]
+/// say which servers the client trusts. Every failed call throws a [LongboatException].
 ///
 /// **Files.** Certificates that the caller names are read once.
 ///
 /// **Threads.** A blocking call needs no threads except the caller's and those of the network.
 /// Futures are completed on a network thread, so actions that depend on them must not block it.
-/// Each kept lease has a thread of its own. Only classes named `…Driver` read a clock, pause
-/// between attempts or draw random numbers.
+/// Each kept lease has a thread of its own, and so has a client of several nodes: the scout, which
+/// asks them how they are. Only classes named `…Driver` read a clock, pause between attempts or
+/// draw random numbers.
 ///
 /// **Invariants.**
 /// - K1. A write is sent again only if it certainly changed nothing.
@@ -34,17 +35,21 @@
 /// - K10. A token goes with every call, and appears in no text that the client makes.
 /// - K11. With TLS, nothing is sent to a server whose certificate the trusted authorities have
 ///   not signed for its name. Such a failure says what to do, and no call is sent again after it.
+/// - K12. With several endpoints, a call that needs a leader goes only to a node that has not said
+///   that it is not ready. While there is none, it waits in the client and changes nothing.
+/// - K13. A session sends no write again after a later one that may have taken effect.
 ///
 /// **Map.** Each type once, by what it is there for.
 /// - Connecting: LongboatClient, AsyncLongboatClient, Endpoint, ClientOptions, TlsSettings,
 ///   Encryption, FileDriver.
+/// - Several nodes: Nodes, NodeLink, Standing, RoutedCall, ScoutDriver.
 /// - One call: UnaryCall, CallDriver, Delivery, WireEncoder, WireDecoder.
-/// - Errors and retries: LongboatException, Failures, RetryPolicy, Effect, SentWitness.
+/// - Errors and retries: LongboatException, Outcome, Failures, RetryPolicy, Effect, SentWitness.
 /// - Keys and values: Key, Value, KeyVersion, KeyValue, Escapes.
 /// - Long values: LargeGet, LargeSet, ValueDownload, ValueUpload, Progress.
 /// - Ranges: KeyRange, KeyBounds, RangeQuery, RangeCursor, RangeAssembler, RangeCount.
 /// - Transactions: Transaction, Condition, Operation, OperationResult, Commit.
-/// - Sessions: Session, SessionOptions, Admission.
+/// - Sessions: Session, SessionOptions, Admission, Pipeline.
 /// - Watches: Watch, WatchQuery, WatchBatch, WatchEvent.
 /// - Leases: LeaseCalls, Lease, LeaseStatus, LeasePage, Lifetime, KeptLease, Tenure, RenewalDriver.
 /// - The past, and forgetting it: View, HistoryCalls, HistoryQuery, HistoryPage, KeyEvent, Sweep,
@@ -56,6 +61,7 @@
 ///   CreatedToken, AuditEvent.
 /// - Operating a server: MonitorCalls, ServerStat, PulseSample, SlowCall, FileUse, ScrubReport,
 ///   BackupDownload, BackupSink.
+/// - Operating a cluster: ClusterCalls, NodeState, ClusterStatus, ClusterChanged.
 @NullMarked
 package dev.longboat.client;
 

@@ -35,6 +35,11 @@ final class DeadConnections implements AutoCloseable {
         dead = accepted.get();
     }
 
+    /// Makes all later connections dead too, as if the server's process were suspended.
+    void dieForGood() {
+        dead = Integer.MAX_VALUE;
+    }
+
     private void accept() {
         try {
             while (true) {

@@ -1,5 +1,6 @@
 package dev.longboat.client;
 
+import dev.longboat.proto.v1.ClusterGrpc;
 import io.grpc.ForwardingServerCall;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
@@ -9,8 +10,8 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.ArrayDeque;
 
-/// Applies the ordered faults to the next calls, one fault to each call. Guarded by its own
-/// monitor.
+/// Applies the ordered faults to the next calls, one fault to each call. Questions about how the
+/// node is are neither counted nor disturbed. Guarded by its own monitor.
 final class FaultInterceptor implements ServerInterceptor {
     private final ArrayDeque<Fault> ordered = new ArrayDeque<>();
     private int calls;
@@ -29,6 +30,9 @@ final class FaultInterceptor implements ServerInterceptor {
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+        if (call.getMethodDescriptor().equals(ClusterGrpc.getDescribeMethod())) {
+            return next.startCall(call, headers);
+        }
         Fault fault;
         synchronized (this) {
             calls++;

@@ -20,6 +20,13 @@ public final class Faults {
                 Code.UNAVAILABLE, ErrorReason.SERVER_STOPPING, "the server is stopping", Map.of("applied", "no"));
     }
 
+    /// Returns the error of a node that has found no leader, or has lost it during a write.
+    ///
+    /// @param applied `no` or `unknown`
+    public static StatusRuntimeException noLeader(String applied) {
+        return Refusal.of(Code.UNAVAILABLE, ErrorReason.NO_LEADER, "there is no leader", Map.of("applied", applied));
+    }
+
     public static StatusRuntimeException overloaded() {
         return Refusal.of(
                 Code.RESOURCE_EXHAUSTED,

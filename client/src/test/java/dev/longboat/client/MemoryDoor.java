@@ -58,7 +58,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -98,6 +100,9 @@ final class MemoryDoor extends LongboatGrpc.LongboatImplBase {
 
     /// While this is true, sessions collect requests and answer none of them.
     volatile boolean holdSessions;
+
+    /// The keys whose next put in a session is refused for want of a leader.
+    final Set<String> leaderless = ConcurrentHashMap.newKeySet();
 
     MemoryDoor(MemoryStore store, int chunkBytes) {
         this.store = store;
@@ -499,6 +504,9 @@ final class MemoryDoor extends LongboatGrpc.LongboatImplBase {
     private SessionResponse perform(SessionRequest request) {
         SessionResponse.Builder answer = SessionResponse.newBuilder().setId(request.getId());
         try {
+            if (leaderless.remove(request.getSet().getKey().toStringUtf8())) {
+                throw Faults.noLeader("no");
+            }
             switch (request.getOperationCase()) {
                 case SET -> answer.setSet(set(request.getSet()));
                 case GET -> answer.setGet(get(request.getGet()));

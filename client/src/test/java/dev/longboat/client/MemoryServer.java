@@ -11,25 +11,34 @@ import java.util.concurrent.TimeUnit;
 /// A server of the native interface, with a store in memory, on a free port of 127.0.0.1. Tests can
 /// order faults from it. Safe for concurrent use.
 public final class MemoryServer implements AutoCloseable {
-    private final MemoryStore store = new MemoryStore();
-    private final MemoryAccess access = new MemoryAccess();
-    private final FaultInterceptor faults = new FaultInterceptor();
+    private final MemoryStore store;
+    private final MemoryAccess access;
     private final MemoryDoor door;
+    private final MemoryNode node = new MemoryNode();
+    private final FaultInterceptor faults = new FaultInterceptor();
     private Server server;
 
-    private MemoryServer(int chunkBytes) {
-        this.door = new MemoryDoor(store, chunkBytes);
+    private MemoryServer(MemoryStore store, MemoryAccess access, MemoryDoor door) {
+        this.store = store;
+        this.access = access;
+        this.door = door;
         this.server = listen(0);
     }
 
     /// Starts a server with an empty store.
     public static MemoryServer start() {
-        return new MemoryServer(256 * 1024);
+        return start(256 * 1024);
     }
 
     /// Starts a server with an empty store, whose streams send chunks of this size.
     public static MemoryServer start(int chunkBytes) {
-        return new MemoryServer(chunkBytes);
+        MemoryStore store = new MemoryStore();
+        return new MemoryServer(store, new MemoryAccess(), new MemoryDoor(store, chunkBytes));
+    }
+
+    /// Starts another server with the same store and users, like a further node of a cluster.
+    public MemoryServer startTwin() {
+        return new MemoryServer(store, access, door);
     }
 
     private Server listen(int port) {
@@ -38,6 +47,7 @@ public final class MemoryServer implements AutoCloseable {
                     .addService(door)
                     .addService(access)
                     .addService(new MemoryMonitor())
+                    .addService(node)
                     .intercept(access)
                     .intercept(faults)
                     .maxInboundMessageSize(8 << 20)
@@ -66,6 +76,11 @@ public final class MemoryServer implements AutoCloseable {
 
     int calls() {
         return faults.calls();
+    }
+
+    /// Returns what the server says of itself and its cluster.
+    public MemoryNode node() {
+        return node;
     }
 
     MemoryDoor door() {

@@ -1,0 +1,126 @@
+package dev.longboat.client;
+
+import dev.longboat.proto.v1.ClusterChange;
+import dev.longboat.proto.v1.ClusterGrpc;
+import dev.longboat.proto.v1.ClusterStatusRequest;
+import dev.longboat.proto.v1.DescribeNodeRequest;
+
+/// The calls that tell how a cluster is, and change its members or its leader. A single server
+/// answers as a cluster of one. Safe for concurrent use.
+///
+/// A change needs the right `ADMIN` on all keys, and takes a node's name or its id. One that is
+/// impossible, or would lose the majority, fails with the reason `CLUSTER_REFUSED`.
+///
+/// ```java
+/// ClusterStatus status = client.cluster().status();
+/// if (status.failuresTolerated() > 0) {
+///     client.cluster().transfer("n2");
+/// }
+/// ```
+public final class ClusterCalls {
+    private final CallDriver calls;
+
+    ClusterCalls(CallDriver calls) {
+        this.calls = calls;
+    }
+
+    /// Returns how the node is to which the client's calls go. It needs no rights and no leader.
+    public NodeState describe() {
+        return calls.run(new UnaryCall<>(
+                ClusterGrpc.getDescribeMethod(),
+                Effect.READ,
+                DescribeNodeRequest.getDefaultInstance(),
+                ClusterCalls::node));
+    }
+
+    /// Returns how all nodes are, which takes up to a second. It needs the right to read all keys,
+    /// but no leader.
+    public ClusterStatus status() {
+        return calls.run(new UnaryCall<>(
+                ClusterGrpc.getStatusMethod(),
+                Effect.READ,
+                ClusterStatusRequest.getDefaultInstance(),
+                ClusterCalls::status));
+    }
+
+    private static ClusterStatus status(dev.longboat.proto.v1.ClusterStatus wire) {
+        return new ClusterStatus(
+                switch (wire.getHealth()) {
+                    case HEALTHY -> ClusterStatus.Health.HEALTHY;
+                    case DEGRADED -> ClusterStatus.Health.DEGRADED;
+                    case DOWN -> ClusterStatus.Health.DOWN;
+                    case HEALTH_UNSPECIFIED, UNRECOGNIZED -> throw WireDecoder.notUnderstood("the health of a cluster");
+                },
+                wire.getVerdict(),
+                wire.getFailuresTolerated(),
+                wire.getLeader(),
+                wire.getTerm(),
+                wire.getNodesList().stream().map(ClusterCalls::node).toList(),
+                wire.getAnsweredBy());
+    }
+
+    /// Invites a new node, which [ClusterChanged#joinCommand] starts. It copies the data as a
+    /// learner, and gets its vote when it has caught up.
+    public ClusterChanged add(String name) {
+        return change(ClusterChange.newBuilder().setAdd(name));
+    }
+
+    /// Invites a new node that stays a learner until it is promoted.
+    public ClusterChanged addLearner(String name) {
+        return change(ClusterChange.newBuilder().setAdd(name).setAsLearner(true));
+    }
+
+    /// Gives a learner that has caught up its vote.
+    public ClusterChanged promote(String node) {
+        return change(ClusterChange.newBuilder().setPromote(node));
+    }
+
+    /// Removes a node from the cluster.
+    public ClusterChanged remove(String node) {
+        return change(ClusterChange.newBuilder().setRemove(node));
+    }
+
+    /// Hands the lead over to a voter that the leader chooses.
+    public ClusterChanged transfer() {
+        return transfer("");
+    }
+
+    /// Hands the lead over to this voter.
+    public ClusterChanged transfer(String node) {
+        return change(ClusterChange.newBuilder().setTransfer(node));
+    }
+
+    private ClusterChanged change(ClusterChange.Builder change) {
+        return calls.run(new UnaryCall<>(
+                ClusterGrpc.getChangeMethod(),
+                Effect.WRITE,
+                change.build(),
+                wire -> new ClusterChanged(wire.getMessage(), wire.getJoinCommand(), wire.getLeader())));
+    }
+
+    static NodeState node(dev.longboat.proto.v1.NodeState wire) {
+        return new NodeState(
+                wire.getName(),
+                wire.getId(),
+                wire.getPeerAddress(),
+                wire.getClientAddress(),
+                switch (wire.getRole()) {
+                    case UNKNOWN, UNRECOGNIZED -> NodeState.Role.UNKNOWN;
+                    case ALONE -> NodeState.Role.ALONE;
+                    case LEADER -> NodeState.Role.LEADER;
+                    case FOLLOWER -> NodeState.Role.FOLLOWER;
+                    case LEARNER -> NodeState.Role.LEARNER;
+                    case OUTSIDER -> NodeState.Role.OUTSIDER;
+                },
+                wire.getVoter(),
+                wire.getReady(),
+                wire.getTrouble(),
+                wire.getTerm(),
+                wire.getLeader(),
+                wire.getAppliedIndex(),
+                wire.getRevision(),
+                wire.getLag(),
+                wire.getFreeBytes(),
+                wire.getServerVersion());
+    }
+}

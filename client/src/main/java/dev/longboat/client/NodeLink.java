@@ -1,0 +1,227 @@
+package dev.longboat.client;
+
+import dev.longboat.proto.v1.ClusterGrpc;
+import dev.longboat.proto.v1.DescribeNodeRequest;
+import dev.longboat.proto.v1.NodeState;
+import io.grpc.CallOptions;
+import io.grpc.ManagedChannel;
+import io.grpc.Status;
+import io.grpc.stub.ClientCalls;
+import io.grpc.stub.StreamObserver;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// The connection to one node of a cluster, and what the client knows of that node. It reads no
+/// clock: every method is given the time in milliseconds. Confined to the scout's thread, except
+/// for the methods that calls use, which come first.
+final class NodeLink {
+    /// How long a node may leave a question unanswered before new calls avoid it.
+    private static final long SILENCE_MS = 1000;
+
+    /// How long a connection may be silent before it is replaced, even if no other node is ready.
+    private static final long SILENCE_MS_MAX = 5000;
+
+    /// How long the other nodes may believe in a leader that has gone. What they forward to it
+    /// meanwhile has an unknown outcome, so calls do better to wait for its successor.
+    private static final long SUCCESSION_MS = 2500;
+
+    private final Endpoint endpoint;
+    private final Supplier<ManagedChannel> connect;
+    private final Runnable wakeScout;
+    private final Set<RoutedCall<?, ?>> calls = ConcurrentHashMap.newKeySet();
+
+    private volatile ManagedChannel channel;
+    private volatile Standing standing = Standing.UNKNOWN;
+
+    /// Whether a call has failed, and whether anything has arrived, since the scout last looked.
+    private volatile boolean doubted;
+
+    private volatile boolean heard;
+
+    private @Nullable Question question;
+    private @Nullable LongboatException failure;
+    private String trouble = "";
+    private long term;
+    private long askedMs;
+    private long quietSinceMs;
+    private long mayLeadUntilMs;
+    private long failedMs = -1;
+
+    NodeLink(Endpoint endpoint, Supplier<ManagedChannel> connect, Runnable wakeScout) {
+        this.endpoint = endpoint;
+        this.connect = connect;
+        this.wakeScout = wakeScout;
+        this.channel = connect.get();
+    }
+
+    ManagedChannel channel() {
+        return channel;
+    }
+
+    boolean takesCalls() {
+        return !doubted && standing.takesCalls();
+    }
+
+    void begun(RoutedCall<?, ?> call) {
+        calls.add(call);
+    }
+
+    void ended(RoutedCall<?, ?> call) {
+        calls.remove(call);
+    }
+
+    /// Records a sign of life. A busy node may be slow to say how it is, but it is not silent.
+    void heard() {
+        if (!heard) {
+            heard = true;
+        }
+    }
+
+    /// Keeps new calls away until the node has said again that it is ready.
+    void doubt() {
+        if (takesCalls()) {
+            doubted = true;
+            wakeScout.run();
+        }
+    }
+
+    Standing standing() {
+        return standing;
+    }
+
+    long term() {
+        return term;
+    }
+
+    /// Returns when a call last failed here, or -1 if none has.
+    long failedMs() {
+        return failedMs;
+    }
+
+    boolean hasCalls() {
+        return !calls.isEmpty();
+    }
+
+    /// Returns whether this node may turn out to lead, or has led so lately that the others may not
+    /// have missed it yet.
+    boolean mayLead(long nowMs) {
+        return standing == Standing.UNKNOWN || nowMs < mayLeadUntilMs;
+    }
+
+    /// Takes in what has happened since the last look.
+    void review(long nowMs) {
+        if (heard) {
+            heard = false;
+            quietSinceMs = nowMs;
+        }
+        if (question != null && question.isOver) {
+            learn(question, nowMs);
+            question = null;
+        } else if (question != null && nowMs - quietSinceMs >= SILENCE_MS) {
+            standing = Standing.SILENT;
+        }
+        if (doubted) {
+            standing = standing.takesCalls() ? Standing.UNKNOWN : standing;
+            failedMs = nowMs;
+            doubted = false;
+        }
+    }
+
+    private void learn(Question over, long nowMs) {
+        NodeState state = over.answer;
+        if (state == null) {
+            failure = Failures.of(over.thrown, Effect.READ, false, channel);
+            standing = failure instanceof LongboatException.Unavailable ? Standing.UNREACHABLE : Standing.REFUSES;
+            return;
+        }
+        boolean leads = state.getReady() && state.getRole() == NodeState.Role.LEADER;
+        failure = null;
+        trouble = state.getTrouble();
+        term = state.getTerm();
+        mayLeadUntilMs = leads ? nowMs + SUCCESSION_MS : 0;
+        standing = leads ? Standing.LEADS : state.getReady() ? Standing.SERVES : Standing.NOT_READY;
+    }
+
+    /// Asks the node how it is, unless it has been asked within `periodMs` or still owes an answer.
+    void ask(long nowMs, long periodMs) {
+        if (question != null || (standing != Standing.UNKNOWN && nowMs - askedMs < periodMs)) {
+            return;
+        }
+        askedMs = nowMs;
+        quietSinceMs = nowMs;
+        question = new Question();
+        channel.resetConnectBackoff();
+        ClientCalls.asyncUnaryCall(
+                channel.newCall(ClusterGrpc.getDescribeMethod(), CallOptions.DEFAULT),
+                DescribeNodeRequest.getDefaultInstance(),
+                question);
+    }
+
+    /// Forgets how the node is, because nobody will ask it for a while.
+    void forget() {
+        if (question == null) {
+            standing = Standing.UNKNOWN;
+        }
+    }
+
+    /// Ends the calls that wait here in vain, so that they can go on at another node. A node that
+    /// is not ready still answers its calls, but its watches would hear of no more changes.
+    ///
+    /// @param hasAlternative whether another node takes calls
+    void release(long nowMs, boolean hasAlternative) {
+        if (standing == Standing.NOT_READY && hasAlternative) {
+            calls.forEach(call -> call.endIfWatch(trouble()));
+        } else if (standing == Standing.SILENT
+                && question != null
+                && ((hasAlternative && hasCalls()) || nowMs - quietSinceMs >= SILENCE_MS_MAX)) {
+            ManagedChannel silent = channel;
+            channel = connect.get();
+            question = null;
+            silent.shutdownNow();
+        }
+    }
+
+    /// Says why the node takes no calls.
+    String trouble() {
+        return switch (standing) {
+            case UNREACHABLE, REFUSES -> String.valueOf(failure == null ? endpoint : failure.getMessage());
+            case SILENT, UNKNOWN -> endpoint + ": no answer";
+            case NOT_READY -> endpoint + ": " + (trouble.isEmpty() ? "not ready" : trouble.replaceFirst("\\.$", ""));
+            case SERVES, LEADS -> endpoint + ": its leader does not answer";
+        };
+    }
+
+    /// Returns the failure of the last question, if its cause was the encryption.
+    Optional<LongboatException> encryptionFault() {
+        return Optional.ofNullable(failure)
+                .filter(last -> Encryption.fault(last.getCause()).isPresent());
+    }
+
+    /// One call of `Describe`. The network's thread writes `isOver` last, and the scout reads it
+    /// first.
+    private final class Question implements StreamObserver<NodeState> {
+        private @Nullable NodeState answer;
+        private Throwable thrown = Status.INTERNAL.withDescription("no answer").asException();
+        private volatile boolean isOver;
+
+        @Override
+        public void onNext(NodeState state) {
+            answer = state;
+        }
+
+        @Override
+        public void onError(Throwable error) {
+            thrown = error;
+            onCompleted();
+        }
+
+        @Override
+        public void onCompleted() {
+            isOver = true;
+            wakeScout.run();
+        }
+    }
+}

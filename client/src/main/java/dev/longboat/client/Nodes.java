@@ -1,0 +1,197 @@
+package dev.longboat.client;
+
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
+import io.grpc.Deadline;
+import io.grpc.ManagedChannel;
+import io.grpc.ManagedChannelBuilder;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// The nodes of a cluster as one channel. Each call goes to the chosen node: the leader, or else any
+/// node that is ready. While there is none, calls wait here, where they certainly change nothing
+/// (K12). Safe for concurrent use; only the scout's thread runs [#step].
+///
+/// This channel never sends a call twice. That is decided above it, as for a single server.
+final class Nodes extends ManagedChannel {
+    /// How often nodes are asked how they are: while all is well, and while calls wait for one.
+    private static final long CALM_PERIOD_MS = 500;
+
+    private static final long URGENT_PERIOD_MS = 50;
+
+    private record Waiting(RoutedCall<?, ?> call, Deadline patience) {}
+
+    private final ScoutDriver scout = new ScoutDriver(this);
+    private final Queue<Waiting> waiting = new ConcurrentLinkedQueue<>();
+    private final List<NodeLink> links;
+    private final String authority;
+
+    /// How long a call waits for a node at most.
+    private final Duration patience;
+
+    private volatile @Nullable NodeLink chosen;
+    private volatile boolean closed;
+
+    private Nodes(
+            List<Endpoint> endpoints, Function<Endpoint, ManagedChannelBuilder<?>> channels, ClientOptions options) {
+        this.links = endpoints.stream()
+                .map(endpoint -> new NodeLink(endpoint, channels.apply(endpoint)::build, scout::wake))
+                .toList();
+        this.authority = endpoints.stream().map(Endpoint::toString).collect(Collectors.joining(","));
+        // The wait ends just before a stream would be given up, so that its reader learns the reason.
+        Duration still = options.idleDeadline().minus(options.idleDeadline().dividedBy(50));
+        this.patience = options.deadline().compareTo(still) < 0 ? options.deadline() : still;
+    }
+
+    /// Returns a channel to these nodes, to each of which `channels` knows the way.
+    static ManagedChannel of(
+            List<Endpoint> endpoints, Function<Endpoint, ManagedChannelBuilder<?>> channels, ClientOptions options) {
+        return new Nodes(endpoints, channels, options);
+    }
+
+    @Override
+    public <Q, R> ClientCall<Q, R> newCall(MethodDescriptor<Q, R> method, CallOptions options) {
+        return new RoutedCall<>(this, method, options);
+    }
+
+    /// Sends a call to the chosen node, or lets it wait for one.
+    void place(RoutedCall<?, ?> call) {
+        NodeLink node = chosen;
+        if (node != null && node.takesCalls()) {
+            call.sendTo(node);
+            return;
+        }
+        waiting.add(new Waiting(call, call.patience(Deadline.after(patience.toNanos(), TimeUnit.NANOSECONDS))));
+        scout.wake();
+        if (closed) {
+            failWaiting();
+        }
+    }
+
+    /// Returns whether new calls go to this node.
+    boolean prefers(NodeLink node) {
+        return node.equals(chosen) && node.takesCalls();
+    }
+
+    /// Takes in what the nodes have said, chooses one, and asks again those whose turn it is.
+    ///
+    /// @return the milliseconds after which the next step is due
+    long step(long nowMs) {
+        links.forEach(link -> link.review(nowMs));
+        NodeLink best = best();
+        boolean leads = best.standing() == Standing.LEADS;
+        boolean willDo = best.standing().takesCalls()
+                && (leads || best.equals(chosen) || links.stream().noneMatch(link -> link.mayLead(nowMs)));
+        chosen = willDo ? best : null;
+        waiting.removeIf(each -> settle(each, best, willDo));
+
+        boolean urgent = !willDo && (!waiting.isEmpty() || links.stream().anyMatch(NodeLink::hasCalls));
+        long periodMs = urgent ? URGENT_PERIOD_MS : CALM_PERIOD_MS;
+        for (NodeLink link : links) {
+            link.release(nowMs, willDo);
+            if (!leads || link.standing() == Standing.LEADS || link.hasCalls()) {
+                link.ask(nowMs, periodMs);
+            } else {
+                link.forget();
+            }
+        }
+        return periodMs;
+    }
+
+    /// Returns the node in the best standing. Of two leaders, the one with the older term has been
+    /// deposed. Among equals the chosen one stays, and otherwise the first that has not failed.
+    private NodeLink best() {
+        Comparator<NodeLink> order = Comparator.comparing(NodeLink::standing)
+                .thenComparingLong(link -> link.standing() == Standing.LEADS ? link.term() : 0)
+                .thenComparing(link -> link.equals(chosen))
+                .thenComparingLong(link -> -link.failedMs());
+        return links.stream()
+                .reduce((first, second) -> order.compare(first, second) >= 0 ? first : second)
+                .orElseThrow();
+    }
+
+    /// Sends a waiting call or ends it, and returns false if it must go on waiting.
+    private boolean settle(Waiting each, NodeLink best, boolean willDo) {
+        if (each.patience().isExpired()) {
+            each.call().fail(noNode());
+        } else if (willDo || (each.call().needsNoLeader() && best.standing().answers() && !isAnyUnknown())) {
+            each.call().sendTo(best);
+        } else if (best.standing() == Standing.UNREACHABLE) {
+            each.call().fail(noNode());
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    private boolean isAnyUnknown() {
+        return links.stream().anyMatch(link -> link.standing() == Standing.UNKNOWN);
+    }
+
+    private Status noNode() {
+        String troubles = links.stream().map(NodeLink::trouble).collect(Collectors.joining("; "));
+        boolean anyAnswers = links.stream().anyMatch(link -> link.standing().answers());
+        Optional<LongboatException> unsafe =
+                links.stream().flatMap(link -> link.encryptionFault().stream()).findFirst();
+        return Status.UNAVAILABLE.withCause(
+                anyAnswers ? Failures.noLeader(troubles) : unsafe.orElseGet(() -> Failures.noNode(troubles)));
+    }
+
+    private void failWaiting() {
+        for (Waiting each = waiting.poll(); each != null; each = waiting.poll()) {
+            each.call().fail(Status.UNAVAILABLE);
+        }
+    }
+
+    @Override
+    public String authority() {
+        return authority;
+    }
+
+    @Override
+    public ManagedChannel shutdown() {
+        return shutdownNow();
+    }
+
+    @Override
+    public ManagedChannel shutdownNow() {
+        closed = true;
+        scout.wake();
+        links.forEach(link -> link.channel().shutdownNow());
+        failWaiting();
+        return this;
+    }
+
+    @Override
+    public boolean isShutdown() {
+        return closed;
+    }
+
+    @Override
+    public boolean isTerminated() {
+        return scout.hasEnded()
+                && links.stream().allMatch(link -> link.channel().isTerminated());
+    }
+
+    @Override
+    public boolean awaitTermination(long timeout, TimeUnit unit) throws InterruptedException {
+        Deadline deadline = Deadline.after(timeout, unit);
+        boolean ended = scout.awaitEnd(timeout, unit);
+        for (NodeLink link : links) {
+            ended = ended
+                    && link.channel()
+                            .awaitTermination(deadline.timeRemaining(TimeUnit.NANOSECONDS), TimeUnit.NANOSECONDS);
+        }
+        return ended;
+    }
+}
