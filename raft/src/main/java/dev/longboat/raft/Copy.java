@@ -21,6 +21,7 @@ final class Copy implements Closeable {
     private @Nullable DiskFile file;
     private long askedMillis;
     private long heardMillis;
+    private long bytes;
     private boolean isWhole;
 
     private Copy(Post post, NodeId lender, Disk disk) {
@@ -44,6 +45,11 @@ final class Copy implements Closeable {
         return disk;
     }
 
+    /// How many bytes have arrived.
+    long bytes() {
+        return bytes;
+    }
+
     /// Whether all files are there, and durable.
     boolean isWhole() {
         return isWhole;
@@ -56,6 +62,7 @@ final class Copy implements Closeable {
             return;
         }
         boolean isLast = write(range);
+        bytes += range.bytes().remaining();
         next = isLast
                 ? new Message.WantRange(image, next.file() + 1, 0)
                 : new Message.WantRange(

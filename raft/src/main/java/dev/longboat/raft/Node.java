@@ -57,6 +57,11 @@ public final class Node implements AutoCloseable {
         }
     }
 
+    /// Whether a directory is that of a node. This changes nothing.
+    public static boolean isAt(Disk disk) throws IOException {
+        return disk.exists(NodeFile.NAME);
+    }
+
     /// Opens a node. One that is no founder waits until the leader adds it.
     ///
     /// @throws IOException when the directory is in use, damaged, or not that of a node of this
@@ -112,7 +117,16 @@ public final class Node implements AutoCloseable {
     ///
     /// @param message must not be changed any more
     public void receive(byte[] message) {
-        Optional<Letter> letter = LetterCodec.decode(message);
+        take(message, LetterCodec.decode(message));
+    }
+
+    /// Like [#receive(byte\[\])], for a network that knows the sender. A message in the name of
+    /// another node is dropped.
+    public void receive(NodeId sender, byte[] message) {
+        take(message, LetterCodec.decode(message).filter(letter -> letter.from().equals(sender)));
+    }
+
+    private void take(byte[] message, Optional<Letter> letter) {
         if (letter.isPresent() && post.isReceiver(letter.get())) {
             call(new Call.Mail(letter.get(), message.length));
         }

@@ -24,14 +24,14 @@ public record NodeId(long number) implements Comparable<NodeId> {
     }
 
     /// Reads what [#listed] has written.
-    static List<NodeId> parseList(String text) {
+    public static List<NodeId> parseList(String text) {
         return text.equals("-")
                 ? List.of()
                 : Stream.of(text.split(",", -1)).map(NodeId::parse).toList();
     }
 
     /// Returns ids with commas between them, or a dash for none.
-    static String listed(List<NodeId> ids) {
+    public static String listed(List<NodeId> ids) {
         return ids.isEmpty() ? "-" : ids.stream().map(NodeId::toString).collect(Collectors.joining(","));
     }
 

@@ -8,7 +8,9 @@ import java.util.Optional;
 /// @param leader who leads in this term, if it knows
 /// @param members the members after the applied entries
 /// @param appliedIndex the index of the last applied entry
-public record NodeStatus(Role role, long term, Optional<NodeId> leader, Members members, long appliedIndex) {
+/// @param copiedBytes how much of a copy has arrived; 0 while it makes none
+public record NodeStatus(
+        Role role, long term, Optional<NodeId> leader, Members members, long appliedIndex, long copiedBytes) {
     /// What a node does.
     public enum Role {
         /// Its store takes changes.

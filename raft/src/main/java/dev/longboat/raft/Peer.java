@@ -136,7 +136,8 @@ final class Peer implements Closeable {
                 raft.term(),
                 raft.leader().filter(_ -> !closed),
                 log.appliedNote().members(),
-                replica.appliedIndex());
+                replica.appliedIndex(),
+                following.copy().map(Copy::bytes).orElse(0L));
     }
 
     private NodeStatus.Role role() {
