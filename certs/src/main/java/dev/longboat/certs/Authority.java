@@ -3,6 +3,10 @@ package dev.longboat.certs;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.InetAddress;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -43,6 +47,10 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 ///
 /// @param own the authority's certificate and key
 public record Authority(KeyedCertificate own) {
+    /// The name of the file with the certificate of an authority that is kept in a directory.
+    public static final String CERTIFICATE_FILE = "authority.crt";
+
+    private static final String KEY_FILE = "authority.key";
     private static final Duration YEAR = Duration.ofDays(365);
     private static final int AUTHORITY_YEARS = 10;
     /// How many bits of a serial number are random. Above them is the time at which the certificate
@@ -76,6 +84,30 @@ public record Authority(KeyedCertificate own) {
         Instant end = now.plus(YEAR.multipliedBy(AUTHORITY_YEARS));
         X509Certificate certificate = sign(subject, pair, subject, pair.getPublic(), now, end, parts);
         return new Authority(new KeyedCertificate(pair.getPrivate(), List.of(certificate)));
+    }
+
+    /// Returns the authority that is kept in a directory. It exists once its certificate does. A key
+    /// without one is from an attempt that was cut off.
+    ///
+    /// @throws CertificateFileException when its files cannot be used
+    public static Optional<Authority> find(Path directory) throws CertificateFileException {
+        Path certificate = directory.resolve(CERTIFICATE_FILE);
+        return Files.exists(certificate)
+                ? Optional.of(new Authority(KeyedCertificate.read(certificate, directory.resolve(KEY_FILE))))
+                : Optional.empty();
+    }
+
+    /// Keeps this authority in a directory, which is made for its owner alone if it is not there.
+    /// Everything is durable when this returns.
+    public void keep(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            Files.createDirectory(
+                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        }
+        try (FileChannel parent = FileChannel.open(directory.resolve(".."))) {
+            parent.force(true); // The files are only as durable as the name of their directory.
+        }
+        own.write(directory.resolve(CERTIFICATE_FILE), directory.resolve(KEY_FILE));
     }
 
     /// Makes a certificate for a server.
