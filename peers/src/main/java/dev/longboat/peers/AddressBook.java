@@ -1,0 +1,89 @@
+package dev.longboat.peers;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.longboat.disk.Disk;
+import dev.longboat.disk.DiskFile;
+import dev.longboat.disk.SyncKind;
+import dev.longboat.disk.WriteMode;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/// Keeps the [Roster] of a node in its directory. Nobody sees a change before it is durable. Safe
+/// for concurrent use; only those who change something wait for the disk.
+final class AddressBook implements Closeable {
+    private static final String BEING_MADE = RosterFile.NAME + ".new";
+
+    private final Disk disk;
+    private volatile Roster roster;
+
+    @GuardedBy("this")
+    private boolean closed;
+
+    private AddressBook(Disk disk, Roster roster) {
+        this.disk = disk;
+        this.roster = roster;
+    }
+
+    /// Returns the roster in a directory; empty if it has none.
+    static Optional<Roster> read(Disk disk) throws IOException {
+        if (!disk.exists(RosterFile.NAME)) {
+            return Optional.empty();
+        }
+        try (DiskFile file = disk.openToRead(RosterFile.NAME)) {
+            byte[] bytes = new byte[(int) Math.min(file.size(), 16 << 20)];
+            file.readFully(ByteBuffer.wrap(bytes), 0);
+            return Optional.of(RosterFile.decode(bytes));
+        }
+    }
+
+    /// Writes a roster, and keeps it from now on.
+    static AddressBook open(Disk disk, Roster roster) throws IOException {
+        AddressBook book = new AddressBook(disk, roster);
+        book.write(roster);
+        return book;
+    }
+
+    Roster roster() {
+        return roster;
+    }
+
+    /// Changes the roster, and returns the new one.
+    ///
+    /// @param change may be called twice
+    Roster update(UnaryOperator<Roster> change) throws IOException {
+        Roster seen = roster;
+        if (change.apply(seen).equals(seen)) {
+            return seen;
+        }
+        synchronized (this) {
+            if (closed) {
+                throw new IOException("the node is stopping");
+            }
+            Roster next = change.apply(roster);
+            write(next);
+            roster = next;
+            return next;
+        }
+    }
+
+    private void write(Roster next) throws IOException {
+        if (disk.exists(BEING_MADE)) {
+            disk.delete(BEING_MADE);
+        }
+        try (DiskFile file = disk.create(BEING_MADE, WriteMode.BUFFERED)) {
+            file.writeFully(ByteBuffer.wrap(RosterFile.encode(next)), 0);
+            file.sync(SyncKind.FULL);
+        }
+        disk.rename(BEING_MADE, RosterFile.NAME);
+        disk.syncDirectory("");
+    }
+
+    /// Waits for a change that is being written, and takes no more.
+    @Override
+    public synchronized void close() {
+        closed = true;
+    }
+}

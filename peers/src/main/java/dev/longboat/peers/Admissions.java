@@ -1,0 +1,73 @@
+package dev.longboat.peers;
+
+import dev.longboat.raft.Members;
+import dev.longboat.raft.NodeId;
+import dev.longboat.raft.Reform;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/// Decides what a leader does about nodes that want to come in. Each step follows from the members
+/// and the greetings alone, so any leader can go on where another has stopped. Confined to the
+/// thread of the steward.
+///
+/// An applicant takes the place of the member of its name: that one is removed, the applicant is
+/// added as a learner, and it is promoted when it has caught up. But if that member still answers,
+/// the applicant is turned away for good, or it would oust the member at its next restart.
+final class Admissions {
+    /// How long a member is given to answer, unless the applicant is found at its very address.
+    static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /// Since when each applicant has been heard.
+    private final Map<NodeId, Long> sinceNanos = new HashMap<>();
+
+    /// What is due. Immutable.
+    ///
+    /// @param reforms are to be tried in turn, until one is made
+    /// @param impostors the applicants that are to be turned away
+    record Due(List<Reform> reforms, List<NodeId> impostors) {}
+
+    /// @param roster has a census
+    /// @param answering the last greetings of the nodes that answer
+    Due due(Roster roster, List<Greeting> answering, long nowNanos) {
+        List<NodeId> ids = answering.stream().map(Greeting::id).toList();
+        sinceNanos.keySet().retainAll(ids);
+        Members members = roster.census().orElseThrow().members();
+        List<Reform> reforms = new ArrayList<>();
+        List<NodeId> impostors = new ArrayList<>();
+        for (Greeting other : answering) {
+            if (deservesVote(other, members)) {
+                reforms.add(new Reform.Promote(other.id()));
+            }
+            if (!other.isApplying()
+                    || roster.isMember(other.id())
+                    || roster.gone().contains(other.id())) {
+                continue;
+            }
+            boolean isOverdue = nowNanos - sinceNanos.computeIfAbsent(other.id(), _ -> nowNanos) >= PATIENCE_NANOS;
+            Optional<Contact> namesake = roster.member(other.name()).flatMap(roster::contact);
+            if (namesake.isEmpty()) {
+                reforms.add(new Reform.Add(other.id()));
+            } else if (namesake.get().equals(roster.self())
+                    || ids.contains(namesake.get().id())) {
+                if (isOverdue) {
+                    impostors.add(other.id());
+                }
+            } else if (isOverdue
+                    || namesake.get().address().equals(other.contact().address())) {
+                reforms.add(new Reform.Remove(namesake.get().id()));
+            }
+        }
+        return new Due(reforms, impostors);
+    }
+
+    private static boolean deservesVote(Greeting other, Members members) {
+        return members.learners().contains(other.id())
+                && other.state().getReady()
+                && !other.contact().staysLearner()
+                && members.voters().size() < Members.VOTERS_MAX;
+    }
+}

@@ -1,0 +1,177 @@
+package dev.longboat.peers;
+
+import dev.longboat.certs.Authority;
+import dev.longboat.disk.DamagedFileException;
+import dev.longboat.disk.DataDirectory;
+import java.io.IOException;
+import java.net.BindException;
+import java.net.DatagramSocket;
+import java.net.UnknownHostException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/// The first steps of a start: it checks the entrance against what the directory remembers, and
+/// takes the address. With TLS it also founds the cluster. Confined to the thread that opens the
+/// member.
+final class Arrival {
+    private static final int USUAL_PORT = 7001;
+    private static final int PORTS_TRIED = 100;
+
+    private final Home home;
+    private final MemberOptions options;
+    private final Entrance entrance;
+
+    /// The roster of the last run, if that had a cluster.
+    private final Optional<Roster> settled;
+
+    /// @throws EntranceException when the directory belongs to a node that was started otherwise
+    Arrival(Home home, MemberOptions options) throws IOException {
+        this.home = home;
+        this.options = options;
+        this.entrance = options.entrance();
+        this.settled =
+                AddressBook.read(home.disk()).filter(roster -> roster.census().isPresent());
+        if (settled.isPresent()) {
+            check(settled.get());
+        }
+    }
+
+    private void check(Roster roster) throws IOException {
+        String directory = "the directory " + home.disk().root() + " belongs to ";
+        if (!roster.self().id().equals(home.id())) {
+            throw new DamagedFileException(RosterFile.NAME, 0, "it is that of another node");
+        }
+        if (!roster.self().name().equals(entrance.name())) {
+            throw new EntranceException(directory + "the node " + roster.self().name() + ", not to " + entrance.name());
+        }
+        if (roster.isSecure() != entrance.isSecure()) {
+            throw new EntranceException(
+                    directory + "a cluster that was founded " + (roster.isSecure() ? "with" : "without")
+                            + " TLS, which cannot be changed: start the node as it was started at first");
+        }
+        if (!roster.plan().map(Plan::names).equals(plan().map(Plan::names))) {
+            throw new EntranceException(directory + "a node that was started with "
+                    + roster.plan().map(plan -> "the list " + plan).orElse("a ticket")
+                    + ": start it in the same way. Members are changed by lbclient cluster add and remove");
+        }
+    }
+
+    private Optional<Plan> plan() {
+        return entrance instanceof Entrance.Listed listed ? Optional.of(listed.plan()) : Optional.empty();
+    }
+
+    /// Returns the TLS with which the node begins; empty for clear text.
+    Optional<PeerTls> tls() throws IOException {
+        if (!entrance.isSecure()) {
+            return Optional.empty();
+        }
+        if (settled.isPresent()) {
+            return Optional.of(PeerTls.of(keptAuthority(), entrance.name(), home.clock()));
+        }
+        return Optional.of(
+                switch (entrance) {
+                    case Entrance.Invited(var _, var ticket) ->
+                        PeerTls.trusting(ticket.fingerprint().orElseThrow(), home.clock());
+                    case Entrance.Listed listed -> PeerTls.of(newAuthority(listed), entrance.name(), home.clock());
+                });
+    }
+
+    private Authority keptAuthority() throws IOException {
+        Authority authority = home.authority()
+                .orElseThrow(() -> new DamagedFileException(DataDirectory.TLS, 0, "the cluster's authority is gone"));
+        if (entrance instanceof Entrance.Invited invited
+                && !invited.ticket().fingerprint().equals(Optional.of(authority.fingerprint()))) {
+            throw new EntranceException(
+                    "the directory " + home.disk().root() + " belongs to another cluster than the ticket");
+        }
+        return authority;
+    }
+
+    private Authority newAuthority(Entrance.Listed listed) throws EntranceException {
+        if (!listed.plan().founder().equals(listed.name())) {
+            throw new EntranceException(
+                    "with TLS, only " + listed.plan().founder() + " is started with the list. Start "
+                            + listed.name() + " with the line that it prints, or with one from: lbclient cluster add "
+                            + listed.name());
+        }
+        return Authority.create(
+                "Longboat authority", Instant.ofEpochMilli(home.clock().wallMillis()));
+    }
+
+    /// Takes the address of the node, and returns its address book.
+    AddressBook settle(Switchboard switchboard) throws IOException {
+        List<Plan.Seat> others =
+                plan().map(plan -> plan.beside(entrance.name())).orElse(List.of());
+        for (Plan.Seat other : others) {
+            try {
+                var _ = switchboard.resolve(other.address());
+            } catch (UnknownHostException _) {
+                // Its name may be known once it runs.
+            }
+        }
+        Address address = listen(switchboard);
+        Roster roster = settled.map(known -> known.with(known.self().at(address), plan()))
+                .orElseGet(() -> Roster.of(
+                        new Contact(home.id(), entrance.name(), address, 1, false), entrance.isSecure(), plan()));
+        if (settled.isEmpty() && entrance.isSecure() && plan().isPresent()) {
+            for (Plan.Seat other : others) {
+                checkAbsent(other, switchboard);
+            }
+            home.keep(switchboard.tls().flatMap(PeerTls::authority).orElseThrow());
+            roster = Founding.found(roster, List.of(), home.randomness());
+        }
+        return AddressBook.open(home.disk(), roster);
+    }
+
+    /// No other node can run before it has a ticket. So if one does, this is not the beginning, but
+    /// a founder whose disk was wiped.
+    private void checkAbsent(Plan.Seat other, Switchboard switchboard) throws EntranceException {
+        try {
+            switchboard.dial(other.address()).close();
+        } catch (IOException _) {
+            return;
+        }
+        throw new EntranceException(
+                "something listens at " + other.address() + " already, so no new cluster is founded."
+                        + " If it is " + other.name() + ", bring " + entrance.name()
+                        + " back with the line from: lbclient cluster add " + entrance.name());
+    }
+
+    private Address listen(Switchboard switchboard) throws IOException {
+        Optional<Address> known = options.address()
+                .or(entrance::address)
+                .or(() -> settled.map(roster -> roster.self().address()));
+        try {
+            if (known.isEmpty()) {
+                return listenOnUsualPort(switchboard, ((Entrance.Invited) entrance).issuer());
+            }
+            if (known.get().resolve().getAddress().isAnyLocalAddress()) {
+                throw new EntranceException(known.get() + " is no address at which other nodes can reach this one");
+            }
+            switchboard.listen(known.get());
+            return known.get();
+        } catch (UnknownHostException e) {
+            throw new EntranceException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static Address listenOnUsualPort(Switchboard switchboard, Address issuer) throws IOException {
+        String host;
+        try (DatagramSocket route = new DatagramSocket()) {
+            route.connect(switchboard.resolve(issuer)); // This sends nothing.
+            host = route.getLocalAddress().getHostAddress();
+        }
+        for (int port = USUAL_PORT; ; port++) {
+            try {
+                Address address = new Address(host, port);
+                switchboard.listen(address);
+                return address;
+            } catch (BindException e) {
+                if (port == USUAL_PORT + PORTS_TRIED - 1) {
+                    throw e;
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package dev.longboat.peers;
+
+import dev.longboat.disk.Clock;
+import dev.longboat.proto.v1.NodeState;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+
+/// Tells the log what a node does, whenever that changes. If only a count has changed, as during a
+/// copy, it is told every five seconds. Confined to the thread of the steward.
+final class Diary {
+    private static final System.Logger LOGGER = System.getLogger(Diary.class.getName());
+    private static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final Pattern COUNT = Pattern.compile(" [\\d,]+ ");
+
+    private final Clock clock;
+    private String told = "";
+    private long toldNanos;
+
+    Diary(Clock clock) {
+        this.clock = clock;
+    }
+
+    void note(NodeState state) {
+        String term = " in term " + state.getTerm() + ".";
+        if (!state.getReady()) {
+            note(state.getTrouble());
+        } else if (state.getRole() == NodeState.Role.LEADER) {
+            note(state.getName() + " leads" + term);
+        } else {
+            note(state.getName() + " follows " + state.getLeader() + (state.getVoter() ? "" : " as a learner") + term);
+        }
+    }
+
+    void note(String sentence) {
+        long now = clock.monotonicNanos();
+        boolean isProgress = withoutCounts(sentence).equals(withoutCounts(told));
+        if (!sentence.equals(told) && (!isProgress || now - toldNanos >= PROGRESS_NANOS)) {
+            told = sentence;
+            toldNanos = now;
+            LOGGER.log(System.Logger.Level.INFO, sentence);
+        }
+    }
+
+    private static String withoutCounts(String sentence) {
+        return COUNT.matcher(sentence).replaceAll(" ");
+    }
+}

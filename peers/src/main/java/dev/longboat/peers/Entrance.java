@@ -1,0 +1,49 @@
+package dev.longboat.peers;
+
+import java.util.Optional;
+
+/// How a node comes into its cluster. The same entrance starts it again later. Immutable.
+public sealed interface Entrance {
+    /// The name of the node.
+    String name();
+
+    /// Where the others reach it, if the entrance says so.
+    Optional<Address> address();
+
+    /// Whether the nodes speak TLS with each other.
+    boolean isSecure();
+
+    /// The node is in the list with which the cluster begins. With TLS, the first of the list founds
+    /// the cluster alone, and the others need tickets.
+    record Listed(String name, Plan plan, boolean isSecure) implements Entrance {
+        public Listed {
+            if (!plan.names().contains(name)) {
+                throw new IllegalArgumentException(
+                        "\"" + name + "\" is not in the list, which has " + Words.listed(plan.names()));
+            }
+        }
+
+        @Override
+        public Optional<Address> address() {
+            return plan.address(name);
+        }
+    }
+
+    /// The node shows a ticket to the member that has issued it.
+    record Invited(Address issuer, Ticket ticket) implements Entrance {
+        @Override
+        public String name() {
+            return ticket.name();
+        }
+
+        @Override
+        public Optional<Address> address() {
+            return ticket.address();
+        }
+
+        @Override
+        public boolean isSecure() {
+            return ticket.fingerprint().isPresent();
+        }
+    }
+}

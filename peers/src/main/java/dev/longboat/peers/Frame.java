@@ -1,0 +1,42 @@
+package dev.longboat.peers;
+
+/// What travels on a [Line]. The length is that of the body, and little-endian. Immutable.
+///
+/// ```
+/// 0        4      5
+/// +--------+------+-- ... --+
+/// | length | kind | body    |
+/// +--------+------+-- ... --+
+/// ```
+///
+/// @param body is handed over, and not changed any more
+record Frame(Kind kind, byte[] body) {
+    static final int HEAD_BYTES = 5;
+
+    /// What a frame carries.
+    enum Kind {
+        /// Says that the line lives.
+        BEAT(0, 0),
+        /// A letter of Raft.
+        LETTER(1, 128 << 20),
+        QUESTION(2, 64 << 10),
+        ANSWER(3, 64 << 10);
+
+        private final int code;
+        private final int bytesMax;
+
+        Kind(int code, int bytesMax) {
+            this.code = code;
+            this.bytesMax = bytesMax;
+        }
+
+        int code() {
+            return code;
+        }
+
+        /// The length of the longest body.
+        int bytesMax() {
+            return bytesMax;
+        }
+    }
+}

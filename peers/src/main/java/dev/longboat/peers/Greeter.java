@@ -1,0 +1,95 @@
+package dev.longboat.peers;
+
+import dev.longboat.disk.Clock;
+import dev.longboat.proto.peers.Hello;
+import dev.longboat.raft.NodeId;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
+/// Says hello for this node, and decides whose hello it accepts. Safe for concurrent use.
+final class Greeter {
+    private static final long GUEST_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private final AddressBook book;
+    private final Presence presence;
+    private final Clock clock;
+    private final Map<NodeId, Guest> guests = new ConcurrentHashMap<>();
+
+    /// A node of this cluster that is no member yet, and when it was heard last.
+    private record Guest(Contact contact, long heardNanos) {}
+
+    Greeter(AddressBook book, Presence presence, Clock clock) {
+        this.book = book;
+        this.presence = presence;
+        this.clock = clock;
+    }
+
+    Hello.Builder hello() {
+        Roster roster = book.roster();
+        return Hello.newBuilder()
+                .setContact(roster.self().text())
+                .setPlan(roster.plan().map(Plan::toString).orElse(""))
+                .setCensus(roster.census().map(Census::text).orElse(""))
+                .addAllOthers(roster.others().stream().map(Contact::text).toList())
+                .setState(presence.state())
+                .setApplying(presence.node().isPresent()
+                        && !roster.isDismissed()
+                        && !roster.isMember(roster.self().id()))
+                .setWallMillis(clock.wallMillis());
+    }
+
+    /// Answers the hello of a node that has dialled this one. Letters of a node that is gone are
+    /// dropped.
+    ///
+    /// @throws IOException with the reason why it is refused
+    Hello.Builder answer(Hello hello, Incoming from) throws IOException {
+        NodeId node = hear(hello, from.line()).id();
+        boolean isGone = book.roster().gone().contains(node);
+        from.greet(isGone ? Optional.empty() : Optional.of(node));
+        return hello().setDismissed(isGone);
+    }
+
+    /// Checks a hello, and learns what it tells.
+    ///
+    /// @throws IOException with the reason why it is refused
+    Greeting hear(Hello hello, Line line) throws IOException {
+        Greeting greeting = read(hello);
+        if (!line.vouchesFor(greeting.name())) {
+            throw new IOException(greeting.name() + " has not shown a certificate for that name");
+        }
+        Optional<String> objection = book.roster().objection(greeting);
+        if (objection.isPresent()) {
+            throw new IOException(objection.get());
+        }
+        Roster roster = book.update(known -> hello.getDismissed()
+                ? known.hearing(greeting).dismissing(known.self().id())
+                : known.hearing(greeting));
+        if (greeting.census().isPresent() && !roster.isMember(greeting.id())) {
+            guests.put(greeting.id(), new Guest(greeting.contact(), clock.monotonicNanos()));
+        }
+        return greeting;
+    }
+
+    /// @throws IOException when a part of the hello cannot be read
+    static Greeting read(Hello hello) throws IOException {
+        try {
+            return Greeting.of(hello);
+        } catch (IllegalArgumentException e) {
+            throw new IOException("a hello cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    /// Returns the nodes that have been heard lately, were no members then, and are not gone.
+    List<Contact> guests() {
+        long now = clock.monotonicNanos();
+        List<NodeId> gone = book.roster().gone();
+        guests.values()
+                .removeIf(guest -> now - guest.heardNanos() > GUEST_NANOS
+                        || gone.contains(guest.contact().id()));
+        return guests.values().stream().map(Guest::contact).toList();
+    }
+}

@@ -1,0 +1,40 @@
+package dev.longboat.peers;
+
+import dev.longboat.proto.peers.Hello;
+import dev.longboat.proto.v1.NodeState;
+import dev.longboat.raft.NodeId;
+import java.util.List;
+import java.util.Optional;
+
+/// What another node has said in a hello. Immutable.
+///
+/// @param plan the list with which it was started; empty if it has joined by a ticket
+/// @param census empty while it has no cluster
+/// @param others the contacts of the members, as far as it knows them
+/// @param isApplying whether it wants to become a member
+record Greeting(
+        Contact contact,
+        Optional<Plan> plan,
+        Optional<Census> census,
+        List<Contact> others,
+        NodeState state,
+        boolean isApplying) {
+    /// @throws IllegalArgumentException when a part of the hello cannot be read
+    static Greeting of(Hello hello) {
+        return new Greeting(
+                Contact.parse(hello.getContact()),
+                Optional.of(hello.getPlan()).filter(text -> !text.isEmpty()).map(Plan::parse),
+                Optional.of(hello.getCensus()).filter(text -> !text.isEmpty()).map(Census::parse),
+                hello.getOthersList().stream().map(Contact::parse).toList(),
+                hello.getState(),
+                hello.getApplying());
+    }
+
+    NodeId id() {
+        return contact.id();
+    }
+
+    String name() {
+        return contact.name();
+    }
+}

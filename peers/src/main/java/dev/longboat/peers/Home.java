@@ -1,0 +1,52 @@
+package dev.longboat.peers;
+
+import dev.longboat.certs.Authority;
+import dev.longboat.disk.Clock;
+import dev.longboat.disk.DataDirectory;
+import dev.longboat.disk.ForeignFormatException;
+import dev.longboat.disk.LinuxDisk;
+import dev.longboat.disk.Randomness;
+import dev.longboat.raft.Node;
+import dev.longboat.raft.NodeId;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/// The directory of a member, with the clock and the randomness of its machine. Immutable.
+///
+/// Lifetime: holds a lock until it is closed. The node's own lock is not enough, because it is taken
+/// only when there is a cluster.
+record Home(LinuxDisk disk, NodeId id, Closeable lock, Clock clock, Randomness randomness) implements Closeable {
+    private static final String LOCK = RosterFile.NAME + ".lock";
+
+    /// Opens the directory of a node, or makes a new node in an empty one.
+    static Home open(Path root, Clock clock, Randomness randomness) throws IOException {
+        LinuxDisk disk = LinuxDisk.at(root);
+        try {
+            disk.createRoot();
+        } catch (FileAlreadyExistsException e) {
+            throw new ForeignFormatException(e.getFile() + " is not a directory");
+        }
+        if (disk.exists(DataDirectory.IDENTITY)) {
+            throw new ForeignFormatException("it holds the store of a single server, which cannot become a node");
+        }
+        NodeId id = Node.prepare(disk, randomness);
+        return new Home(disk, id, disk.lock(LOCK), clock, randomness);
+    }
+
+    /// Returns the authority of the cluster, if this node has it.
+    Optional<Authority> authority() throws IOException {
+        return Authority.find(disk.root().resolve(DataDirectory.TLS));
+    }
+
+    void keep(Authority authority) throws IOException {
+        authority.keep(disk.root().resolve(DataDirectory.TLS));
+    }
+
+    @Override
+    public void close() throws IOException {
+        lock.close();
+    }
+}

@@ -1,0 +1,95 @@
+package dev.longboat.peers;
+
+import dev.longboat.proto.peers.Answer;
+import dev.longboat.proto.peers.Question;
+import dev.longboat.raft.NodeId;
+import io.netty.channel.Channel;
+import java.io.IOException;
+import java.net.ProtocolException;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/// The end of a [Line] that somebody else has dialled. Until a hello has been accepted, the caller
+/// is a stranger, who may ask one short question and nothing else. Safe for concurrent use.
+final class Incoming implements Line.End {
+    private static final Set<Frame.Kind> FROM_STRANGERS = EnumSet.of(Frame.Kind.QUESTION);
+    private static final Set<Frame.Kind> FROM_NODES =
+            EnumSet.of(Frame.Kind.BEAT, Frame.Kind.LETTER, Frame.Kind.QUESTION);
+    private static final int QUESTIONS_MAX = 64;
+
+    /// Where everything that comes in is brought. Safe for concurrent use.
+    interface Desk {
+        /// Takes a letter without blocking.
+        void take(NodeId from, byte[] letter);
+
+        /// Answers a question, which may take seconds.
+        Answer.Builder answer(Question question, Incoming from);
+    }
+
+    private final Line line;
+    private final Desk desk;
+    private final Executor errands;
+
+    /// The questions without an answer; for a stranger, also the one that was answered.
+    private final AtomicInteger questions = new AtomicInteger();
+
+    private volatile Optional<NodeId> sender = Optional.empty();
+
+    Incoming(Channel channel, Desk desk, Executor errands) {
+        this.line = new Line(channel, this);
+        this.desk = desk;
+        this.errands = errands;
+    }
+
+    Line line() {
+        return line;
+    }
+
+    /// Notes that a hello has been accepted.
+    ///
+    /// @param node whose letters come here from now on; empty to drop them
+    void greet(Optional<NodeId> node) {
+        sender = node;
+        line.greet();
+    }
+
+    /// The node whose letters come here.
+    Optional<NodeId> sender() {
+        return sender;
+    }
+
+    @Override
+    public Set<Frame.Kind> welcome() {
+        return line.isGreeted() ? FROM_NODES : FROM_STRANGERS;
+    }
+
+    @Override
+    public void take(Frame frame) throws IOException {
+        if (frame.kind() == Frame.Kind.LETTER) {
+            sender.ifPresent(from -> desk.take(from, frame.body()));
+            return;
+        }
+        if (questions.incrementAndGet() > (line.isGreeted() ? QUESTIONS_MAX : 1)) {
+            throw new ProtocolException("it asks too much");
+        }
+        Question question = Question.parseFrom(frame.body());
+        errands.execute(() -> answer(question));
+    }
+
+    private void answer(Question question) {
+        try {
+            Answer answer =
+                    desk.answer(question, this).setNumber(question.getNumber()).build();
+            if (line.isGreeted()) {
+                questions.decrementAndGet();
+            }
+            line.send(new Frame(Frame.Kind.ANSWER, answer.toByteArray()));
+        } catch (RuntimeException e) {
+            line.close();
+            throw e;
+        }
+    }
+}

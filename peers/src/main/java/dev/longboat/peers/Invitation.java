@@ -1,0 +1,55 @@
+package dev.longboat.peers;
+
+import dev.longboat.raft.NodeId;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.Optional;
+
+/// What a node keeps of a [Ticket] that it has issued. Immutable.
+///
+/// @param hash the SHA-256 of the secret
+/// @param endMillis when it expires, by the wall clock
+/// @param claimant the node that has shown the ticket. It may do so again until it has said hello,
+///     because the answer may have been lost. Nobody else knows its id until then
+record Invitation(String hash, String name, long endMillis, boolean staysLearner, Optional<NodeId> claimant) {
+    static String hashOf(String secret) {
+        try {
+            return HexFormat.of()
+                    .formatHex(MessageDigest.getInstance("SHA-256").digest(secret.getBytes(StandardCharsets.UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("this Java has no SHA-256", e);
+        }
+    }
+
+    /// @throws IllegalArgumentException when the text is not an invitation
+    static Invitation parse(String text) {
+        String[] fields = text.split(" ", -1);
+        if (fields.length != 5) {
+            throw new IllegalArgumentException("not an invitation");
+        }
+        return new Invitation(
+                fields[0],
+                fields[1],
+                Long.parseLong(fields[2]),
+                fields[3].equals("learner"),
+                NodeId.parseList(fields[4]).stream().findFirst());
+    }
+
+    String text() {
+        return hash + " " + name + " " + endMillis + (staysLearner ? " learner " : " voter ")
+                + NodeId.listed(claimant.stream().toList());
+    }
+
+    /// Returns this invitation as claimed by a node, if it has the secret and nobody was quicker.
+    Invitation claimed(String shownHash, NodeId node) {
+        return hash.equals(shownHash) && claimant.isEmpty()
+                ? new Invitation(hash, name, endMillis, staysLearner, Optional.of(node))
+                : this;
+    }
+
+    boolean isClaimedBy(NodeId node) {
+        return claimant.equals(Optional.of(node));
+    }
+}

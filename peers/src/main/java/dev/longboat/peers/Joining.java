@@ -1,0 +1,96 @@
+package dev.longboat.peers;
+
+import com.google.protobuf.ByteString;
+import dev.longboat.certs.Authority;
+import dev.longboat.certs.KeyedCertificate;
+import dev.longboat.proto.peers.Answer;
+import dev.longboat.proto.peers.Claim;
+import dev.longboat.proto.peers.Question;
+import dev.longboat.proto.peers.Welcome;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.PrivateKey;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.List;
+import java.util.Optional;
+
+/// Gets a node its cluster, by a ticket or by the plan. Confined to the thread of the steward.
+record Joining(Home home, AddressBook book, Switchboard switchboard, Neighbours neighbours) {
+    /// Makes one attempt. A node of the plan may also get its cluster from a hello meanwhile.
+    ///
+    /// @return what the node waits for, in a sentence; empty when it has a cluster
+    /// @throws EntranceException when its ticket is refused
+    Optional<String> step(Entrance entrance) throws IOException {
+        if (book.roster().census().isPresent()) {
+            return Optional.empty();
+        }
+        return switch (entrance) {
+            case Entrance.Listed listed -> found(listed);
+            case Entrance.Invited invited -> claim(invited);
+        };
+    }
+
+    private Optional<String> found(Entrance.Listed listed) throws IOException {
+        List<Greeting> answering = neighbours.greetings();
+        Roster roster = book.update(known -> Founding.step(known, answering, home.randomness()));
+        if (roster.census().isPresent()) {
+            return Optional.empty();
+        }
+        List<String> awaited = Founding.awaited(roster, answering).stream()
+                .map(seat -> seat.name() + " at " + seat.address())
+                .toList();
+        return Optional.of(listed.name() + " waits for "
+                + (awaited.isEmpty()
+                        ? listed.plan().founder() + " to found the cluster."
+                        : Words.listed(awaited) + ". A new cluster is founded when all its nodes have started."));
+    }
+
+    private Optional<String> claim(Entrance.Invited invited) throws IOException {
+        Claim.Builder claim = Claim.newBuilder()
+                .setSecret(ByteString.copyFromUtf8(invited.ticket().secret()))
+                .setNode(home.id().number());
+        Answer answer;
+        try (Outgoing outgoing = switchboard.dial(invited.issuer())) {
+            answer = outgoing.ask(Question.newBuilder().setClaim(claim));
+        } catch (EntranceException e) {
+            throw e;
+        } catch (IOException e) {
+            return Optional.of(
+                    invited.name() + " waits for the node at " + invited.issuer() + ": " + e.getMessage() + ".");
+        }
+        if (!answer.hasWelcome()) {
+            throw new EntranceException("the node at " + invited.issuer() + " says that " + answer.getRefusal()
+                    + ". Get a new line from: lbclient cluster add " + invited.name());
+        }
+        enter(invited, answer.getWelcome());
+        return Optional.empty();
+    }
+
+    /// The authority is kept first, so a node that has a cluster also has the means to speak to it.
+    private void enter(Entrance.Invited invited, Welcome welcome) throws IOException {
+        Greeting issuer = Greeter.read(welcome.getHello());
+        if (invited.isSecure()) {
+            Authority authority = authority(welcome);
+            home.keep(authority);
+            switchboard.use(PeerTls.of(authority, invited.name(), home.clock()));
+        }
+        book.update(known -> known.with(known.self().stayingLearner(welcome.getStaysLearner()), known.plan())
+                .hearing(issuer));
+    }
+
+    private static Authority authority(Welcome welcome) throws IOException {
+        try {
+            X509Certificate certificate = (X509Certificate) CertificateFactory.getInstance("X.509")
+                    .generateCertificate(welcome.getAuthority().newInput());
+            PrivateKey key = KeyFactory.getInstance(certificate.getPublicKey().getAlgorithm())
+                    .generatePrivate(
+                            new PKCS8EncodedKeySpec(welcome.getAuthorityKey().toByteArray()));
+            return new Authority(new KeyedCertificate(key, List.of(certificate)));
+        } catch (GeneralSecurityException e) {
+            throw new IOException("the authority of the cluster cannot be read: " + e.getMessage(), e);
+        }
+    }
+}

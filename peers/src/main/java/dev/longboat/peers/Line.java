@@ -1,0 +1,190 @@
+package dev.longboat.peers;
+
+import dev.longboat.certs.Certificates;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import java.io.IOException;
+import java.security.cert.X509Certificate;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.net.ssl.SSLPeerUnverifiedException;
+
+/// A connection between two nodes, which carries [Frame]s. It ends when no hello is accepted in
+/// time, and later when the other side falls silent. Time is counted in beats of the loop, so a
+/// node that was paused itself does not blame the other. Safe for concurrent use.
+final class Line extends ChannelInboundHandlerAdapter implements AutoCloseable {
+    private static final long BEAT_MILLIS = 500;
+    private static final int SILENT_BEATS_MAX = 6;
+    private static final int UNGREETED_BEATS_MAX = 20;
+    private static final Frame BEAT = new Frame(Frame.Kind.BEAT, new byte[0]);
+
+    /// One end of a line. Called on the peers-loop thread.
+    interface End {
+        /// The kinds of frames that may come now.
+        Set<Frame.Kind> welcome();
+
+        /// Takes a frame that is no beat. An exception ends the line.
+        void take(Frame frame) throws IOException;
+    }
+
+    private final Channel channel;
+    private final End end;
+    private final FrameReader reader = new FrameReader();
+    private final Outbox outbox = new Outbox();
+    private final AtomicBoolean isWriteDue = new AtomicBoolean();
+    private final CompletableFuture<String> ended = new CompletableFuture<>();
+    private volatile boolean isGreeted;
+
+    /// The beats since the line was made or, once it is greeted, since something was read.
+    private final AtomicInteger beats = new AtomicInteger();
+
+    /// Whether something has left since the last beat. Confined to the peers-loop thread.
+    private boolean hasWritten;
+
+    Line(Channel channel, End end) {
+        this.channel = channel;
+        this.end = end;
+    }
+
+    /// Notes that a hello has been accepted.
+    void greet() {
+        beats.set(0);
+        isGreeted = true;
+    }
+
+    boolean isGreeted() {
+        return isGreeted;
+    }
+
+    /// Whether the other side may use this name: without TLS, or with the certificate of that node.
+    boolean vouchesFor(String name) {
+        SslHandler tls = channel.pipeline().get(SslHandler.class);
+        try {
+            return tls == null
+                    ? channel.isActive() // A closed channel has lost its handlers.
+                    : tls.engine().getSession().getPeerCertificates()[0] instanceof X509Certificate shown
+                            && Certificates.node(shown).equals(Optional.of(name));
+        } catch (SSLPeerUnverifiedException _) {
+            return false;
+        }
+    }
+
+    /// Sends a frame without blocking. When too much waits, a letter is dropped, and any other frame
+    /// ends the line.
+    void send(Frame frame) {
+        if (outbox.offer(frame)) {
+            writeSoon();
+        } else if (frame.kind() != Frame.Kind.LETTER) {
+            end("it does not read");
+        }
+    }
+
+    private void writeSoon() {
+        if (isWriteDue.compareAndSet(false, true)) {
+            try {
+                channel.eventLoop().execute(this::write);
+            } catch (RejectedExecutionException _) {
+                ended.complete("the node is stopping");
+            }
+        }
+    }
+
+    private void write() {
+        isWriteDue.set(false);
+        try {
+            while (channel.isWritable()) {
+                Optional<ByteBuf> piece = outbox.take(channel.alloc());
+                if (piece.isEmpty()) {
+                    break;
+                }
+                hasWritten = true;
+                var _ = channel.write(piece.get(), channel.voidPromise());
+            }
+            channel.flush();
+        } catch (OutOfMemoryError e) { // The buffers of the network are used up.
+            end(Words.cause(e));
+        }
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext context) {
+        Future<?> beating =
+                context.executor().scheduleWithFixedDelay(this::beat, BEAT_MILLIS, BEAT_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = channel.closeFuture().addListener(_ -> {
+            beating.cancel(false);
+            ended.complete("it has closed the connection");
+        });
+    }
+
+    private void beat() {
+        if (beats.incrementAndGet() > (isGreeted ? SILENT_BEATS_MAX : UNGREETED_BEATS_MAX)) {
+            end("it does not answer");
+        } else if (isGreeted && !hasWritten && channel.isWritable()) {
+            send(BEAT);
+        }
+        hasWritten = false;
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) throws IOException {
+        ByteBuf bytes = (ByteBuf) message;
+        try {
+            while (bytes.isReadable() && !ended.isDone()) {
+                Optional<Frame> frame = reader.read(bytes, end.welcome());
+                if (frame.isPresent() && frame.get().kind() != Frame.Kind.BEAT) {
+                    end.take(frame.get());
+                }
+            }
+            if (isGreeted) {
+                beats.set(0);
+            }
+        } finally {
+            bytes.release();
+        }
+    }
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext context) {
+        if (channel.isWritable()) {
+            writeSoon();
+        }
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (event instanceof SslHandshakeCompletionEvent shaken && !shaken.isSuccess()) {
+            end("TLS has failed: " + Words.cause(shaken.cause()));
+        }
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        end(Words.cause(cause));
+    }
+
+    /// Returns a future that completes with the reason when the line has ended.
+    CompletableFuture<String> ended() {
+        return ended;
+    }
+
+    private void end(String reason) {
+        if (ended.complete(reason)) {
+            var _ = channel.close();
+        }
+    }
+
+    @Override
+    public void close() {
+        end("the connection was closed");
+    }
+}

@@ -1,0 +1,245 @@
+package dev.longboat.peers;
+
+import dev.longboat.disk.Clock;
+import dev.longboat.disk.Randomness;
+import dev.longboat.grpc.Membership;
+import dev.longboat.proto.v1.ClusterChange;
+import dev.longboat.proto.v1.ClusterChanged;
+import dev.longboat.proto.v1.ClusterStatus;
+import dev.longboat.proto.v1.NodeState;
+import dev.longboat.raft.Members;
+import dev.longboat.raft.Node;
+import dev.longboat.raft.NodeId;
+import dev.longboat.raft.NodePorts;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/// A [Node] with a name and an address, which finds its cluster and stays in touch with it. Safe
+/// for concurrent use.
+///
+/// ```java
+/// Entrance entrance = new Entrance.Listed("n1", Plan.parse("n1=a:7001,n2=b:7001,n3=c:7001"), true);
+/// try (Member member = Member.open(directory, new MemberOptions(entrance, …))) {
+///     Node node = member.node().join();
+///     node.store().put("greeting", "hello");
+///     member.retire().join();
+/// }
+/// ```
+public final class Member implements Membership, Closeable {
+    private static final System.Logger LOGGER = System.getLogger(Member.class.getName());
+    private static final long ROUND_MILLIS = 100;
+
+    private final Home home;
+    private final MemberOptions options;
+    private final PeersDriver driver;
+    private final AddressBook book;
+    private final Neighbours neighbours = new Neighbours();
+    private final Presence presence;
+    private final Links links;
+    private final Tickets tickets;
+    private final Reforms reforms;
+    private final CompletableFuture<Node> node = new CompletableFuture<>();
+    private final CompletableFuture<Void> stewarding;
+
+    private Member(Home home, MemberOptions options, PeersDriver driver, Switchboard switchboard, AddressBook book) {
+        this.home = home;
+        this.options = options;
+        this.driver = driver;
+        this.book = book;
+        this.presence = new Presence(book, neighbours, options.version());
+        Greeter greeter = new Greeter(book, presence, home.clock());
+        this.links = new Links(address -> new Link(address, switchboard, greeter, neighbours, home.clock()), driver);
+        this.tickets = new Tickets(book, switchboard, home.clock(), home.randomness());
+        this.reforms = new Reforms(book, presence, neighbours, driver);
+        switchboard.serve(new FrontDesk(presence, greeter, tickets, reforms));
+        Rounds rounds = new Rounds(home, book, switchboard, greeter, presence, links);
+        Joining joining = new Joining(home, book, switchboard, neighbours);
+        this.stewarding = CompletableFuture.runAsync(() -> run(rounds, joining), driver);
+    }
+
+    /// Opens the directory of a node, or makes a new node in an empty one, and listens for the
+    /// others. It does not wait for them.
+    ///
+    /// @throws EntranceException when the options do not suit the directory, or would send clear
+    ///     text over a network
+    /// @throws java.net.BindException when the address cannot be listened on
+    /// @throws IOException when the directory is in use, damaged, or not that of a node
+    public static Member open(Path directory, MemberOptions options) throws IOException {
+        return open(directory, options, Clock.system());
+    }
+
+    static Member open(Path directory, MemberOptions options, Clock clock) throws IOException {
+        Home home = Home.open(directory, clock, Randomness.system());
+        PeersDriver driver = new PeersDriver();
+        try {
+            Arrival arrival = new Arrival(home, options);
+            Switchboard switchboard = new Switchboard(driver, arrival.tls(), options.insecure());
+            return new Member(home, options, driver, switchboard, arrival.settle(switchboard));
+        } catch (IOException | RuntimeException e) {
+            driver.close();
+            home.close();
+            throw e;
+        }
+    }
+
+    /// The thread of the steward.
+    private void run(Rounds rounds, Joining joining) {
+        Diary diary = new Diary(home.clock());
+        try {
+            do {
+                rounds.step();
+                Optional<String> wait = joining.step(options.entrance());
+                if (wait.isEmpty()) {
+                    serve(openNode(rounds), rounds, diary);
+                    return;
+                }
+                diary.note(wait.get());
+            } while (driver.pause(ROUND_MILLIS));
+            node.cancel(false);
+        } catch (IOException | RuntimeException | Error e) {
+            if (!node.completeExceptionally(e)) {
+                LOGGER.log(System.Logger.Level.ERROR, "the node has lost touch with the others, and ends", e);
+                node.join().close();
+            }
+        }
+    }
+
+    private Node openNode(Rounds rounds) throws IOException {
+        rounds.step();
+        NodePorts ports = new NodePorts(home.disk(), home.clock(), home.randomness(), neighbours);
+        Node opened = Node.open(book.roster().cluster().orElseThrow(), ports, options.node());
+        presence.opened(opened);
+        node.complete(opened);
+        return opened;
+    }
+
+    private void serve(Node opened, Rounds rounds, Diary diary) {
+        Steward steward = new Steward(home, book, neighbours);
+        do {
+            try {
+                rounds.step();
+                steward.step(opened);
+                diary.note(presence.state());
+            } catch (IOException e) {
+                diary.note("What is known of the other nodes cannot be kept: " + e.getMessage());
+            }
+        } while (driver.pause(ROUND_MILLIS));
+    }
+
+    /// Returns a future that completes when the node has a cluster and is open. It belongs to the
+    /// member, and must not be closed. The future fails as [Node#open] does, or with an
+    /// [EntranceException] when the ticket is refused.
+    public CompletableFuture<Node> node() {
+        return node.copy();
+    }
+
+    /// Where the other nodes reach this one.
+    public Address address() {
+        return book.roster().self().address();
+    }
+
+    /// Tells the other nodes where clients reach this one.
+    public void serves(Address clientAddress) {
+        presence.serves(clientAddress);
+    }
+
+    /// Whether this node is the only member. It then leads without help, and has all data.
+    public boolean isAlone() {
+        Roster roster = book.roster();
+        return roster.census()
+                .map(census -> census.members().all())
+                .equals(Optional.of(List.of(roster.self().id())));
+    }
+
+    /// Issues tickets for the other nodes of the plan while this node is alone, and returns the
+    /// commands that start them.
+    public List<String> invitePlanned() throws IOException {
+        List<String> commands = new ArrayList<>();
+        if (options.entrance() instanceof Entrance.Listed listed && listed.isSecure() && isAlone()) {
+            for (Plan.Seat seat : listed.plan().beside(listed.name())) {
+                commands.add(
+                        options.joinCommand().apply(tickets.issue(seat.name(), Optional.of(seat.address()), false)));
+            }
+        }
+        return commands;
+    }
+
+    @Override
+    public NodeState here() {
+        return presence.state();
+    }
+
+    @Override
+    public CompletableFuture<ClusterStatus> status() {
+        return links.greetAll()
+                .thenApply(answers -> Verdict.of(
+                        book.roster(),
+                        here(),
+                        answers.stream().map(Greeting::state).toList()));
+    }
+
+    @Override
+    public CompletableFuture<ClusterChanged> change(ClusterChange change) {
+        CompletableFuture<ClusterChanged> changed = new CompletableFuture<>();
+        driver.execute(() -> {
+            try {
+                if (book.roster().isDismissed()) {
+                    throw Reforms.refusal(book.roster().self().name() + " is no member: ask another node");
+                }
+                changed.complete(
+                        change.hasAdd() ? invite(change.getAdd(), change.getAsLearner()) : reforms.ask(change));
+            } catch (RuntimeException e) {
+                changed.completeExceptionally(e);
+            }
+        });
+        return changed;
+    }
+
+    private ClusterChanged invite(String name, boolean staysLearner) {
+        Roster roster = book.roster();
+        Optional<NodeId> namesake = roster.member(name);
+        if (namesake.filter(
+                        node -> node.equals(home.id()) || neighbours.find(node).isPresent())
+                .isPresent()) {
+            throw Reforms.refusal(name + " is a member already, and answers");
+        }
+        boolean isFull = namesake.isEmpty()
+                && roster.census().orElseThrow().members().voters().size() == Members.VOTERS_MAX;
+        try {
+            return ClusterChanged.newBuilder()
+                    .setJoinCommand(options.joinCommand().apply(tickets.issue(name, Optional.empty(), staysLearner)))
+                    .setMessage(name + " is invited" + (staysLearner || isFull ? " as a learner" : "")
+                            + (namesake.isPresent() ? ", and will replace the member of that name" : "")
+                            + ". The ticket is good once, for " + Tickets.LIFE.toHours() + " hours.")
+                    .setLeader(here().getLeader())
+                    .build();
+        } catch (IllegalArgumentException | IOException e) {
+            throw Reforms.refusal(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /// Prepares a planned stop: the node is no longer ready, and hands over if it leads. The future
+    /// completes within seconds, when the member can be closed without harm to others.
+    public CompletableFuture<Void> retire() {
+        presence.stopping();
+        return presence.node().map(Node::retire).orElseGet(() -> CompletableFuture.completedFuture(null));
+    }
+
+    /// Closes the node and all connections, and releases the directory.
+    @Override
+    public void close() throws IOException {
+        presence.stopping();
+        presence.node().ifPresent(Node::close);
+        links.close();
+        driver.close();
+        stewarding.join();
+        presence.node().ifPresent(Node::close); // It may have been opened meanwhile.
+        book.close();
+        home.close();
+    }
+}

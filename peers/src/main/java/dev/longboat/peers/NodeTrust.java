@@ -1,0 +1,86 @@
+package dev.longboat.peers;
+
+import dev.longboat.certs.Certificates;
+import dev.longboat.disk.Clock;
+import java.net.Socket;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.X509ExtendedTrustManager;
+
+/// Accepts the certificates that one authority has made for nodes, and no others: not those of its
+/// users and servers. The authority is known by its fingerprint, and comes with the chain.
+/// Immutable.
+final class NodeTrust extends X509ExtendedTrustManager {
+    private final String fingerprint;
+    private final Clock clock;
+
+    NodeTrust(String fingerprint, Clock clock) {
+        this.fingerprint = fingerprint;
+        this.clock = clock;
+    }
+
+    private void check(X509Certificate[] chain) throws CertificateException {
+        if (Stream.of(chain).noneMatch(signer -> hasSigned(signer, chain[0]))) {
+            throw new CertificateException("its certificate is not from the authority of this cluster");
+        }
+        if (Certificates.node(chain[0]).isEmpty()) {
+            throw new CertificateException("its certificate is not that of a node");
+        }
+        Optional<String> fault = Certificates.fault(chain[0], "", Instant.ofEpochMilli(clock.wallMillis()));
+        if (fault.isPresent()) {
+            throw new CertificateException(fault.get());
+        }
+    }
+
+    private boolean hasSigned(X509Certificate signer, X509Certificate shown) {
+        if (!Certificates.fingerprint(signer).equals(fingerprint)) {
+            return false;
+        }
+        try {
+            shown.verify(signer.getPublicKey());
+            return true;
+        } catch (GeneralSecurityException _) {
+            return false;
+        }
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
+        check(chain);
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
+        check(chain);
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
+        check(chain);
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
+        check(chain);
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
+        check(chain);
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
+        check(chain);
+    }
+
+    @Override
+    public X509Certificate[] getAcceptedIssuers() {
+        return new X509Certificate[0];
+    }
+}

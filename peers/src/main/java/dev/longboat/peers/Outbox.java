@@ -1,0 +1,72 @@
+package dev.longboat.peers;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// The frames that wait for a connection. Other frames overtake letters. They leave in pieces, so a
+/// long letter needs little native memory. Any thread may add frames; only the peers-loop thread
+/// takes them.
+final class Outbox {
+    /// No letter is added while this much waits. So a letter of any length fits into an empty box.
+    static final long LETTER_BYTES_MAX = 32 << 20;
+
+    private static final int OTHERS_MAX = 128;
+    private static final int PIECE_BYTES = 256 << 10;
+
+    @GuardedBy("this")
+    private final Deque<Frame> letters = new ArrayDeque<>();
+
+    @GuardedBy("this")
+    private final Deque<Frame> others = new ArrayDeque<>();
+
+    @GuardedBy("this")
+    private long letterBytes;
+
+    /// The frame of which a part has left.
+    private @Nullable Frame leaving;
+
+    private int sentBytes;
+
+    /// Adds a frame, and returns whether there was room.
+    synchronized boolean offer(Frame frame) {
+        if (frame.kind() != Frame.Kind.LETTER) {
+            return others.size() < OTHERS_MAX && others.add(frame);
+        }
+        if (letterBytes >= LETTER_BYTES_MAX) {
+            return false;
+        }
+        letterBytes += frame.body().length;
+        return letters.add(frame);
+    }
+
+    private synchronized @Nullable Frame poll() {
+        if (!others.isEmpty() || letters.isEmpty()) {
+            return others.pollFirst();
+        }
+        letterBytes -= letters.getFirst().body().length;
+        return letters.removeFirst();
+    }
+
+    /// Returns the next bytes for the connection; empty when nothing waits.
+    Optional<ByteBuf> take(ByteBufAllocator allocator) {
+        Frame frame = leaving == null ? poll() : leaving;
+        if (frame == null) {
+            return Optional.empty();
+        }
+        int count = Math.min(PIECE_BYTES, frame.body().length - sentBytes);
+        ByteBuf piece = allocator.ioBuffer(Frame.HEAD_BYTES + count);
+        if (sentBytes == 0) {
+            piece.writeIntLE(frame.body().length).writeByte(frame.kind().code());
+        }
+        piece.writeBytes(frame.body(), sentBytes, count);
+        boolean isWhole = sentBytes + count == frame.body().length;
+        leaving = isWhole ? null : frame;
+        sentBytes = isWhole ? 0 : sentBytes + count;
+        return Optional.of(piece);
+    }
+}

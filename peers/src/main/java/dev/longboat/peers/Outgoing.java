@@ -1,0 +1,79 @@
+package dev.longboat.peers;
+
+import dev.longboat.proto.peers.Answer;
+import dev.longboat.proto.peers.Question;
+import io.netty.channel.Channel;
+import java.io.IOException;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+/// The end of a [Line] that this node has dialled. Letters and questions leave here, and answers
+/// come back. Safe for concurrent use.
+final class Outgoing implements Line.End, AutoCloseable {
+    private static final Set<Frame.Kind> WELCOME = EnumSet.of(Frame.Kind.BEAT, Frame.Kind.ANSWER);
+
+    private final Line line;
+    private final AtomicLong numbers = new AtomicLong();
+    private final Map<Long, CompletableFuture<Answer>> awaited = new ConcurrentHashMap<>();
+
+    Outgoing(Channel channel) {
+        this.line = new Line(channel, this);
+        var _ = line.ended().thenRun(() -> awaited.values().forEach(this::giveUp));
+    }
+
+    Line line() {
+        return line;
+    }
+
+    /// Sends a letter, or drops it.
+    void send(byte[] letter) {
+        line.send(new Frame(Frame.Kind.LETTER, letter));
+    }
+
+    /// Asks a question, and waits for its answer.
+    ///
+    /// @throws IOException when the line ends before
+    Answer ask(Question.Builder question) throws IOException {
+        long number = numbers.incrementAndGet();
+        CompletableFuture<Answer> answer = new CompletableFuture<>();
+        awaited.put(number, answer);
+        line.send(new Frame(
+                Frame.Kind.QUESTION, question.setNumber(number).build().toByteArray()));
+        if (line.ended().isDone()) {
+            giveUp(answer);
+        }
+        Answer given = answer.join();
+        awaited.remove(number);
+        if (given.getNumber() != number) {
+            throw new IOException(line.ended().join());
+        }
+        return given;
+    }
+
+    private void giveUp(CompletableFuture<Answer> answer) {
+        answer.complete(Answer.getDefaultInstance());
+    }
+
+    @Override
+    public Set<Frame.Kind> welcome() {
+        return WELCOME;
+    }
+
+    @Override
+    public void take(Frame frame) throws IOException {
+        Answer answer = Answer.parseFrom(frame.body());
+        CompletableFuture<Answer> waiting = awaited.get(answer.getNumber());
+        if (waiting != null) {
+            waiting.complete(answer);
+        }
+    }
+
+    @Override
+    public void close() {
+        line.close();
+    }
+}

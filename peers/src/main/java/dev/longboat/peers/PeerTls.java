@@ -1,0 +1,63 @@
+package dev.longboat.peers;
+
+import dev.longboat.certs.Authority;
+import dev.longboat.certs.KeyedCertificate;
+import dev.longboat.disk.Clock;
+import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import javax.net.ssl.SSLException;
+
+/// The TLS 1.3 between nodes, with one certificate. That is made at each start and is never written
+/// to a disk. Immutable.
+///
+/// @param authority empty until a node has used its ticket
+/// @param server empty as long
+/// @param madeMillis when the certificate was made
+record PeerTls(Optional<Authority> authority, SslContext client, Optional<SslContext> server, long madeMillis) {
+    private static final Duration RENEWAL = Duration.ofDays(30);
+
+    /// Returns the TLS of a node that has only a ticket: it knows whom to trust, and has nothing to
+    /// show.
+    static PeerTls trusting(String fingerprint, Clock clock) throws SSLException {
+        SslContext client = built(SslContextBuilder.forClient(), fingerprint, clock);
+        return new PeerTls(Optional.empty(), client, Optional.empty(), clock.wallMillis());
+    }
+
+    /// Makes a certificate for a node, and returns the TLS that shows it.
+    static PeerTls of(Authority authority, String name, Clock clock) throws SSLException {
+        return showing(authority.node(name, Instant.ofEpochMilli(clock.wallMillis())), authority, clock);
+    }
+
+    /// A caller may come without a certificate, but can then only show a ticket.
+    static PeerTls showing(KeyedCertificate own, Authority authority, Clock clock) throws SSLException {
+        SslContextBuilder client = SslContextBuilder.forClient().keyManager(own.key(), own.chain());
+        SslContextBuilder server =
+                SslContextBuilder.forServer(own.key(), own.chain()).clientAuth(ClientAuth.OPTIONAL);
+        return new PeerTls(
+                Optional.of(authority),
+                built(client, authority.fingerprint(), clock),
+                Optional.of(built(server, authority.fingerprint(), clock)),
+                clock.wallMillis());
+    }
+
+    private static SslContext built(SslContextBuilder builder, String fingerprint, Clock clock) throws SSLException {
+        return builder.sslProvider(SslProvider.JDK)
+                .protocols("TLSv1.3")
+                .endpointIdentificationAlgorithm(null) // A certificate names a node, not a host.
+                .trustManager(new NodeTrust(fingerprint, clock))
+                .build();
+    }
+
+    /// Returns this, or a TLS with a new certificate if the present one is a month old, or the clock
+    /// has been set back.
+    PeerTls renewed(String name, Clock clock) throws SSLException {
+        long ageMillis = clock.wallMillis() - madeMillis;
+        boolean isGood = ageMillis >= 0 && ageMillis < RENEWAL.toMillis();
+        return isGood || authority.isEmpty() ? this : of(authority.get(), name, clock);
+    }
+}

@@ -1,0 +1,152 @@
+package dev.longboat.peers;
+
+import dev.longboat.disk.Disk;
+import dev.longboat.proto.v1.NodeState;
+import dev.longboat.raft.Node;
+import dev.longboat.raft.NodeId;
+import dev.longboat.raft.NodeStatus;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/// How this node is, and why it is not ready. Safe for concurrent use; nothing here waits.
+final class Presence {
+    /// By how many entries a node may lag and still be ready.
+    private static final int LAG_MAX = 256;
+
+    private final AddressBook book;
+    private final Neighbours neighbours;
+    private final String version;
+    private volatile Optional<Node> node = Optional.empty();
+    private volatile String clientAddress = "";
+    private volatile long freeBytes = -1;
+    private volatile boolean isStopping;
+
+    Presence(AddressBook book, Neighbours neighbours, String version) {
+        this.book = book;
+        this.neighbours = neighbours;
+        this.version = version;
+    }
+
+    /// The node, once it is open.
+    Optional<Node> node() {
+        return node;
+    }
+
+    void opened(Node opened) {
+        node = Optional.of(opened);
+    }
+
+    void serves(Address address) {
+        clientAddress = address.toString();
+    }
+
+    void stopping() {
+        isStopping = true;
+    }
+
+    /// Looks how much room the disk has, which may wait for it.
+    void measure(Disk disk) {
+        try {
+            freeBytes = disk.usableBytes();
+        } catch (IOException _) {
+            freeBytes = -1;
+        }
+    }
+
+    /// Returns what is known of a node without asking it.
+    static NodeState.Builder known(NodeId id, Roster roster) {
+        return NodeState.newBuilder()
+                .setId(id.toString())
+                .setName(roster.name(id))
+                .setPeerAddress(roster.contact(id)
+                        .map(contact -> contact.address().toString())
+                        .orElse(""))
+                .setVoter(roster.census()
+                        .filter(census -> census.members().voters().contains(id))
+                        .isPresent())
+                .setFreeBytes(-1);
+    }
+
+    NodeState state() {
+        Roster roster = book.roster();
+        NodeState.Builder state = known(roster.self().id(), roster)
+                .setClientAddress(clientAddress)
+                .setFreeBytes(freeBytes)
+                .setServerVersion(version);
+        Optional<Node> open = node;
+        if (open.isEmpty()) {
+            return state.setRole(NodeState.Role.OUTSIDER)
+                    .setTrouble(state.getName() + " is starting.")
+                    .build();
+        }
+        NodeStatus status = open.get().status();
+        Optional<String> trouble = trouble(roster, status);
+        return state.setRole(role(roster, status, state.getVoter()))
+                .setReady(trouble.isEmpty())
+                .setTrouble(
+                        trouble.map(what -> state.getName() + " " + what + ".").orElse(""))
+                .setTerm(status.term())
+                .setLeader(status.leader().map(roster::name).orElse(""))
+                .setAppliedIndex(status.appliedIndex())
+                .setRevision(open.get().store().revision())
+                .build();
+    }
+
+    private static NodeState.Role role(Roster roster, NodeStatus status, boolean isVoter) {
+        if (roster.isDismissed() || !roster.isMember(roster.self().id())) {
+            return NodeState.Role.OUTSIDER;
+        }
+        if (status.role() == NodeStatus.Role.LEADING) {
+            return NodeState.Role.LEADER;
+        }
+        return isVoter ? NodeState.Role.FOLLOWER : NodeState.Role.LEARNER;
+    }
+
+    private Optional<String> trouble(Roster roster, NodeStatus status) {
+        NodeId self = roster.self().id();
+        if (isStopping || status.role() == NodeStatus.Role.ENDED) {
+            return Optional.of("is stopping");
+        }
+        if (roster.isDismissed()) {
+            return Optional.of("has been removed from the cluster, or another node has its name. Stop it; it can come"
+                    + " back only with an empty directory");
+        }
+        if (!roster.isMember(self)) {
+            return Optional.of("waits for a leader to add it" + silence(roster));
+        }
+        if (status.role() == NodeStatus.Role.COPYING) {
+            return Optional.of(
+                    "is copying the data of the leader, and has " + (status.copiedBytes() >> 20) + " MiB so far");
+        }
+        if (status.role() == NodeStatus.Role.LEADING) {
+            return Optional.empty();
+        }
+        if (status.leader().filter(leader -> !leader.equals(self)).isEmpty()) {
+            return Optional.of("knows of no leader" + silence(roster));
+        }
+        long lag = status.leader()
+                .flatMap(neighbours::find)
+                .map(leader -> leader.greeting().state().getAppliedIndex() - status.appliedIndex())
+                .orElse(0L);
+        return lag > LAG_MAX
+                        || status.appliedIndex() == 0
+                        || !status.members().all().contains(self)
+                ? Optional.of("is catching up" + (lag > 1 ? ", and is " + lag + " entries behind" : ""))
+                : Optional.empty();
+    }
+
+    /// Returns the end of a sentence that names the voters who do not answer.
+    private String silence(Roster roster) {
+        List<String> silent = roster.census().stream()
+                .flatMap(census -> census.members().voters().stream())
+                .filter(voter -> !voter.equals(roster.self().id())
+                        && neighbours.find(voter).isEmpty())
+                .map(voter -> roster.name(voter).equals(roster.self().name())
+                        ? "the former " + roster.name(voter)
+                        : roster.name(voter))
+                .sorted()
+                .toList();
+        return silent.isEmpty() ? "" : "; " + Words.listed(silent, "does", "do") + " not answer";
+    }
+}

@@ -1,0 +1,186 @@
+package dev.longboat.peers;
+
+import dev.longboat.api.NotLeadingException;
+import dev.longboat.grpc.Failure;
+import dev.longboat.grpc.RefusedException;
+import dev.longboat.proto.peers.Answer;
+import dev.longboat.proto.peers.Question;
+import dev.longboat.proto.v1.ClusterChange;
+import dev.longboat.proto.v1.ClusterChanged;
+import dev.longboat.proto.v1.ErrorReason;
+import dev.longboat.raft.Node;
+import dev.longboat.raft.NodeId;
+import dev.longboat.raft.NodeStatus;
+import dev.longboat.raft.Reform;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// Makes the changes that operators ask for, at the leader. The methods wait, and throw a
+/// [RefusedException] or a [NotLeadingException]. Safe for concurrent use.
+final class Reforms {
+    private static final Pattern ID = Pattern.compile("\\b[0-9a-f]{16}\\b");
+    private static final long LOOK_MILLIS = 50;
+
+    /// How often to look for a leader; this takes five seconds.
+    private static final int LOOKS = 100;
+
+    private final AddressBook book;
+    private final Presence presence;
+    private final Neighbours neighbours;
+    private final PeersDriver driver;
+
+    Reforms(AddressBook book, Presence presence, Neighbours neighbours, PeersDriver driver) {
+        this.book = book;
+        this.presence = presence;
+        this.neighbours = neighbours;
+        this.driver = driver;
+    }
+
+    static RefusedException refusal(String reason) {
+        return new RefusedException(Failure.of(ErrorReason.CLUSTER_REFUSED, reason));
+    }
+
+    /// Has the leader make a change, whichever node that is or becomes.
+    ClusterChanged ask(ClusterChange change) {
+        for (int look = 1; ; look++) {
+            try {
+                Node node = presence.node().orElseThrow(NotLeadingException::before);
+                NodeId leader = node.status().leader().orElseThrow(NotLeadingException::before);
+                return leader.equals(node.id()) ? make(change) : forward(change, leader);
+            } catch (NotLeadingException e) {
+                if (e.perhapsDone() || look == LOOKS || !driver.pause(LOOK_MILLIS)) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private ClusterChanged forward(ClusterChange change, NodeId leader) {
+        Outgoing outgoing =
+                neighbours.find(leader).orElseThrow(NotLeadingException::before).outgoing();
+        try {
+            Answer answer = outgoing.ask(Question.newBuilder().setChange(change));
+            if (answer.hasPerhapsChanged()) {
+                throw answer.getPerhapsChanged() ? NotLeadingException.meanwhile() : NotLeadingException.before();
+            }
+            if (!answer.hasChanged()) {
+                throw refusal(answer.getRefusal());
+            }
+            return answer.getChanged();
+        } catch (IOException _) {
+            throw NotLeadingException.meanwhile();
+        }
+    }
+
+    /// Makes a change if this node leads.
+    ClusterChanged make(ClusterChange change) {
+        Node node = presence.node().filter(Reforms::leads).orElseThrow(NotLeadingException::before);
+        String message = switch (change.getChangeCase()) {
+            case PROMOTE -> promote(node, member(change.getPromote()));
+            case REMOVE -> remove(node, member(change.getRemove()));
+            case TRANSFER ->
+                transfer(node, change.getTransfer().isEmpty() ? successor(node) : member(change.getTransfer()));
+            case ADD, CHANGE_NOT_SET -> throw refusal("the request names no change that a leader makes");
+        };
+        return ClusterChanged.newBuilder()
+                .setMessage(message)
+                .setLeader(presence.state().getLeader())
+                .build();
+    }
+
+    private String promote(Node node, NodeId learner) {
+        if (node.status().members().voters().contains(learner)) {
+            throw refusal(name(learner) + " has a vote already");
+        }
+        reform(node, new Reform.Promote(learner));
+        return name(learner) + " has a vote now.";
+    }
+
+    /// A leader cannot remove itself. It hands over, and its successor is asked.
+    private String remove(Node node, NodeId member) {
+        String name = name(member);
+        List<NodeId> rest = node.status().members().voters().stream()
+                .filter(voter -> !voter.equals(member))
+                .toList();
+        if (rest.isEmpty()) {
+            throw refusal(name + " is the only voter");
+        }
+        if (rest.stream().filter(voter -> answers(node, voter)).count() <= rest.size() / 2) {
+            throw refusal("without " + name + ", no majority would answer");
+        }
+        if (!member.equals(node.id())) {
+            reform(node, new Reform.Remove(member));
+            return name + " has been removed. Stop it if it still runs.";
+        }
+        var _ = transfer(node, successor(node));
+        throw NotLeadingException.before();
+    }
+
+    private String transfer(Node node, NodeId successor) {
+        if (successor.equals(node.id())) {
+            return name(successor) + " leads already.";
+        }
+        if (!answers(node, successor)) {
+            throw refusal(name(successor) + " does not answer");
+        }
+        reform(node, new Reform.HandOver(successor));
+        for (int look = 0; look < LOOKS; look++) {
+            Optional<NodeId> leader = node.status().leader();
+            if (leader.equals(Optional.of(successor))) {
+                return name(successor) + " leads now.";
+            }
+            if (leader.filter(other -> !other.equals(node.id())).isPresent()) {
+                throw refusal(name(leader.get()) + " has been elected instead of " + name(successor));
+            }
+            if (!driver.pause(LOOK_MILLIS)) {
+                break;
+            }
+        }
+        throw NotLeadingException.meanwhile();
+    }
+
+    private NodeId successor(Node node) {
+        List<NodeId> voters = node.status().members().voters();
+        return neighbours.greetings().stream()
+                .filter(other -> voters.contains(other.id()) && other.state().getReady())
+                .max(Comparator.comparingLong(other -> other.state().getAppliedIndex()))
+                .orElseThrow(() -> refusal("no other voter is ready"))
+                .id();
+    }
+
+    private boolean answers(Node node, NodeId other) {
+        return other.equals(node.id()) || neighbours.find(other).isPresent();
+    }
+
+    private void reform(Node node, Reform reform) {
+        switch (node.reform(reform).join()) {
+            case Reform.Outcome.Done _ -> {}
+            case Reform.Outcome.Refused _ when !leads(node) -> throw NotLeadingException.before();
+            case Reform.Outcome.Refused(var reason) ->
+                throw refusal(ID.matcher(reason).replaceAll(id -> name(NodeId.parse(id.group()))));
+            case Reform.Outcome.Unknown _ -> throw NotLeadingException.meanwhile();
+        }
+    }
+
+    private static boolean leads(Node node) {
+        return node.status().role() == NodeStatus.Role.LEADING;
+    }
+
+    private NodeId member(String nameOrId) {
+        Roster roster = book.roster();
+        return roster.member(nameOrId).orElseThrow(() -> {
+            List<String> names = roster.census().orElseThrow().members().all().stream()
+                    .map(roster::name)
+                    .sorted()
+                    .toList();
+            return refusal("there is no member \"" + nameOrId + "\"; the cluster has " + Words.listed(names));
+        });
+    }
+
+    private String name(NodeId node) {
+        return book.roster().name(node);
+    }
+}

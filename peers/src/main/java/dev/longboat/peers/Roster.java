@@ -1,0 +1,143 @@
+package dev.longboat.peers;
+
+import dev.longboat.raft.Cluster;
+import dev.longboat.raft.NodeId;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// What a node knows of its cluster beside Raft, and keeps over a restart. Immutable.
+///
+/// @param isSecure whether the nodes speak TLS
+/// @param plan the list with which it is started; empty if it has joined by a ticket
+/// @param census the newest members of which it has heard; empty until it has a cluster
+/// @param others the contacts of the other members
+/// @param gone the nodes that have been removed or turned away. They never become members again
+/// @param invitations the tickets that it has issued
+record Roster(
+        Contact self,
+        boolean isSecure,
+        Optional<Plan> plan,
+        Optional<Census> census,
+        List<Contact> others,
+        List<NodeId> gone,
+        List<Invitation> invitations) {
+    Roster {
+        others = others.stream().sorted(Comparator.comparing(Contact::id)).toList();
+        gone = gone.stream().distinct().sorted().toList();
+        invitations = List.copyOf(invitations);
+    }
+
+    /// Returns the roster of a node that has no cluster yet.
+    static Roster of(Contact self, boolean isSecure, Optional<Plan> plan) {
+        return new Roster(self, isSecure, plan, Optional.empty(), List.of(), List.of(), List.of());
+    }
+
+    Optional<Cluster> cluster() {
+        return census.map(Census::cluster);
+    }
+
+    boolean isMember(NodeId node) {
+        return census.filter(known -> known.has(node)).isPresent();
+    }
+
+    /// Whether this node has been removed or turned away.
+    boolean isDismissed() {
+        return gone.contains(self.id());
+    }
+
+    Optional<Contact> contact(NodeId node) {
+        return Stream.concat(Stream.of(self), others.stream())
+                .filter(contact -> contact.id().equals(node))
+                .findFirst();
+    }
+
+    /// Returns the name of a node, or its id if the name is not known.
+    String name(NodeId node) {
+        return contact(node).map(Contact::name).orElseGet(node::toString);
+    }
+
+    /// Returns the member with this name or id.
+    Optional<NodeId> member(String nameOrId) {
+        return census.stream()
+                .flatMap(known -> known.members().all().stream())
+                .filter(node -> name(node).equals(nameOrId) || node.toString().equals(nameOrId))
+                .findFirst();
+    }
+
+    /// Says why this node must have nothing to do with another; empty if it may. The sentence suits
+    /// the logs of both.
+    Optional<String> objection(Greeting other) {
+        String both = self.name() + " at " + self.address() + " and " + other.name() + " at "
+                + other.contact().address();
+        if (other.id().equals(self.id())) {
+            return Optional.of(both + " are the same node, or one has a copy of the other's directory");
+        }
+        if (census.isPresent() && other.census().isPresent()) {
+            return Optional.of(both + " belong to different clusters")
+                    .filter(_ -> !cluster().equals(other.census().map(Census::cluster)));
+        }
+        return plan.isPresent() && plan.equals(other.plan())
+                ? Optional.empty()
+                : Optional.of(both + " were not started with the same list of nodes, but with " + told(plan) + " and "
+                        + told(other.plan()));
+    }
+
+    private static String told(Optional<Plan> plan) {
+        return plan.map(Plan::toString).orElse("a ticket");
+    }
+
+    /// Takes in what another node has said. A node without a cluster adopts that of the other.
+    Roster hearing(Greeting other) {
+        List<Contact> contacts = Stream.concat(Stream.of(other.contact()), other.others().stream())
+                .toList();
+        boolean hasUsedTicket = invitations.stream().anyMatch(each -> each.isClaimedBy(other.id()));
+        return other.census()
+                .map(theirs -> counting(theirs, contacts))
+                .orElse(this)
+                .withInvitations(invitations.stream()
+                        .filter(each -> !(hasUsedTicket && each.name().equals(other.name())))
+                        .toList());
+    }
+
+    /// Takes in a census, be it older or newer, and the contacts of those who are members now. One
+    /// of another cluster changes nothing.
+    Roster counting(Census heard, List<Contact> contacts) {
+        Census own = census.orElse(heard);
+        if (!own.cluster().equals(heard.cluster())) {
+            return this;
+        }
+        boolean isNews = heard.index() > own.index() && !heard.members().equals(own.members());
+        Census newer = isNews ? heard : own;
+        Census older = isNews ? own : heard;
+        Stream<NodeId> left = older.members().all().stream().filter(node -> !newer.has(node));
+        Map<NodeId, Contact> known = new HashMap<>();
+        Stream.concat(others.stream(), contacts.stream())
+                .filter(contact -> newer.has(contact.id()) && !contact.id().equals(self.id()))
+                .forEach(contact -> known.merge(contact.id(), contact, Contact::orNewer));
+        return new Roster(
+                self,
+                isSecure,
+                plan,
+                Optional.of(newer),
+                List.copyOf(known.values()),
+                Stream.concat(gone.stream(), left).toList(),
+                invitations);
+    }
+
+    Roster dismissing(NodeId node) {
+        List<NodeId> more = Stream.concat(gone.stream(), Stream.of(node)).toList();
+        return new Roster(self, isSecure, plan, census, others, more, invitations);
+    }
+
+    Roster with(Contact nextSelf, Optional<Plan> nextPlan) {
+        return new Roster(nextSelf, isSecure, nextPlan, census, others, gone, invitations);
+    }
+
+    Roster withInvitations(List<Invitation> next) {
+        return new Roster(self, isSecure, plan, census, others, gone, next);
+    }
+}

@@ -1,0 +1,87 @@
+package dev.longboat.peers;
+
+import dev.longboat.raft.Node;
+import dev.longboat.raft.NodeId;
+import dev.longboat.raft.NodeStatus;
+import dev.longboat.raft.Reform;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// What a leader does unasked: it lets nodes in, and hands over if its clock is wrong. Confined to
+/// the thread of the steward.
+final class Steward {
+    private static final System.Logger LOGGER = System.getLogger(Steward.class.getName());
+
+    private final Home home;
+    private final AddressBook book;
+    private final Neighbours neighbours;
+    private final Admissions admissions = new Admissions();
+
+    Steward(Home home, AddressBook book, Neighbours neighbours) {
+        this.home = home;
+        this.book = book;
+        this.neighbours = neighbours;
+    }
+
+    /// Makes at most one reform, and waits for it.
+    void step(Node node) throws IOException {
+        NodeStatus status = node.status();
+        Roster roster = book.roster();
+        boolean isCurrent = roster.census().orElseThrow().members().equals(status.members());
+        if (status.role() != NodeStatus.Role.LEADING || !isCurrent) {
+            return;
+        }
+        List<Greeting> answering = neighbours.greetings();
+        Admissions.Due due = admissions.due(roster, answering, home.clock().monotonicNanos());
+        for (NodeId impostor : due.impostors()) {
+            book.update(known -> known.dismissing(impostor));
+            LOGGER.log(
+                    System.Logger.Level.WARNING,
+                    "turned away a second node named " + name(impostor, roster, answering));
+        }
+        for (Reform reform : due.reforms()) {
+            if (isMade(node, reform, name(reform.node(), roster, answering))) {
+                return;
+            }
+        }
+        Optional<NodeId> successor = Clocks.successor(aheadMillis(node));
+        if (successor.isPresent()) {
+            var _ = isMade(node, new Reform.HandOver(successor.get()), roster.name(successor.get()));
+        }
+    }
+
+    private static String name(NodeId node, Roster roster, List<Greeting> answering) {
+        return answering.stream()
+                .filter(other -> other.id().equals(node))
+                .map(Greeting::name)
+                .findFirst()
+                .orElseGet(() -> roster.name(node));
+    }
+
+    private Map<NodeId, Long> aheadMillis(Node node) {
+        Map<NodeId, Long> ahead = new HashMap<>(Map.of(node.id(), 0L));
+        for (NodeId voter : node.status().members().voters()) {
+            neighbours.find(voter).ifPresent(other -> other.aheadMillis().ifPresent(by -> ahead.put(voter, by)));
+        }
+        return ahead;
+    }
+
+    private static boolean isMade(Node node, Reform reform, String name) {
+        if (!(node.reform(reform).join() instanceof Reform.Outcome.Done)) {
+            return false;
+        }
+        LOGGER.log(
+                reform instanceof Reform.HandOver ? System.Logger.Level.WARNING : System.Logger.Level.INFO,
+                switch (reform) {
+                    case Reform.Remove _ -> "the former " + name + " is removed, because a new node has its name";
+                    case Reform.Add _ -> name + " has joined as a learner";
+                    case Reform.Promote _ -> name + " has caught up, and has a vote now";
+                    case Reform.HandOver _ ->
+                        "handed over to " + name + ", because this machine's clock is more than a second off";
+                });
+        return true;
+    }
+}

@@ -1,0 +1,140 @@
+package dev.longboat.peers;
+
+import io.netty.bootstrap.Bootstrap;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.ServerChannel;
+import io.netty.channel.WriteBufferWaterMark;
+import java.io.IOException;
+import java.net.BindException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/// Makes and takes the connections of a node. They end with its driver. Safe for concurrent use.
+final class Switchboard {
+    /// How many callers may be strangers at a time. The oldest makes room for a new one, so idle
+    /// connections cannot keep a node out.
+    static final int STRANGERS_MAX = 64;
+
+    private static final int CONNECT_MILLIS = 2000;
+    private static final WriteBufferWaterMark IN_FLIGHT = new WriteBufferWaterMark(512 << 10, 1 << 20);
+
+    private final PeersDriver driver;
+    private final boolean insecure;
+    private volatile Optional<PeerTls> tls;
+    private volatile Incoming.@Nullable Desk desk;
+
+    /// Confined to the peers-loop thread.
+    private final Deque<Line> strangers = new ArrayDeque<>();
+
+    /// @param tls empty for clear text
+    /// @param insecure whether clear text may leave this machine
+    Switchboard(PeersDriver driver, Optional<PeerTls> tls, boolean insecure) {
+        this.driver = driver;
+        this.tls = tls;
+        this.insecure = insecure;
+    }
+
+    Optional<PeerTls> tls() {
+        return tls;
+    }
+
+    /// Gives another certificate to the connections that begin from now on.
+    void use(PeerTls next) {
+        tls = Optional.of(next);
+    }
+
+    /// Looks an address up.
+    ///
+    /// @throws EntranceException when clear text would leave this machine, and may not
+    InetSocketAddress resolve(Address address) throws IOException {
+        InetSocketAddress socket = address.resolve();
+        if (tls.isEmpty() && !insecure && !socket.getAddress().isLoopbackAddress()) {
+            throw new EntranceException(address + " is beyond this machine's loopback, and there is no TLS: anybody on"
+                    + " the network could read and change all data. Found the cluster with --secure. --insecure allows"
+                    + " it as it is");
+        }
+        return socket;
+    }
+
+    /// Takes an address. Callers are turned away until there is a desk.
+    ///
+    /// @throws BindException when it is taken, or does not belong to this machine
+    void listen(Address address) throws IOException {
+        ChannelFuture bound = new ServerBootstrap()
+                .group(driver.loop())
+                .channelFactory((ChannelFactory<ServerChannel>) PeersDriver::listener)
+                .childHandler(new ChannelInitializer<>() {
+                    @Override
+                    protected void initChannel(Channel channel) {
+                        accept(channel);
+                    }
+                })
+                .bind(resolve(address))
+                .awaitUninterruptibly();
+        if (!bound.isSuccess()) {
+            throw new BindException("cannot listen for other nodes on " + address + ": " + Words.cause(bound.cause()));
+        }
+    }
+
+    /// Brings what comes in to this desk from now on.
+    void serve(Incoming.Desk next) {
+        desk = next;
+    }
+
+    private void accept(Channel channel) {
+        Incoming.Desk known = desk;
+        Optional<PeerTls> secured = tls;
+        if (known == null || secured.filter(it -> it.server().isEmpty()).isPresent()) {
+            var _ = channel.close();
+            return;
+        }
+        secured.flatMap(PeerTls::server).ifPresent(it -> channel.pipeline().addLast(it.newHandler(channel.alloc())));
+        Line line = new Incoming(channel, known, driver).line();
+        attach(channel, line);
+        strangers.removeIf(each -> each.isGreeted() || each.ended().isDone());
+        strangers.addLast(line);
+        if (strangers.size() > STRANGERS_MAX) {
+            strangers.removeFirst().close();
+        }
+    }
+
+    private static void attach(Channel channel, Line line) {
+        channel.config().setWriteBufferWaterMark(IN_FLIGHT).setOption(ChannelOption.TCP_NODELAY, true);
+        channel.pipeline().addLast(line);
+    }
+
+    /// Connects to an address, and waits for that.
+    Outgoing dial(Address address) throws IOException {
+        CompletableFuture<Outgoing> made = new CompletableFuture<>();
+        ChannelFuture connected = new Bootstrap()
+                .group(driver.loop())
+                .channelFactory((ChannelFactory<Channel>) PeersDriver::socket)
+                .option(ChannelOption.SO_REUSEADDR, true) // Its port may be one on which a node will listen.
+                .handler(new ChannelInitializer<>() {
+                    @Override
+                    protected void initChannel(Channel channel) {
+                        tls.ifPresent(
+                                it -> channel.pipeline().addLast(it.client().newHandler(channel.alloc())));
+                        Outgoing outgoing = new Outgoing(channel);
+                        attach(channel, outgoing.line());
+                        made.complete(outgoing);
+                    }
+                })
+                .connect(resolve(address));
+        if (connected.awaitUninterruptibly(CONNECT_MILLIS) && connected.isSuccess()) {
+            return made.join();
+        }
+        var _ = made.thenAccept(Outgoing::close);
+        throw new ConnectException("no connection can be made");
+    }
+}

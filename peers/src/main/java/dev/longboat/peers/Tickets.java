@@ -1,0 +1,83 @@
+package dev.longboat.peers;
+
+import com.google.protobuf.ByteString;
+import dev.longboat.certs.Authority;
+import dev.longboat.disk.Clock;
+import dev.longboat.disk.Randomness;
+import dev.longboat.proto.peers.Claim;
+import dev.longboat.proto.peers.Welcome;
+import dev.longboat.raft.NodeId;
+import java.io.IOException;
+import java.security.cert.CertificateEncodingException;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Issues the tickets of this node, and honours each once. No other node knows them, so no two can
+/// honour the same. Safe for concurrent use.
+final class Tickets {
+    static final Duration LIFE = Duration.ofHours(24);
+
+    private final AddressBook book;
+    private final Switchboard switchboard;
+    private final Clock clock;
+    private final Randomness randomness;
+
+    Tickets(AddressBook book, Switchboard switchboard, Clock clock, Randomness randomness) {
+        this.book = book;
+        this.switchboard = switchboard;
+        this.clock = clock;
+        this.randomness = randomness;
+    }
+
+    /// Returns the entrance for a new node.
+    ///
+    /// @throws IllegalArgumentException when no node can have this name
+    Entrance.Invited issue(String name, Optional<Address> address, boolean staysLearner) throws IOException {
+        String secret = HexFormat.of().toHexDigits(randomness.nextLong())
+                + HexFormat.of().toHexDigits(randomness.nextLong());
+        Ticket ticket = new Ticket(name, address, authority().map(Authority::fingerprint), secret);
+        Invitation invitation = new Invitation(
+                Invitation.hashOf(secret), name, clock.wallMillis() + LIFE.toMillis(), staysLearner, Optional.empty());
+        Roster roster = book.update(known -> known.withInvitations(
+                Stream.concat(valid(known), Stream.of(invitation)).toList()));
+        return new Entrance.Invited(roster.self().address(), ticket);
+    }
+
+    /// Takes a ticket, and returns what its node needs, but for the hello.
+    ///
+    /// @throws IOException with the reason why it is refused
+    Welcome.Builder honour(Claim claim) throws IOException {
+        String hash = Invitation.hashOf(claim.getSecret().toStringUtf8());
+        NodeId node = new NodeId(claim.getNode());
+        List<Invitation> invitations = book.update(known -> known.withInvitations(
+                        valid(known).map(each -> each.claimed(hash, node)).toList()))
+                .invitations();
+        Invitation invitation = invitations.stream()
+                .filter(each -> each.hash().equals(hash) && each.isClaimedBy(node))
+                .findFirst()
+                .orElseThrow(() -> new IOException("the ticket has been used, has expired, or is from another node"));
+        Welcome.Builder welcome = Welcome.newBuilder().setStaysLearner(invitation.staysLearner());
+        Optional<Authority> authority = authority();
+        try {
+            return authority.isEmpty()
+                    ? welcome
+                    : welcome.setAuthority(ByteString.copyFrom(
+                                    authority.get().own().certificate().getEncoded()))
+                            .setAuthorityKey(ByteString.copyFrom(
+                                    authority.get().own().key().getEncoded()));
+        } catch (CertificateEncodingException e) {
+            throw new IllegalStateException("the certificate has no encoding", e);
+        }
+    }
+
+    private Stream<Invitation> valid(Roster roster) {
+        return roster.invitations().stream().filter(each -> clock.wallMillis() < each.endMillis());
+    }
+
+    private Optional<Authority> authority() {
+        return switchboard.tls().flatMap(PeerTls::authority);
+    }
+}

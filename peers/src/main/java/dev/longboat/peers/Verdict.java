@@ -1,0 +1,99 @@
+package dev.longboat.peers;
+
+import dev.longboat.proto.v1.ClusterStatus;
+import dev.longboat.proto.v1.NodeState;
+import dev.longboat.raft.Members;
+import dev.longboat.raft.NodeId;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// Judges a cluster by what its nodes have said. Immutable; holds no state.
+final class Verdict {
+    private Verdict() {}
+
+    /// @param own how this node is
+    /// @param answers how the nodes are that have answered
+    static ClusterStatus of(Roster roster, NodeState own, List<NodeState> answers) {
+        List<NodeState> heard = Stream.concat(Stream.of(own), answers.stream()).toList();
+        Optional<NodeState> witness = heard.stream()
+                .filter(NodeState::getReady)
+                .max(Comparator.comparingLong(NodeState::getTerm)
+                        .thenComparing(state -> state.getRole() == NodeState.Role.LEADER));
+        long applied = witness.map(NodeState::getAppliedIndex).orElse(0L);
+        List<NodeState> nodes = roster.census().map(Census::members).map(Members::all).orElse(List.of()).stream()
+                .map(member -> stateOf(member, roster, heard, applied))
+                .sorted(Comparator.comparing(NodeState::getName))
+                .toList();
+        ClusterStatus.Builder status = ClusterStatus.newBuilder()
+                .addAllNodes(nodes)
+                .setAnsweredBy(own.getName())
+                .setLeader(witness.map(NodeState::getLeader).orElse(""))
+                .setTerm(heard.stream().mapToLong(NodeState::getTerm).max().orElseThrow());
+        return judged(status, nodes).build();
+    }
+
+    private static NodeState stateOf(NodeId member, Roster roster, List<NodeState> heard, long applied) {
+        NodeState.Builder known = Presence.known(member, roster);
+        return heard.stream()
+                .filter(state -> state.getId().equals(known.getId()))
+                .findFirst()
+                .map(state -> state.toBuilder()
+                        .setVoter(known.getVoter())
+                        .setLag(Math.max(0, applied - state.getAppliedIndex())))
+                .orElseGet(() -> known.setTrouble(known.getName() + " does not answer."))
+                .build();
+    }
+
+    private static ClusterStatus.Builder judged(ClusterStatus.Builder status, List<NodeState> nodes) {
+        int voters = names(nodes, NodeState::getVoter).size();
+        int majority = voters / 2 + 1;
+        if (status.getLeader().isEmpty()) {
+            int answering =
+                    names(nodes, node -> node.getVoter() && answers(node)).size();
+            String why = answering >= majority
+                    ? "The voters have not elected a leader yet."
+                    : "There is no leader: " + majority + " of the " + voters + " voters must answer, but " + answering
+                            + (answering == 1 ? " does." : " do.");
+            return status.setHealth(ClusterStatus.Health.DOWN).setVerdict("Down. " + why);
+        }
+        int spare = Math.max(
+                0, names(nodes, node -> node.getVoter() && node.getReady()).size() - majority);
+        status.setFailuresTolerated(spare);
+        List<String> silent = names(nodes, node -> !answers(node));
+        List<String> unready = names(nodes, node -> answers(node) && !node.getReady());
+        if (silent.isEmpty() && unready.isEmpty()) {
+            return status.setHealth(ClusterStatus.Health.HEALTHY).setVerdict("Healthy. " + outlook(spare));
+        }
+        String faults = String.join(
+                ", and ",
+                Stream.concat(
+                                told(silent, "does not answer", "do not answer"),
+                                told(unready, "is not ready", "are not ready"))
+                        .toList());
+        return status.setHealth(ClusterStatus.Health.DEGRADED)
+                .setVerdict("Degraded: " + faults + ". " + outlook(spare));
+    }
+
+    private static Stream<String> told(List<String> names, String ofOne, String ofSeveral) {
+        return names.isEmpty() ? Stream.empty() : Stream.of(Words.listed(names, ofOne, ofSeveral));
+    }
+
+    private static String outlook(int spare) {
+        return switch (spare) {
+            case 0 -> "If one more voter fails, the store stops.";
+            case 1 -> "One more node may fail.";
+            default -> "Two more nodes may fail.";
+        };
+    }
+
+    private static boolean answers(NodeState node) {
+        return node.getRole() != NodeState.Role.UNKNOWN;
+    }
+
+    private static List<String> names(List<NodeState> nodes, Predicate<NodeState> wanted) {
+        return nodes.stream().filter(wanted).map(NodeState::getName).toList();
+    }
+}

@@ -1,0 +1,34 @@
+/// The peers: how the nodes of a cluster find each other, reach each other and let others in.
+///
+/// **Nouns.** A [Member] is a node with a name and an [Address]. Its [Entrance] is a [Plan] or a
+/// [Ticket]. Its [Arrival] checks that against its [Home], and [Joining] gets it a cluster, as
+/// [Founding] decides or as the [Tickets] of another node allow. What it knows of the others is its
+/// [Roster], which the [AddressBook] keeps: their [Contact]s, and the newest [Census].
+///
+/// The [Switchboard] makes [Line]s, which carry [Frame]s, with [PeerTls] or without. A [Link] keeps
+/// one [Outgoing] to each node, and those that answer are the [Neighbours]. What is [Incoming] goes
+/// to the [FrontDesk]. Nodes say hello twice a second; the [Greeter] learns from each [Greeting].
+///
+/// Every member makes its [Rounds]. At the leader, the [Steward] does what [Admissions] and
+/// [Clocks] find due, and [Reforms] what operators ask for. [Presence] says how this node is, the
+/// [Verdict] how all are, and the [Diary] tells the log.
+///
+/// **Files.** `PEERS`, `PEERS.lock` and the authority in `tls`, in the directory of the node. They
+/// are described in `docs/formats/node.md`, with the frames.
+///
+/// **Threads.** `peers-loop` serves all connections and never blocks. The threads `peers-N` may
+/// wait: one is the steward, one runs each link, and the others answer questions.
+///
+/// **Invariants.**
+/// - PE1. Without TLS, a cluster is founded only by the first node of the plan, and only when all
+///   others have said that they have none.
+/// - PE2. A node that was removed never becomes a member again, and no node ousts a member that
+///   answers.
+/// - PE3. Letters are taken only from nodes whose hello was accepted, and only in their own name.
+///   With TLS, that needs a node's certificate for that name from the cluster's authority.
+/// - PE4. A ticket lets in one node, before it expires. Its secret is kept nowhere.
+/// - PE5. The memory for strangers and for nodes that do not read is bounded.
+@NullMarked
+package dev.longboat.peers;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,73 @@
+package dev.longboat.peers;
+
+import static dev.longboat.peers.Samples.N1;
+import static dev.longboat.peers.Samples.N2;
+import static dev.longboat.peers.Samples.N3;
+import static dev.longboat.peers.Samples.census;
+import static dev.longboat.peers.Samples.contact;
+import static dev.longboat.peers.Samples.founded;
+import static dev.longboat.peers.Samples.fresh;
+import static dev.longboat.peers.Samples.greeting;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longboat.raft.Reform;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/// Asks what the leader n1 would do about newcomers and clocks.
+final class AdmissionsTest {
+    private static final Admissions.Due NOTHING = new Admissions.Due(List.of(), List.of());
+    private static final Contact WIPED = contact(13, "n3", "db3:7001");
+    private static final Contact ELSEWHERE = contact(23, "n3", "db9:7001");
+    private static final long LATER = Admissions.PATIENCE_NANOS;
+
+    private final Admissions admissions = new Admissions();
+
+    private Admissions.Due due(Roster leader, long nanos, Contact... answering) {
+        List<Greeting> greetings = Stream.of(answering)
+                .map(other -> greeting(fresh(other).hearing(greeting(leader))))
+                .toList();
+        return admissions.due(leader, greetings, nanos);
+    }
+
+    @Test
+    void wipedNode_replacesItsFormerSelf_stepByStep() {
+        Roster leader = founded(N1);
+        assertThat(due(leader, 0, N2, WIPED).reforms()).containsExactly(new Reform.Remove(N3.id()));
+        leader = leader.counting(census(5, List.of(N1, N2)), List.of());
+        assertThat(due(leader, 0, N2, WIPED).reforms()).containsExactly(new Reform.Add(WIPED.id()));
+        leader = leader.counting(census(6, List.of(N1, N2), WIPED), List.of(WIPED));
+        assertThat(due(leader, 0, N2, WIPED).reforms()).containsExactly(new Reform.Promote(WIPED.id()));
+        assertThat(due(leader, 0, N2, WIPED.stayingLearner(true))).isEqualTo(NOTHING);
+    }
+
+    @Test
+    void namesakeAtAnotherAddress_replacesOnlyAMemberThatStaysSilent() {
+        assertThat(due(founded(N1), 0, N2, ELSEWHERE)).isEqualTo(NOTHING);
+        assertThat(due(founded(N1), LATER, N2, ELSEWHERE).reforms()).containsExactly(new Reform.Remove(N3.id()));
+    }
+
+    /// PE2.
+    @Test
+    void namesakeOfALiveMember_isTurnedAwayForGood() {
+        Contact leadersNamesake = contact(21, "n1", "db8:7001");
+        assertThat(due(founded(N1), 0, N3, ELSEWHERE, leadersNamesake)).isEqualTo(NOTHING);
+        assertThat(due(founded(N1), LATER, N3, ELSEWHERE, leadersNamesake))
+                .isEqualTo(new Admissions.Due(List.of(), List.of(ELSEWHERE.id(), leadersNamesake.id())));
+        assertThat(due(founded(N1).dismissing(ELSEWHERE.id()), 2 * LATER, N2, ELSEWHERE))
+                .isEqualTo(NOTHING);
+    }
+
+    @Test
+    void leader_handsOver_onlyWhenMostClocksDisagreeWithIt() {
+        assertThat(Clocks.successor(Map.of(N1.id(), 0L, N2.id(), 9000L, N3.id(), 5L)))
+                .isEmpty();
+        assertThat(Clocks.successor(Map.of(N1.id(), 0L, N2.id(), 9000L))).isEmpty();
+        assertThat(Clocks.successor(Map.of(N1.id(), 0L, N2.id(), 9000L, N3.id(), 1500L)))
+                .contains(N3.id());
+        assertThat(Clocks.successor(Map.of(N1.id(), 0L, N2.id(), -1200L, N3.id(), -1500L)))
+                .contains(N2.id());
+    }
+}

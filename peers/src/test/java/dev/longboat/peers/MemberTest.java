@@ -1,0 +1,219 @@
+package dev.longboat.peers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.longboat.disk.Clock;
+import dev.longboat.disk.ForeignFormatException;
+import dev.longboat.disk.LockedException;
+import dev.longboat.engine.Store;
+import dev.longboat.engine.StoreOptions;
+import dev.longboat.grpc.RefusedException;
+import dev.longboat.proto.v1.ClusterChange;
+import dev.longboat.proto.v1.ClusterChanged;
+import dev.longboat.proto.v1.ClusterStatus;
+import dev.longboat.proto.v1.NodeState;
+import dev.longboat.raft.NodeOptions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Runs members with real sockets and directories, and does to them what operators do.
+final class MemberTest {
+    private static final StoreOptions STORE = StoreOptions.defaults().toBuilder()
+            .memoryBytes(16 << 20)
+            .ballastBytes(0)
+            .build();
+
+    private final Plan plan =
+            Plan.parse("n1=" + Samples.freeAddress() + ",n2=" + Samples.freeAddress() + ",n3=" + Samples.freeAddress());
+    private final List<Member> opened = new ArrayList<>();
+    private final Map<String, Duration> ahead = new ConcurrentHashMap<>();
+
+    @TempDir
+    Path folder;
+
+    @AfterEach
+    void stop() throws IOException {
+        for (Member member : opened) {
+            member.close();
+        }
+    }
+
+    private Member open(String directory, Entrance entrance, Optional<Address> address) throws IOException {
+        MemberOptions options = new MemberOptions(
+                entrance,
+                address,
+                false,
+                NodeOptions.of(STORE),
+                "test",
+                invited -> invited.issuer() + " " + invited.ticket().text());
+        opened.add(Member.open(folder.resolve(directory), options, new Clock() {
+            @Override
+            public long wallMillis() {
+                return System.currentTimeMillis()
+                        + ahead.getOrDefault(directory, Duration.ZERO).toMillis();
+            }
+
+            @Override
+            public long monotonicNanos() {
+                return System.nanoTime();
+            }
+        }));
+        return opened.getLast();
+    }
+
+    private Member listed(String directory, String name, boolean isSecure) throws IOException {
+        return open(directory, new Entrance.Listed(name, plan, isSecure), Optional.empty());
+    }
+
+    private Member invited(String directory, String command) throws IOException {
+        String[] words = command.split(" ", -1);
+        Entrance entrance = new Entrance.Invited(Address.parse(words[0]), Ticket.parse(words[1]));
+        return open(directory, entrance, Optional.of(Samples.freeAddress()));
+    }
+
+    private List<Member> three() throws IOException {
+        List<Member> three = List.of(listed("n1", "n1", false), listed("n2", "n2", false), listed("n3", "n3", false));
+        for (Member member : three) {
+            awaitVerdict(member, "Healthy. One more node may fail.");
+        }
+        return three;
+    }
+
+    private static void await(Callable<Boolean> condition) {
+        Awaitility.await().atMost(Duration.ofMinutes(1)).until(condition);
+    }
+
+    private static void awaitVerdict(Member asked, String verdict) {
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .untilAsserted(
+                        () -> assertThat(asked.status().join().getVerdict()).isEqualTo(verdict));
+    }
+
+    private static ClusterChanged change(Member asked, ClusterChange.Builder change) {
+        return asked.change(change.build()).join();
+    }
+
+    private static void assertRefused(Member asked, ClusterChange.Builder change, String reason) {
+        assertThatThrownBy(() -> change(asked, change))
+                .cause()
+                .isInstanceOf(RefusedException.class)
+                .hasMessageContaining(reason);
+    }
+
+    private static ClusterChange.Builder asking() {
+        return ClusterChange.newBuilder();
+    }
+
+    /// PE2.
+    @Test
+    void removedLeader_handsOver_saysSo_andStaysOut() throws IOException {
+        List<Member> three = three();
+        assertThat(change(three.get(2), asking().setTransfer("n1")).getLeader()).isEqualTo("n1");
+        assertRefused(three.get(1), asking().setRemove("n9"), "the cluster has n1, n2 and n3");
+        assertRefused(three.get(1), asking().setPromote("n3"), "n3 has a vote already");
+        assertRefused(three.get(1), asking().setAdd("n3"), "n3 is a member already");
+
+        assertThat(change(three.get(0), asking().setRemove("n1")).getMessage()).startsWith("n1 has been removed");
+        await(() -> three.get(0).here().getTrouble().startsWith("n1 has been removed"));
+        three.get(0).close();
+        Member again = listed("n1", "n1", false);
+        again.node().join();
+        assertThat(again.here().getTrouble()).startsWith("n1 has been removed");
+        assertThat(again.status().join().getNodesList())
+                .extracting(NodeState::getName)
+                .containsExactly("n2", "n3");
+        awaitVerdict(three.get(1), "Healthy. If one more voter fails, the store stops.");
+    }
+
+    @Test
+    void changesThatWouldLoseTheMajority_areRefusedByName() throws IOException {
+        List<Member> three = three();
+        Member n2 = three.get(1);
+        change(n2, asking().setTransfer("n1"));
+        three.get(2).close();
+        awaitVerdict(n2, "Degraded: n3 does not answer. If one more voter fails, the store stops.");
+        assertRefused(n2, asking().setRemove("n1"), "without n1, no majority would answer");
+        assertRefused(n2, asking().setRemove("n2"), "without n2, no majority would answer");
+        assertRefused(n2, asking().setTransfer("n3"), "n3 does not answer");
+
+        three.get(0).close();
+        awaitVerdict(n2, "Down. There is no leader: 2 of the 3 voters must answer, but 1 does.");
+        assertThat(n2.here().getTrouble()).isEqualTo("n2 knows of no leader; n1 and n3 do not answer.");
+    }
+
+    @Test
+    void leaderWithAWrongClock_handsOver() throws IOException {
+        List<Member> three = three();
+        change(three.get(0), asking().setTransfer("n1"));
+        ahead.put("n1", Duration.ofSeconds(-5));
+        await(() -> List.of("n2", "n3").contains(three.get(0).here().getLeader()));
+    }
+
+    /// PE4.
+    @Test
+    void ticket_letsInOneNode_untilItExpires() throws IOException {
+        Member founder = listed("n1", "n1", true);
+        founder.node().join().store().put("greeting", "hello");
+        String command =
+                change(founder, asking().setAdd("n4").setAsLearner(true)).getJoinCommand();
+        assertThat(Files.readString(folder.resolve("n1/PEERS")))
+                .doesNotContain(Ticket.parse(command.split(" ", -1)[1]).secret());
+
+        Member learner = invited("n4", command);
+        await(() -> learner.here().getReady());
+        assertThat(learner.node().join().store().get("greeting")).isPresent();
+        assertThatThrownBy(() -> invited("thief", command).node().join()).hasMessageContaining("has been used");
+        assertThat(folder.resolve("thief/tls")).doesNotExist();
+
+        learner.close();
+        Member moved = invited("n4", command);
+        await(() -> moved.here().getReady());
+        ClusterStatus status = founder.status().join();
+        assertThat(status.getNodes(1).getRole()).isEqualTo(NodeState.Role.LEARNER);
+        assertThat(status.getNodes(1).getPeerAddress())
+                .isEqualTo(moved.address().toString());
+        assertThat(change(moved, asking().setPromote("n4")).getMessage()).isEqualTo("n4 has a vote now.");
+
+        String late = change(founder, asking().setAdd("n5")).getJoinCommand();
+        ahead.put("n1", Tickets.LIFE);
+        assertThatThrownBy(() -> invited("n5", late).node().join()).hasMessageContaining("has expired");
+    }
+
+    @Test
+    void startsThatDoNotSuitTheDirectory_areExplained() throws IOException {
+        Member founder = listed("n1", "n1", true);
+        founder.node().join();
+        assertThatThrownBy(() -> listed("n1", "n1", true)).isInstanceOf(LockedException.class);
+        founder.close();
+        assertThatThrownBy(() -> listed("n1", "n2", true)).hasMessageEndingWith("belongs to the node n1, not to n2");
+        assertThatThrownBy(() -> listed("n1", "n1", false)).hasMessageContaining("founded with TLS");
+        assertThatThrownBy(() ->
+                        open("n1", new Entrance.Listed("n1", Plan.parse("n1=localhost:1"), true), Optional.empty()))
+                .hasMessageContaining("started with the list " + plan);
+        assertThatThrownBy(() -> listed("n2", "n2", true)).hasMessageContaining("only n1 is started with the list");
+
+        Member waiting = listed("n2", "n2", false);
+        assertThatThrownBy(() -> listed("wiped", "n1", true)).hasMessageContaining("no new cluster is founded");
+        waiting.close();
+        assertThat(waiting.node()).isCompletedExceptionally();
+
+        Store.open(folder.resolve("single"), STORE).close();
+        assertThatThrownBy(() -> listed("single", "n3", false))
+                .isInstanceOf(ForeignFormatException.class)
+                .hasMessageContaining("single server");
+    }
+}

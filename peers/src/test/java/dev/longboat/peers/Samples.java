@@ -1,0 +1,67 @@
+package dev.longboat.peers;
+
+import dev.longboat.proto.v1.NodeState;
+import dev.longboat.raft.Cluster;
+import dev.longboat.raft.Members;
+import dev.longboat.raft.NodeId;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+
+/// A cluster of three for tests that need no network, and addresses for those that do.
+final class Samples {
+    static final Plan PLAN = Plan.parse("n1=db1:7001,n2=db2:7001,n3=db3:7001");
+    static final Contact N1 = contact(1, "n1", "db1:7001");
+    static final Contact N2 = contact(2, "n2", "db2:7001");
+    static final Contact N3 = contact(3, "n3", "db3:7001");
+    static final Cluster CLUSTER = new Cluster(new UUID(7, 8), List.of(N1.id(), N2.id(), N3.id()));
+
+    private static final AtomicInteger PORTS = new AtomicInteger(17_000);
+
+    private Samples() {}
+
+    static Contact contact(long id, String name, String address) {
+        return new Contact(new NodeId(id), name, Address.parse(address), 1, false);
+    }
+
+    static Census census(long index, List<Contact> voters, Contact... learners) {
+        return new Census(
+                CLUSTER,
+                index,
+                new Members(
+                        voters.stream().map(Contact::id).toList(),
+                        Stream.of(learners).map(Contact::id).toList()));
+    }
+
+    /// Returns the roster of a node without a cluster.
+    static Roster fresh(Contact self) {
+        return Roster.of(self, false, Optional.of(PLAN));
+    }
+
+    /// Returns the roster of a node that knows the founders.
+    static Roster founded(Contact self) {
+        return fresh(self).counting(Census.founding(CLUSTER), List.of(N1, N2, N3));
+    }
+
+    /// Returns what a node says that has this roster. It is ready if it is a member.
+    static Greeting greeting(Roster roster) {
+        boolean isMember = roster.isMember(roster.self().id());
+        return new Greeting(
+                roster.self(),
+                roster.plan(),
+                roster.census(),
+                roster.others(),
+                NodeState.newBuilder().setReady(isMember).build(),
+                roster.census().isPresent() && !isMember);
+    }
+
+    /// Returns a new port on an address of the loopback that only this process uses.
+    static Address freeAddress() {
+        long process = ProcessHandle.current().pid();
+        return new Address(
+                "127." + (1 + (process >> 16)) + "." + (process >> 8 & 0xff) + "." + (process & 0xff),
+                PORTS.incrementAndGet());
+    }
+}

@@ -1,0 +1,215 @@
+package dev.longboat.peers;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.longboat.certs.Authority;
+import dev.longboat.certs.KeyedCertificate;
+import dev.longboat.disk.Clock;
+import dev.longboat.proto.peers.Answer;
+import dev.longboat.proto.peers.Hello;
+import dev.longboat.proto.peers.Question;
+import dev.longboat.raft.NodeId;
+import dev.longboat.testkit.SimClock;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.UnpooledByteBufAllocator;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/// Calls a switchboard over real sockets, as a node and as all kinds of strangers.
+final class SwitchboardTest {
+    private final Authority authority = Authority.create("test", Instant.now());
+    private final PeersDriver driver = new PeersDriver();
+    private final Address address = Samples.freeAddress();
+    private final List<byte[]> letters = new CopyOnWriteArrayList<>();
+
+    /// Accepts the hello of whoever may call itself n2.
+    private final class Desk implements Incoming.Desk {
+        @Override
+        public void take(NodeId from, byte[] letter) {
+            letters.add(letter);
+        }
+
+        @Override
+        public Answer.Builder answer(Question question, Incoming from) {
+            if (!from.line().vouchesFor("n2")) {
+                return Answer.newBuilder().setRefusal("who?");
+            }
+            from.greet(Optional.of(Samples.N2.id()));
+            return Answer.newBuilder().setHello(Hello.getDefaultInstance());
+        }
+    }
+
+    @AfterEach
+    void stop() {
+        driver.close();
+    }
+
+    private void listen(Optional<PeerTls> tls) throws IOException {
+        Switchboard switchboard = new Switchboard(driver, tls, false);
+        switchboard.listen(address);
+        switchboard.serve(new Desk());
+    }
+
+    private Outgoing dial(Optional<PeerTls> tls) throws IOException {
+        return new Switchboard(driver, tls, false).dial(address);
+    }
+
+    private static boolean isGreeted(Outgoing outgoing) throws IOException {
+        return outgoing.ask(Question.newBuilder().setHello(Hello.getDefaultInstance()))
+                .hasHello();
+    }
+
+    private Optional<PeerTls> showing(KeyedCertificate own) throws IOException {
+        return Optional.of(PeerTls.showing(own, authority, Clock.system()));
+    }
+
+    private Socket connect() throws IOException {
+        Socket socket = new Socket(address.host(), address.port());
+        socket.setSoTimeout(8000); // Strangers who do nothing wrong are given longer.
+        return socket;
+    }
+
+    private static boolean isClosed(Socket socket) throws IOException {
+        try {
+            return socket.getInputStream().read() < 0;
+        } catch (SocketException _) {
+            return true;
+        }
+    }
+
+    @Test
+    void letters_ofAnyLength_arriveWholeAndInOrder() throws IOException {
+        listen(Optional.empty());
+        Outgoing outgoing = dial(Optional.empty());
+        assertThat(isGreeted(outgoing)).isTrue();
+        List<byte[]> sent = new ArrayList<>();
+        for (int length : new int[] {0, 1, 4096, 256 << 10, (256 << 10) + 1, 7, 64 << 20}) {
+            sent.add(new byte[length]);
+            new Random(length).nextBytes(sent.getLast());
+            outgoing.send(sent.getLast());
+        }
+        await().atMost(Duration.ofMinutes(1)).until(() -> letters.size() == sent.size());
+        assertThat(Arrays.deepEquals(letters.toArray(), sent.toArray())).isTrue();
+    }
+
+    /// PE3, PE5.
+    @Test
+    void stranger_whoSendsGarbageALetterOrALongQuestion_isCutOff() throws IOException {
+        listen(Optional.empty());
+        List<byte[]> attempts = List.of(
+                "GET / HTTP/1.1\r\n\r\n".getBytes(US_ASCII),
+                new byte[] {1, 0, 0, 0, 1, 42},
+                new byte[] {1, 0, 1, 0, 2},
+                new byte[] {-1, -1, -1, -1, 2},
+                new byte[] {2, 0, 0, 0, 2, -1, -1});
+        for (byte[] attempt : attempts) {
+            try (Socket socket = connect()) {
+                socket.getOutputStream().write(attempt);
+                assertThat(isClosed(socket)).isTrue();
+            }
+        }
+        assertThat(letters).isEmpty();
+    }
+
+    /// PE5.
+    @Test
+    void idleStrangers_makeRoomForANode() throws IOException {
+        listen(Optional.empty());
+        List<Socket> idle = new ArrayList<>();
+        try {
+            while (idle.size() < Switchboard.STRANGERS_MAX) {
+                idle.add(connect());
+            }
+            assertThat(isGreeted(dial(Optional.empty()))).isTrue();
+            assertThat(isClosed(idle.getFirst())).isTrue();
+        } finally {
+            for (Socket socket : idle) {
+                socket.close();
+            }
+        }
+    }
+
+    /// PE5.
+    @Test
+    void outbox_dropsLettersWhenItIsFull_butNotQuestions() {
+        Outbox outbox = new Outbox();
+        Frame small = new Frame(Frame.Kind.LETTER, new byte[1]);
+        assertThat(outbox.offer(new Frame(Frame.Kind.LETTER, new byte[(int) Outbox.LETTER_BYTES_MAX + 1])))
+                .isTrue();
+        assertThat(outbox.offer(small)).isFalse();
+        assertThat(outbox.offer(new Frame(Frame.Kind.QUESTION, new byte[] {9}))).isTrue();
+        UnpooledByteBufAllocator heap = new UnpooledByteBufAllocator(false);
+        var first = outbox.take(heap).orElseThrow();
+        assertThat(ByteBufUtil.hexDump(first)).isEqualTo("010000000209");
+        first.release();
+        outbox.take(heap).orElseThrow().release();
+        assertThat(outbox.offer(small)).isTrue();
+    }
+
+    @Test
+    void lineIntoABlackHole_ends() throws IOException {
+        try (ServerSocket _ =
+                new ServerSocket(address.port(), 1, address.resolve().getAddress())) {
+            Outgoing outgoing = dial(Optional.empty());
+            outgoing.line().greet();
+            assertThatThrownBy(() -> isGreeted(outgoing)).hasMessage("it does not answer");
+        }
+    }
+
+    /// PE3.
+    @Test
+    void tls_vouchesOnlyForTheNodeThatTheAuthorityHasNamed() throws IOException {
+        Instant now = Instant.now();
+        listen(showing(authority.node("n1", now)));
+        Outgoing node = dial(showing(authority.node("n2", now)));
+        assertThat(isGreeted(node)).isTrue();
+        assertThat(node.line().vouchesFor("n1")).isTrue();
+        assertThat(isGreeted(dial(showing(authority.node("n3", now))))).isFalse();
+        assertThat(isGreeted(dial(Optional.of(PeerTls.trusting(authority.fingerprint(), Clock.system())))))
+                .isFalse();
+
+        Authority other = Authority.create("test", now);
+        List<Optional<PeerTls>> refused = List.of(
+                Optional.empty(),
+                showing(authority.client("n2", now)),
+                showing(authority.server(List.of("n2"), now)),
+                showing(authority.node("n2", now.minus(Duration.ofDays(400)))),
+                showing(other.node("n2", now)));
+        for (Optional<PeerTls> tls : refused) {
+            assertThatThrownBy(() -> isGreeted(dial(tls))).isInstanceOf(IOException.class);
+        }
+        assertThatThrownBy(() -> isGreeted(dial(Optional.of(PeerTls.trusting(other.fingerprint(), Clock.system())))))
+                .hasMessageContaining("not from the authority of this cluster");
+    }
+
+    @Test
+    void certificate_isRenewedLongBeforeItEnds() throws IOException {
+        SimClock clock = new SimClock(Instant.now().toEpochMilli());
+        PeerTls tls = PeerTls.of(authority, "n1", clock);
+        assertThat(tls.renewed("n1", clock)).isSameAs(tls);
+        clock.advance(Duration.ofDays(31));
+        assertThat(tls.renewed("n1", clock).madeMillis()).isEqualTo(clock.wallMillis());
+    }
+
+    @Test
+    void clearText_staysOnTheLoopback() {
+        assertThatThrownBy(() -> new Switchboard(driver, Optional.empty(), false).dial(Address.parse("192.0.2.1:7001")))
+                .isInstanceOf(EntranceException.class)
+                .hasMessageContaining("--insecure");
+    }
+}
