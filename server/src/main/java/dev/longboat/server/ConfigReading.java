@@ -6,7 +6,9 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -23,6 +25,9 @@ final class ConfigReading {
 
     /// Leaves a setting of the store as the store has it.
     private static final String AS_IS = "as-is";
+
+    private static final List<Setting> OF_A_NODE =
+            List.of(Setting.NODE, Setting.CLUSTER, Setting.JOIN, Setting.TICKET, Setting.PEER_ADDRESS);
     private static final long MIB = 1L << 20;
     private static final long BALLAST_BYTES_MAX = 64L << 30;
     private static final long BLOCK_BYTES = 4096;
@@ -32,7 +37,7 @@ final class ConfigReading {
     private final List<String> faults;
 
     private ConfigReading(Map<Setting, Given> given, Machine machine, List<String> faults) {
-        this.given = given;
+        this.given = new HashMap<>(given);
         this.machine = machine;
         this.faults = faults;
     }
@@ -71,15 +76,18 @@ final class ConfigReading {
     private ServerConfig config() {
         long network = machine.networkBytesMax();
         long heap = machine.heapBytesMax();
+        Optional<NodeConfig> node = node();
         return new ServerConfig(
                 ports(),
                 addresses(),
                 httpPort(),
                 path(Setting.DATA, "directory"),
+                node,
                 size(Setting.MEMORY, Math.clamp(heap / 2, 64 * MIB, 1024 * MIB), 8 * MIB),
                 retention(),
                 compression(),
-                flag(Setting.SECURE),
+                flag(Setting.SECURE)
+                        || (node.isPresent() && node.get().entrance().isSecure() && !hasOwnCertificate()),
                 tls(),
                 flag(Setting.INSECURE),
                 ServerConfig.LogFormat.valueOf(
@@ -100,6 +108,23 @@ final class ConfigReading {
                 textPort(),
                 (int) number(Setting.TEXT_IDLE_SECONDS, 0, 86_400),
                 given);
+    }
+
+    /// Reads the settings of a node, and gives it a directory of its own unless one is named.
+    private Optional<NodeConfig> node() {
+        if (Collections.disjoint(given.keySet(), OF_A_NODE)) {
+            return Optional.empty();
+        }
+        boolean isEncrypted = text(Setting.SECURE).equalsIgnoreCase("true") || hasOwnCertificate();
+        Optional<NodeConfig> node = new NodeReading(given, this::fault).node(isEncrypted);
+        node.ifPresent(it -> given.putIfAbsent(
+                Setting.DATA,
+                new Given(Setting.DATA.fallback() + "/" + it.entrance().name(), Setting.NODE.option())));
+        return node;
+    }
+
+    private boolean hasOwnCertificate() {
+        return !text(Setting.TLS_CERT).equals(OFF);
     }
 
     private List<Integer> ports() {

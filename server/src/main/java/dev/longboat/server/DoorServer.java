@@ -150,6 +150,11 @@ final class DoorServer {
             return new DoorServer(server, health, loops);
         }
 
+        /// Ends the event loops after a start that has failed.
+        void end() {
+            loops.end();
+        }
+
         private static ServerServiceDefinition foreign(
                 BindableService service, DoorResources resources, Consumer<GuardedStore> check) {
             return new ForeignCalls(resources, check).around(service);

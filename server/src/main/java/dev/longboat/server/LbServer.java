@@ -58,7 +58,7 @@ public final class LbServer {
             ServerConfig config = ConfigReading.config(settings, Machine.here());
             return switch (chosen.name()) {
                 case "print" -> {
-                    ConfigListing.lines(settings.given()).forEach(out::println);
+                    ConfigListing.lines(config.given()).forEach(out::println);
                     yield ExitCode.STOPPED;
                 }
                 case "check" -> {

@@ -9,10 +9,8 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -42,34 +40,22 @@ final class OwnCertificates {
         this.authority = authority;
     }
 
-    /// Finds what an earlier start has made, and makes what is missing. The authority exists once
-    /// its certificate does. A key without one is from a start that was cut off, and is replaced.
+    /// Finds what an earlier start has made, and makes what is missing.
     ///
     /// @param data the directory of the store, which must be open
     /// @param hosts the names and addresses by which clients may call the server
     /// @throws IOException when a file cannot be read or written
     static OwnCertificates open(Path data, List<String> hosts) throws IOException {
         Path directory = data.resolve(DataDirectory.TLS);
-        if (!Files.isDirectory(directory)) {
-            Files.createDirectory(
-                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        Optional<Authority> found = Authority.find(directory);
+        Authority authority = found.orElseGet(() -> Authority.create("Longboat authority", Instant.now()));
+        Optional<String> fault = Certificates.fault(authority.own().certificate(), "", Instant.now());
+        if (fault.isPresent()) {
+            throw new IOException(fault.get() + ". Move " + directory + " away, and the next start makes everything"
+                    + " new; clients must then trust the new authority");
         }
-        Path certificate = directory.resolve("authority.crt");
-        Path key = directory.resolve("authority.key");
-        Authority authority;
-        if (Files.exists(certificate)) {
-            authority = new Authority(KeyedCertificate.read(certificate, key));
-            Optional<String> fault = Certificates.fault(authority.own().certificate(), "", Instant.now());
-            if (fault.isPresent()) {
-                throw new IOException(fault.get() + ". Move " + directory + " away, and the next start makes everything"
-                        + " new; clients must then trust the new authority");
-            }
-        } else {
-            try (FileChannel parent = FileChannel.open(data)) {
-                parent.force(true); // The files are only as durable as the name of their directory.
-            }
-            authority = Authority.create("Longboat authority", Instant.now());
-            authority.own().write(certificate, key);
+        if (found.isEmpty()) {
+            authority.keep(directory);
         }
         OwnCertificates own = new OwnCertificates(directory, hosts, authority);
         own.renew();
@@ -107,7 +93,7 @@ final class OwnCertificates {
         return new TlsFiles(
                 directory.resolve("server.crt"),
                 directory.resolve("server.key"),
-                Optional.of(directory.resolve("authority.crt")),
+                Optional.of(directory.resolve(Authority.CERTIFICATE_FILE)),
                 false,
                 false);
     }
@@ -121,6 +107,7 @@ final class OwnCertificates {
     static List<String> hosts(ServerConfig config, Listening listening) throws IOException {
         Set<String> hosts = new LinkedHashSet<>(List.of("localhost", "127.0.0.1", "::1"));
         machineName().ifPresent(hosts::add);
+        config.node().flatMap(NodeConfig::host).ifPresent(hosts::add);
         config.listen().stream()
                 .filter(name -> name.matches("[A-Za-z0-9.-]*[A-Za-z][A-Za-z0-9.-]*"))
                 .forEach(hosts::add);

@@ -4,7 +4,6 @@ import dev.longboat.access.Access;
 import dev.longboat.access.CertifiedUser;
 import dev.longboat.access.Principal;
 import dev.longboat.disk.Clock;
-import dev.longboat.engine.Store;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.List;
@@ -71,15 +70,21 @@ final class Protection implements AutoCloseable {
     }
 
     /// Reads who may do what, and the certificates. With `--secure`, it makes what is missing: an
-    /// authority, a certificate, and the first user.
+    /// authority, a certificate, and the first user. A node that is not alone leaves the users as
+    /// they are, because it may not have heard of them yet.
     ///
     /// @throws ConfigException when a certificate cannot be used, or when other machines could
     ///     reach a store that has no users
-    static Protection open(ServerConfig config, Listening listening, Store store) throws ConfigException {
-        Access access = Access.open(store, Clock.system());
+    static Protection open(ServerConfig config, Listening listening, Backing backing) throws ConfigException {
+        if (config.isEncrypted() && backing.member().isPresent() && backing.isAlone()) {
+            backing.store().barrier().join();
+        }
+        Access access = Access.open(backing.store(), Clock.system());
         try {
-            Protection protection = open(config, listening, access);
-            noteSettings(config, access);
+            Protection protection = open(config, listening, access, backing.isAlone());
+            if (backing.member().isEmpty()) {
+                protection.noteSettings(config);
+            }
             return protection;
         } catch (ConfigException | RuntimeException e) {
             access.close();
@@ -87,21 +92,22 @@ final class Protection implements AutoCloseable {
         }
     }
 
-    private static Protection open(ServerConfig config, Listening listening, Access access) throws ConfigException {
+    private static Protection open(ServerConfig config, Listening listening, Access access, boolean isAlone)
+            throws ConfigException {
         if (!config.isEncrypted()) {
             return new Protection(access, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
         }
         Optional<OwnCertificates> own = config.secure() ? Optional.of(own(config, listening)) : Optional.empty();
         Tls tls = given(own.map(OwnCertificates::files).or(config::tls).orElseThrow());
-        if (!config.secure() && !config.insecure() && !listening.isLoopback() && !access.isOn()) {
+        boolean lacksUsers = isAlone && !access.isOn();
+        if (!config.secure() && !config.insecure() && !listening.isLoopback() && lacksUsers) {
             throw fault(
                     "listen: other machines can reach " + String.join(" and ", listening.names()) + ", and there are"
                             + " no users: everybody could read and write everything. Start once with --secure instead of"
                             + " the settings of --tls, which makes the user root, or listen on localhost and make it there"
                             + " (lbclient user add root --roles root). --insecure allows it as it is");
         }
-        Optional<String> password =
-                config.secure() && !access.isOn() ? Optional.of(makeRoot(access)) : Optional.empty();
+        Optional<String> password = config.secure() && lacksUsers ? Optional.of(makeRoot(access)) : Optional.empty();
         if (config.secure() || (!config.insecure() && !listening.isLoopback())) {
             access.requireUsers();
         }
@@ -114,14 +120,19 @@ final class Protection implements AutoCloseable {
     }
 
     /// Notes those settings of a start that the store keeps.
-    private static void noteSettings(ServerConfig config, Access access) {
-        String given = Stream.of(Setting.RETENTION, Setting.COMPRESSION, Setting.LEASES)
-                .flatMap(setting -> Stream.ofNullable(config.given().get(setting))
-                        .map(value -> setting.option() + " " + value.text()))
-                .collect(Collectors.joining(" "));
+    void noteSettings(ServerConfig config) {
+        String given = settingsGiven(config);
         if (!given.isEmpty()) {
             access.noteSettings("the server was started with " + given);
         }
+    }
+
+    /// Returns those settings of a start that the store keeps, as options; empty if there are none.
+    static String settingsGiven(ServerConfig config) {
+        return Stream.of(Setting.RETENTION, Setting.COMPRESSION, Setting.LEASES)
+                .flatMap(setting -> Stream.ofNullable(config.given().get(setting))
+                        .map(value -> setting.option() + " " + value.text()))
+                .collect(Collectors.joining(" "));
     }
 
     private static OwnCertificates own(ServerConfig config, Listening listening) throws ConfigException {

@@ -20,14 +20,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/// A running server. It owns the store, the readers and the network side, and ends them in order.
-/// Safe for concurrent use.
-final class RunningServer implements AutoCloseable {
+/// A running server. It owns the readers, the network side and, unless that belongs to a node, the
+/// store. It ends them in order. Safe for concurrent use.
+final class RunningServer implements Running {
     private static final System.Logger LOGGER = System.getLogger(RunningServer.class.getName());
     private static final int READS_WAITING_MAX = 10_000;
     private static final Duration LOOK = Duration.ofSeconds(1);
 
-    private final Store store;
+    private final Backing backing;
     private final Protection protection;
     private final Listening listening;
     private final DoorThreads threads;
@@ -39,7 +39,7 @@ final class RunningServer implements AutoCloseable {
     private final AtomicBoolean closed = new AtomicBoolean();
 
     private RunningServer(
-            Store store,
+            Backing backing,
             Protection protection,
             Listening listening,
             DoorThreads threads,
@@ -48,7 +48,7 @@ final class RunningServer implements AutoCloseable {
             Optional<WebSide> web,
             Optional<TextServer> text,
             Duration drain) {
-        this.store = store;
+        this.backing = backing;
         this.protection = protection;
         this.listening = listening;
         this.threads = threads;
@@ -73,16 +73,40 @@ final class RunningServer implements AutoCloseable {
         }
     }
 
+    /// Serves the store of a node.
+    static RunningServer serve(ServerConfig config, String version, Backing backing)
+            throws ConfigException, IOException {
+        Listening listening = Listening.of(config);
+        DoorServer.Prepared network = DoorServer.prepare(config, listening);
+        try (FreePorts _ = listening.free()) {
+            return serve(config, version, listening, CompletableFuture.completedFuture(network), backing);
+        } catch (ConfigException | IOException | RuntimeException e) {
+            network.end();
+            throw e;
+        }
+    }
+
     private static RunningServer start(ServerConfig config, String version, Listening listening)
             throws ConfigException, IOException {
         CompletableFuture<DoorServer.Prepared> network = CompletableFuture.supplyAsync(
                 () -> DoorServer.prepare(config, listening),
                 work -> Thread.ofPlatform().daemon().name("lb-network").start(work));
         Store store = Store.open(config.data(), storeOptions(config));
+        return serve(config, version, listening, network, new Backing(store, Optional.empty()));
+    }
+
+    private static RunningServer serve(
+            ServerConfig config,
+            String version,
+            Listening listening,
+            CompletableFuture<DoorServer.Prepared> network,
+            Backing backing)
+            throws ConfigException, IOException {
+        Store store = backing.store();
         store.leftOut().ifPresent(sentence -> LOGGER.log(System.Logger.Level.WARNING, sentence));
         store.scrub().bytesPerSecond(config.scrubBytesPerSecond());
         store.scrub().repeatAfterHours(config.scrubHours());
-        Protection protection = protect(config, listening, store);
+        Protection protection = protect(config, listening, backing);
         DoorThreads threads = DoorThreads.start(config.readers());
         Draining draining = new Draining();
         DoorResources resources = new DoorResources(
@@ -94,7 +118,9 @@ final class RunningServer implements AutoCloseable {
                 draining,
                 config.memoryBytes(),
                 version,
-                new Alone(listening.names().getFirst(), version, store::revision));
+                backing.member().isPresent()
+                        ? backing.member().get()
+                        : new Alone(listening.names().getFirst(), version, store::revision));
         watchPatience(config, resources);
         Optional<TextServer> text = Optional.empty();
         Optional<DoorServer> doors = Optional.empty();
@@ -109,7 +135,7 @@ final class RunningServer implements AutoCloseable {
             Optional<WebSide> web =
                     new WebSide.Prepared(config, resources, store, tls, calls).start(listening, prepared);
             return new RunningServer(
-                    store,
+                    backing,
                     protection,
                     listening,
                     threads,
@@ -123,18 +149,19 @@ final class RunningServer implements AutoCloseable {
             text.ifPresent(TextServer::end);
             threads.end();
             protection.giveUp();
-            store.close();
+            backing.release();
             throw e;
         }
     }
 
     /// Finds out who may do what, and how connections are encrypted. If that fails, the store is
-    /// closed again.
-    private static Protection protect(ServerConfig config, Listening listening, Store store) throws ConfigException {
+    /// released.
+    private static Protection protect(ServerConfig config, Listening listening, Backing backing)
+            throws ConfigException {
         try {
-            return Protection.open(config, listening, store);
+            return Protection.open(config, listening, backing);
         } catch (ConfigException | RuntimeException e) {
-            store.close();
+            backing.release();
             throw e;
         }
     }
@@ -147,7 +174,7 @@ final class RunningServer implements AutoCloseable {
                 .scheduleWithFixedDelay(patience::look, LOOK.toMillis(), LOOK.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private static StoreOptions storeOptions(ServerConfig config) {
+    static StoreOptions storeOptions(ServerConfig config) {
         long ballastBytes = config.ballastBytes() == ServerConfig.BALLAST_THAT_SUITS_THE_DISK
                 ? DiskShare.ballastBytes(DiskShare.bytes(config.data(), 0))
                 : config.ballastBytes();
@@ -169,7 +196,7 @@ final class RunningServer implements AutoCloseable {
     }
 
     Store store() {
-        return store;
+        return backing.store();
     }
 
     Protection protection() {
@@ -190,14 +217,13 @@ final class RunningServer implements AutoCloseable {
         return text;
     }
 
-    /// Returns a future that completes when the store has failed.
-    CompletableFuture<Throwable> failure() {
-        return store.failure();
+    @Override
+    public CompletableFuture<Throwable> failure() {
+        return store().failure();
     }
 
-    /// Ends the network side after the store has failed. Callers that wait still get their answers,
-    /// and new ones are refused.
-    void abandon() {
+    @Override
+    public void abandon() {
         refuseNew();
         waitForCalls(Duration.ofSeconds(1));
     }
@@ -220,7 +246,7 @@ final class RunningServer implements AutoCloseable {
         web.ifPresent(WebSide::close);
         doors.end();
         protection.close();
-        store.close();
+        backing.release();
     }
 
     private void refuseNew() {

@@ -15,6 +15,7 @@ import java.util.OptionalInt;
 /// @param httpPort the port of HTTP; -1 for the usual one or the next that is free, 0 for any free
 ///     one, empty for none
 /// @param data the directory of the store
+/// @param node what makes the server a node of a cluster; empty for a single server
 /// @param memoryBytes the memory for the store's caches and memtables
 /// @param retention what the store keeps of the past; empty to leave that as it is
 /// @param compression how new values are compressed, or `none`; empty to leave that as it is
@@ -43,6 +44,7 @@ record ServerConfig(
         List<String> listen,
         OptionalInt httpPort,
         Path data,
+        Optional<NodeConfig> node,
         long memoryBytes,
         Optional<Retention> retention,
         Optional<String> compression,

@@ -14,12 +14,23 @@ import dev.longboat.api.StoreFailedException;
 import dev.longboat.api.StoreFormatException;
 import dev.longboat.api.StoreLockedException;
 import dev.longboat.api.StoreReport;
+import dev.longboat.disk.DamagedFileException;
+import dev.longboat.disk.ForeignFormatException;
+import dev.longboat.disk.LinuxDisk;
+import dev.longboat.disk.LockedException;
 import dev.longboat.engine.StoreDoctor;
 import dev.longboat.engine.StoreDump;
 import dev.longboat.engine.StoreVerifier;
+import dev.longboat.peers.EntranceException;
+import dev.longboat.raft.Node;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
+import java.net.BindException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
@@ -45,11 +56,10 @@ final class ServerRun {
         Thread.setDefaultUncaughtExceptionHandler(new LastResort());
         Signals.handle(end::complete);
         String version = Version.current();
-        try (RunningServer server = RunningServer.start(config, version)) {
-            var _ = server.failure().thenAccept(end::completeExceptionally);
-            StartScreen.lines(config, server, version, secondsSinceStart()).forEach(out::println);
-            out.flush();
-            return serve(server);
+        try {
+            return config.node().isPresent() ? runNode(version) : runAlone(version);
+        } catch (UncheckedIOException e) {
+            return told(e);
         } catch (ConfigException e) {
             e.faults().forEach(this::tell);
             return ExitCode.USAGE;
@@ -63,7 +73,27 @@ final class ServerRun {
         }
     }
 
-    private ExitCode serve(RunningServer server) {
+    private ExitCode runAlone(String version) throws ConfigException, IOException {
+        try (RunningServer server = RunningServer.start(config, version)) {
+            return serve(server, StartScreen.lines(config, server, version, secondsSinceStart()));
+        }
+    }
+
+    private ExitCode runNode(String version) throws ConfigException, IOException {
+        Optional<RunningNode> started = RunningNode.start(config, version, end);
+        if (started.isEmpty()) {
+            LOGGER.log(System.Logger.Level.INFO, "{0}: stopped", end.join());
+            return ExitCode.STOPPED;
+        }
+        try (RunningNode node = started.get()) {
+            return serve(node, StartScreen.lines(config, node, version, secondsSinceStart()));
+        }
+    }
+
+    private ExitCode serve(Running server, List<String> screen) {
+        var _ = server.failure().thenAccept(end::completeExceptionally);
+        screen.forEach(out::println);
+        out.flush();
         try {
             String signal = end.join();
             LOGGER.log(System.Logger.Level.INFO, "{0}: stopping", signal);
@@ -82,6 +112,9 @@ final class ServerRun {
     /// Describes the files in the data directory and changes nothing. No server should have the
     /// directory open.
     ExitCode dump() {
+        if (isOfNode()) {
+            return refuseNode();
+        }
         try {
             StoreDump.describe(config.data(), out::println);
             return ExitCode.STOPPED;
@@ -92,6 +125,9 @@ final class ServerRun {
 
     /// Checks everything in the data directory against its checksums, and changes nothing.
     ExitCode verify() {
+        if (isOfNode()) {
+            return refuseNode();
+        }
         try {
             StoreReport report = StoreVerifier.verify(config.data(), line -> out.println("read    " + line));
             report.findings().stream()
@@ -108,6 +144,9 @@ final class ServerRun {
 
     /// Explains the state of the data directory, and makes the safe repairs if `repair` is set.
     ExitCode doctor(boolean repair) {
+        if (isOfNode()) {
+            return refuseNode();
+        }
         try {
             return verdict(StoreDoctor.examine(config.data(), repair, out::println));
         } catch (StoreException e) {
@@ -115,9 +154,44 @@ final class ServerRun {
         }
     }
 
+    private ExitCode refuseNode() {
+        tell(config.data() + " belongs to a node of a cluster. Its journal may have entries that were taken back, which"
+                + " this command would misjudge. lbclient scrub checks a running node, and a damaged one is started"
+                + " with an empty directory, which it fills from the others");
+        return ExitCode.DATA_FOREIGN;
+    }
+
     private ExitCode verdict(StoreReport report) {
         out.println(report.isSound() ? "verdict sound" : "verdict damaged");
         return report.isSound() ? ExitCode.STOPPED : ExitCode.DATA_DAMAGED;
+    }
+
+    /// Tells why a node cannot start.
+    private ExitCode told(UncheckedIOException failure) {
+        IOException e = Objects.requireNonNull(failure.getCause());
+        String message = String.valueOf(e.getMessage());
+        return switch (e) {
+            case EntranceException _ -> {
+                tell(message);
+                yield ExitCode.USAGE;
+            }
+            case BindException _ -> {
+                tell(message + ". Is this node running already, or is that the address of another machine?");
+                yield ExitCode.CANNOT_LISTEN;
+            }
+            case LockedException _ -> told(new StoreLockedException(message, e));
+            case ForeignFormatException _ -> told(new StoreFormatException(message, e));
+            case DamagedFileException _ -> told(new CorruptionException(message, e));
+            default -> told(new StoreFailedException(message, e));
+        };
+    }
+
+    private boolean isOfNode() {
+        try {
+            return Node.isAt(LinuxDisk.at(config.data()));
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     private ExitCode told(StoreException e) {
@@ -127,13 +201,22 @@ final class ServerRun {
                 tell(data + "is in use: " + e.getMessage() + " (--data)");
                 yield ExitCode.DATA_LOCKED;
             }
+            case StoreFormatException _
+            when config.node().isEmpty() && isOfNode() -> {
+                tell(data + "belongs to a node of a cluster. Start it with its --node and --cluster, or its --join and"
+                        + " --ticket. Nothing was changed");
+                yield ExitCode.DATA_FOREIGN;
+            }
             case StoreFormatException _ -> {
                 tell(data + "cannot be used: " + e.getMessage() + ". Nothing was changed; give another with --data");
                 yield ExitCode.DATA_FOREIGN;
             }
             case CorruptionException _ -> {
                 tell(data + "is damaged: " + e.getMessage()
-                        + ". Nothing was changed; keep a copy of it, and bring it back from a backup");
+                        + ". Nothing was changed; keep a copy of it, and "
+                        + (config.node().isPresent()
+                                ? "start the node with an empty one, which it fills from the others"
+                                : "bring it back from a backup"));
                 yield ExitCode.DATA_DAMAGED;
             }
             case CompressionException _ -> {

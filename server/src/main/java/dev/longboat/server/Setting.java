@@ -26,6 +26,28 @@ enum Setting {
             "port of HTTP for the console, metrics and health, 0 to 65535; auto is 8080 or the next free one, 0 any"
                     + " free one, off none"),
     DATA("data", "DIR", "./data", "directory of the store; made when it is not there"),
+    NODE("node", "NAME", "off", "makes the server this node of --cluster; its data is then in ./data/NAME"),
+    CLUSTER(
+            "cluster",
+            "NAME=HOST:PORT",
+            "off",
+            "the nodes with which a cluster begins, and where they reach each other, separated by commas"),
+    JOIN(
+            "join",
+            "HOST:PORT",
+            "off",
+            "makes the server a node of the cluster whose member at this address gave --ticket"),
+    TICKET(
+            "ticket",
+            "TICKET",
+            "off",
+            "lets a new node join; from the start with --secure, or from lbclient cluster add"),
+    PEER_ADDRESS(
+            "peer-address",
+            "HOST:PORT",
+            "auto",
+            "where other nodes reach this one; auto is what --cluster or the ticket says, or else an address of this"
+                    + " machine with the first free port from 7001 on"),
     MEMORY(
             "memory",
             "SIZE",
@@ -140,7 +162,7 @@ enum Setting {
 
     /// Returns whether the setting may have several values, separated by commas.
     boolean isList() {
-        return this == PORT || this == LISTEN;
+        return this == PORT || this == LISTEN || this == CLUSTER;
     }
 
     /// Returns what the help says about the setting.

@@ -21,7 +21,8 @@ final class ShownSettings {
                     String text = given.source().isEmpty() ? setting.fallback() : given.text();
                     return new ServerSettings.Setting(
                             setting.key(),
-                            text + meaning(setting, text, config, store),
+                            (setting == Setting.TICKET && config.given().containsKey(setting) ? "not shown" : text)
+                                    + meaning(setting, text, config, store),
                             origin(given.source()),
                             Optional.of(given.source()).filter(source -> !source.isEmpty()));
                 })

@@ -2,6 +2,7 @@ package dev.longboat.server;
 
 import dev.longboat.api.StoreStatistics;
 import dev.longboat.disk.DataDirectory;
+import dev.longboat.proto.v1.NodeState;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -16,6 +17,32 @@ final class StartScreen {
 
     static List<String> lines(ServerConfig config, RunningServer server, String version, double seconds) {
         StoreStatistics store = server.store().statistics();
+        String holds = String.format(
+                Locale.ROOT,
+                "  holds       %,d keys at revision %,d, in %s; %s",
+                store.keys(),
+                store.revision(),
+                mib(store.journalBytes() + store.tableBytes()),
+                RetentionText.told(server.store().settings().retention()));
+        return lines(config, server, version, seconds, holds, List.of());
+    }
+
+    /// A node does not say what it holds, because it may not have caught up yet.
+    static List<String> lines(ServerConfig config, RunningNode node, String version, double seconds) {
+        NodeState here = node.member().here();
+        String place = "  node        " + here.getName() + ", which other nodes reach at " + here.getPeerAddress();
+        return lines(config, node.server(), version, seconds, place, node.invitations());
+    }
+
+    /// @param about a line about the store or the node
+    /// @param invitations the commands that start other nodes
+    private static List<String> lines(
+            ServerConfig config,
+            RunningServer server,
+            String version,
+            double seconds,
+            String about,
+            List<String> invitations) {
         Listening listening = server.listening();
         boolean showsLogin = server.protection().fingerprint().isPresent();
         String client = showsLogin ? "bin/lbclient " : client(listening);
@@ -24,13 +51,7 @@ final class StartScreen {
                 "  listens on  " + String.join(" and ", listening.names()) + ", " + reach(config, listening),
                 "  data in     " + config.data().toAbsolutePath().normalize(),
                 "  store       " + server.store().id().toString().replace("-", ""),
-                String.format(
-                        Locale.ROOT,
-                        "  holds       %,d keys at revision %,d, in %s; %s",
-                        store.keys(),
-                        store.revision(),
-                        mib(store.journalBytes() + store.tableBytes()),
-                        RetentionText.told(server.store().settings().retention())),
+                about,
                 "  memory      " + mib(config.memoryBytes()) + " for caches and memtables"));
         server.text()
                 .ifPresent(text -> lines.add(
@@ -57,6 +78,11 @@ final class StartScreen {
                         listening.isLoopback() ? "To log in from this machine:" : "To log in from any machine:",
                         "  " + (listening.isLoopback() ? "bin/" : "") + "lbclient login longboat://root@"
                                 + host(listening) + ":" + listening.port() + " --ca-fingerprint " + fingerprint)));
+        if (!invitations.isEmpty()) {
+            lines.addAll(List.of(
+                    "", "Start the other nodes, in the order of --cluster; each ticket is good once, for a day:"));
+            invitations.forEach(command -> lines.add("  " + command));
+        }
         if (!config.isEncrypted() && Files.isDirectory(config.data().resolve(DataDirectory.TLS))) {
             lines.addAll(List.of(
                     "",
@@ -69,7 +95,7 @@ final class StartScreen {
         lines.addAll(List.of(
                 "  " + client + "set greeting hello",
                 "  " + client + "get greeting",
-                "  " + client + "stat",
+                "  " + client + (config.node().isPresent() ? "cluster status" : "stat"),
                 "Ctrl-C stops the server; what was acknowledged is on disk at any moment.",
                 "",
                 String.format(

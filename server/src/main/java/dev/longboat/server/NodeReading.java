@@ -1,0 +1,76 @@
+package dev.longboat.server;
+
+import dev.longboat.peers.Address;
+import dev.longboat.peers.Entrance;
+import dev.longboat.peers.Plan;
+import dev.longboat.peers.Ticket;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+
+/// Reads the settings that make a server a node of a cluster. Confined to one thread.
+///
+/// @param fault is told what is wrong with a setting
+record NodeReading(Map<Setting, Given> given, BiConsumer<Setting, String> fault) {
+    /// Returns the node; empty when a setting is wrong, or when none is given.
+    ///
+    /// @param isEncrypted whether TLS is asked for
+    Optional<NodeConfig> node(boolean isEncrypted) {
+        Optional<Address> address = read(Setting.PEER_ADDRESS, Address::parse);
+        return entrance(isEncrypted).map(entrance -> new NodeConfig(entrance, address));
+    }
+
+    private Optional<Entrance> entrance(boolean isEncrypted) {
+        boolean isListed = has(Setting.NODE) || has(Setting.CLUSTER);
+        boolean isInvited = has(Setting.JOIN) || has(Setting.TICKET);
+        if (isListed && isInvited) {
+            fault.accept(
+                    has(Setting.JOIN) ? Setting.JOIN : Setting.TICKET,
+                    "goes without --node and --cluster: the ticket has the name");
+        } else if (isListed && hasBoth(Setting.NODE, Setting.CLUSTER)) {
+            return read(Setting.CLUSTER, Plan::parse)
+                    .flatMap(plan -> read(Setting.NODE, name -> new Entrance.Listed(name, plan, isEncrypted)));
+        } else if (isInvited && hasBoth(Setting.JOIN, Setting.TICKET)) {
+            return invited(isEncrypted);
+        } else if (!isListed && !isInvited && has(Setting.PEER_ADDRESS)) {
+            fault.accept(Setting.PEER_ADDRESS, "needs --node and --cluster, or --join and --ticket");
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Entrance> invited(boolean isEncrypted) {
+        Optional<Address> issuer = read(Setting.JOIN, Address::parse);
+        Optional<Ticket> ticket = read(Setting.TICKET, Ticket::parse);
+        if (isEncrypted && ticket.isPresent() && ticket.get().fingerprint().isEmpty()) {
+            fault.accept(Setting.TICKET, "is for a cluster without TLS: leave out --secure and the settings of --tls");
+        }
+        return issuer.flatMap(at -> ticket.map(shown -> new Entrance.Invited(at, shown)));
+    }
+
+    private boolean hasBoth(Setting one, Setting other) {
+        if (has(one) != has(other)) {
+            fault.accept(has(one) ? one : other, "needs " + (has(one) ? other : one).option() + " too");
+        }
+        return has(one) && has(other);
+    }
+
+    private boolean has(Setting setting) {
+        return text(setting).isPresent();
+    }
+
+    private Optional<String> text(Setting setting) {
+        return Optional.ofNullable(given.get(setting))
+                .map(Given::text)
+                .filter(text -> !text.equals(setting.fallback()));
+    }
+
+    private <T> Optional<T> read(Setting setting, Function<String, T> parse) {
+        try {
+            return text(setting).map(parse);
+        } catch (IllegalArgumentException e) {
+            fault.accept(setting, "is wrong: " + e.getMessage());
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,237 @@
+package dev.longboat.server;
+
+import dev.longboat.api.NotLeadingException;
+import dev.longboat.api.StoreClosedException;
+import dev.longboat.api.StoreException;
+import dev.longboat.api.StoreSettings;
+import dev.longboat.engine.Store;
+import dev.longboat.peers.Entrance;
+import dev.longboat.peers.Member;
+import dev.longboat.peers.MemberOptions;
+import dev.longboat.raft.Node;
+import dev.longboat.raft.NodeOptions;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+
+/// A running node of a cluster: a member, and the doors before its store. When the store is
+/// exchanged for a copy, the doors close and open again on the same ports. Safe for concurrent use.
+final class RunningNode implements Running {
+    private static final System.Logger LOGGER = System.getLogger(RunningNode.class.getName());
+    private static final long LOOK_MILLIS = 200;
+
+    /// How often doors try to open again, because a connection may hold their port for a moment.
+    private static final int REOPENINGS_MAX = 25;
+
+    /// The backlog for nodes that lag takes at most this part of the disk, while nobody needs it.
+    private static final int BACKLOG_SHARE = 32;
+
+    private final Member member;
+    private final String version;
+    private final List<String> invitations;
+    private final CompletableFuture<Void> closing = new CompletableFuture<>();
+    private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
+    private final CompletableFuture<Void> tending;
+    private volatile NodeDoors doors;
+
+    private RunningNode(Member member, String version, List<String> invitations, NodeDoors doors) {
+        this.member = member;
+        this.version = version;
+        this.invitations = invitations;
+        this.doors = doors;
+        var _ = member.node().thenCompose(Node::ended).whenComplete((_, cause) -> {
+            if (!closing.isDone()) {
+                failure.complete(cause == null ? new IllegalStateException("the node has ended") : cause);
+            }
+        });
+        this.tending = CompletableFuture.runAsync(
+                this::tend, work -> Thread.ofPlatform().daemon().name("lb-node").start(work));
+    }
+
+    /// Waits until the node has a cluster, and serves its store.
+    ///
+    /// @param stop ends the wait when it completes
+    /// @return empty when the wait was ended
+    /// @throws UncheckedIOException when the member cannot be opened, or cannot join
+    /// @throws StoreException when the store cannot be opened
+    /// @throws IOException when a door cannot listen
+    static Optional<RunningNode> start(ServerConfig config, String version, CompletableFuture<?> stop)
+            throws ConfigException, IOException {
+        Protection.check(config);
+        Listening listening = Listening.of(config);
+        listening.free().close();
+        Member member = open(config, version, listening);
+        boolean isServing = false;
+        try {
+            if (!awaitNode(member, stop)) {
+                return Optional.empty();
+            }
+            List<String> invitations = invite(member);
+            NodeDoors doors = NodeDoors.openFirst(config, version, member);
+            isServing = true;
+            return Optional.of(new RunningNode(member, version, invitations, doors));
+        } finally {
+            if (!isServing) {
+                close(member);
+            }
+        }
+    }
+
+    private static Member open(ServerConfig config, String version, Listening listening) {
+        NodeConfig node = config.node().orElseThrow();
+        NodeOptions usual = NodeOptions.of(RunningServer.storeOptions(config));
+        long backlogBytes =
+                Math.min(usual.backlogBytes(), DiskShare.bytes(config.data(), config.quotaBytes()) / BACKLOG_SHARE);
+        String rest = (listening.isLoopback() ? "" : " --listen 0.0.0.0") + (config.insecure() ? " --insecure" : "");
+        try {
+            return Member.open(
+                    config.data(),
+                    new MemberOptions(
+                            node.entrance(),
+                            node.address(),
+                            config.insecure(),
+                            new NodeOptions(usual.store(), backlogBytes, usual.messageBytes()),
+                            version,
+                            invited -> joinCommand(invited) + rest));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static String joinCommand(Entrance.Invited invited) {
+        return "lbserver --join " + invited.issuer() + " --ticket "
+                + invited.ticket().text();
+    }
+
+    /// @return whether the node is open
+    private static boolean awaitNode(Member member, CompletableFuture<?> stop) {
+        try {
+            CompletableFuture.anyOf(stop, member.node()).join();
+            return !stop.isDone();
+        } catch (CompletionException e) {
+            throw switch (e.getCause()) {
+                case IOException cause -> new UncheckedIOException(cause);
+                case StoreException cause -> cause;
+                case null, default -> e;
+            };
+        }
+    }
+
+    private static List<String> invite(Member member) {
+        try {
+            return member.invitePlanned();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// The thread `lb-node`.
+    private void tend() {
+        try {
+            boolean isConfigured = Protection.settingsGiven(doors.config()).isEmpty();
+            while (!closing.isDone()) {
+                CompletableFuture<?> due = CompletableFuture.anyOf(closing, doors.exchanged());
+                (isConfigured ? due : due.completeOnTimeout(null, LOOK_MILLIS, TimeUnit.MILLISECONDS)).join();
+                if (doors.exchanged().isDone() && !closing.isDone()) {
+                    reopen();
+                } else if (!isConfigured && member.here().getReady()) {
+                    isConfigured = configure(doors.config(), doors.server());
+                }
+            }
+        } catch (ConfigException | IOException | RuntimeException | Error e) {
+            failure.complete(e);
+        }
+    }
+
+    private void reopen() throws ConfigException, IOException {
+        LOGGER.log(System.Logger.Level.INFO, "the copy has taken the place of the store; the doors open again");
+        doors.server().close();
+        for (int attempt = 1; ; attempt++) {
+            try {
+                doors = NodeDoors.open(doors.config(), version, member);
+                return;
+            } catch (IOException e) {
+                closing.copy()
+                        .completeOnTimeout(null, LOOK_MILLIS, TimeUnit.MILLISECONDS)
+                        .join();
+                if (attempt == REOPENINGS_MAX) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /// Gives the store the settings of this start, which then hold for all nodes.
+    ///
+    /// @return false when it is to be tried again
+    private static boolean configure(ServerConfig config, RunningServer server) {
+        Store store = server.store();
+        try {
+            store.snapshot().close(); // The settings are now those of the leader.
+            StoreSettings present = store.settings();
+            StoreSettings wanted = new StoreSettings(
+                    config.retention().orElse(present.retention()),
+                    config.leasesMax().orElse(present.leasesMax()),
+                    config.compression()
+                            .or(present::compression)
+                            .filter(name -> !name.equals(ServerConfig.NO_COMPRESSION)));
+            if (!wanted.equals(present)) {
+                store.configure(wanted);
+                server.protection().noteSettings(config);
+                LOGGER.log(System.Logger.Level.INFO, "the settings of the cluster are now: {0}", wanted);
+            }
+        } catch (NotLeadingException | StoreClosedException _) {
+            return false;
+        } catch (StoreException e) {
+            LOGGER.log(System.Logger.Level.ERROR, "the settings of the cluster stay as they are: {0}", e.getMessage());
+        }
+        return true;
+    }
+
+    Member member() {
+        return member;
+    }
+
+    /// The doors that are open now.
+    RunningServer server() {
+        return doors.server();
+    }
+
+    /// The commands that start the nodes which this start has invited.
+    List<String> invitations() {
+        return invitations;
+    }
+
+    @Override
+    public CompletableFuture<Throwable> failure() {
+        return failure;
+    }
+
+    @Override
+    public void abandon() {
+        server().abandon();
+    }
+
+    /// Hands over if the node leads, waits for the calls in flight, and closes it.
+    @Override
+    public void close() {
+        if (closing.complete(null)) {
+            member.retire().join();
+            tending.join();
+            server().close();
+            close(member);
+        }
+    }
+
+    private static void close(Member member) {
+        try {
+            member.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
