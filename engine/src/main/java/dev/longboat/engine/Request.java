@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
 /// Something that only the leader of several replicas can do. Each kind knows how it is carried
 /// out, and how it and its result travel between nodes. `docs/formats/node.md` has the bytes.

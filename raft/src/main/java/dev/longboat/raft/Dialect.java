@@ -230,13 +230,11 @@ final class Dialect {
                         to,
                         new Message.Echo(append.getQuerySequenceNumber(), append.getFlowControlSequenceNumber()),
                         append.getPreviousLogIndex(),
-                        append.getPreviousLogIndex() + append.getLogEntries().size(),
                         append.getCommitIndex());
             case InstallSnapshotRequest old ->
                 followers.append(
                         to,
                         new Message.Echo(old.getQuerySequenceNumber(), old.getFlowControlSequenceNumber()),
-                        old.getSnapshotIndex(),
                         old.getSnapshotIndex(),
                         old.getSnapshotIndex());
             case AppendEntriesSuccessResponse done ->

@@ -47,8 +47,7 @@ final class Followers {
     /// Returns a message with the next entries that a node lacks.
     ///
     /// @param guess the index that it is taken to have reached until it has answered
-    /// @param upTo the index of the last entry that may be sent
-    Message.Append append(NodeId to, Message.Echo echo, long guess, long upTo, long committed) throws IOException {
+    Message.Append append(NodeId to, Message.Echo echo, long guess, long committed) throws IOException {
         Progress progress = known.get(to);
         long reached = progress == null ? guess : progress.index();
         if (reached < log.base().index()) {
@@ -57,7 +56,7 @@ final class Followers {
         List<Message.Entry> entries = new ArrayList<>();
         long bytes = 0;
         for (ReplicaEntry entry : log.after(reached)) {
-            if (entry.index() > upTo || entries.size() == Raft.ENTRIES_MAX || bytes >= messageBytes) {
+            if (entries.size() == Raft.ENTRIES_MAX || bytes >= messageBytes) {
                 break;
             }
             entries.add(new Message.Entry(Math.toIntExact(entry.term()), entry.partCount(), entry.payload()));

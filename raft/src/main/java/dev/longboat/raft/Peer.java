@@ -88,6 +88,7 @@ final class Peer implements Closeable {
         retirement.step();
         boolean more = leading.proceed(); // It waits for the disk, so all answers have left before.
         ask();
+        raft.dispatch();
         following.step();
         loans.step();
         log.shorten(backlogBytes, raft.followers().slowestIndex());

@@ -6,12 +6,18 @@ import io.microraft.QueryPolicy;
 import io.microraft.RaftConfig;
 import io.microraft.RaftEndpoint;
 import io.microraft.RaftNode;
+import io.microraft.impl.RaftNodeImpl;
+import io.microraft.impl.state.LeaderState;
+import io.microraft.model.message.AppendEntriesRequest;
+import io.microraft.model.message.InstallSnapshotRequest;
 import io.microraft.model.message.RaftMessage;
 import io.microraft.transport.Transport;
 import java.io.IOException;
 import java.time.ZoneOffset;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +50,11 @@ final class Raft implements Transport {
     private final Fuse fuse = new Fuse();
     private final Agenda agenda;
     private final Storage storage;
-    private final RaftNode node;
+    private final RaftNodeImpl node;
+
+    /// The appends that MicroRaft wants to send, by their receivers. See [#dispatch()].
+    private final Map<NodeId, RaftMessage> held = new TreeMap<>();
+
     private @Nullable Followers followers;
     private boolean hasRetired;
 
@@ -53,8 +63,8 @@ final class Raft implements Transport {
         this.log = log;
         this.messageBytes = messageBytes;
         this.agenda = new Agenda(post);
-        this.storage = new Storage(log, directory, fuse);
-        this.node = RaftNode.newBuilder()
+        this.storage = new Storage(log, directory, fuse, this::sendHeld);
+        this.node = (RaftNodeImpl) RaftNode.newBuilder()
                 .setGroupId(Dialect.GROUP)
                 .setRestoredState(Dialect.state(directory.file(), log))
                 .setConfig(CONFIG)
@@ -175,6 +185,22 @@ final class Raft implements Transport {
         return begun(node.transferLeadership(Dialect.endpoint(successor)));
     }
 
+    /// Sends the appends that have been held back. MicroRaft tells the followers of each commit at
+    /// once. If the next entry is made in the same step, one message now brings both.
+    void dispatch() throws IOException {
+        fuse.run(this::sendHeld);
+        fuse.check();
+    }
+
+    private void sendHeld() throws IOException {
+        for (Map.Entry<NodeId, RaftMessage> each : held.entrySet()) {
+            if (leadsIn(each.getValue().getTerm())) {
+                post.send(each.getKey(), Dialect.outgoing(each.getKey(), each.getValue(), followers()));
+            }
+        }
+        held.clear();
+    }
+
     private <T> CompletableFuture<T> begun(CompletableFuture<T> future) throws IOException {
         run();
         return future;
@@ -182,13 +208,28 @@ final class Raft implements Transport {
 
     private void run() throws IOException {
         agenda.run();
+        flushAsLeader();
         fuse.check();
         log.sync();
     }
 
+    /// MicroRaft counts the leader's own entries only after a flush, and asks for that only when it
+    /// sends them itself.
+    private void flushAsLeader() {
+        LeaderState leader = node.state().leaderState();
+        if (leader != null && leader.flushedLogIndex() < log.last().index()) {
+            node.submitLeaderFlushTask(leader);
+            agenda.run();
+        }
+    }
+
     @Override
     public void send(RaftEndpoint target, RaftMessage message) {
-        fuse.run(() -> transmit(Dialect.node(target), message));
+        if (message instanceof AppendEntriesRequest || message instanceof InstallSnapshotRequest) {
+            held.put(Dialect.node(target), message);
+        } else {
+            fuse.run(() -> transmit(Dialect.node(target), message));
+        }
     }
 
     /// MicroRaft counts the own vote of a candidate that is no voter. So such a node never

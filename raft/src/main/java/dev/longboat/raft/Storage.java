@@ -22,14 +22,17 @@ final class Storage implements RaftStore, StateMachine, InternalCommitAware {
     private final Log log;
     private final NodeDirectory directory;
     private final Fuse fuse;
+    private final Fuse.Work beforeSync;
 
     /// The message that MicroRaft handles now, if it brings entries.
     private Optional<Delivery> delivery = Optional.empty();
 
-    Storage(Log log, NodeDirectory directory, Fuse fuse) {
+    /// @param beforeSync sends what need not wait for the disk
+    Storage(Log log, NodeDirectory directory, Fuse fuse, Fuse.Work beforeSync) {
         this.log = log;
         this.directory = directory;
         this.fuse = fuse;
+        this.beforeSync = beforeSync;
     }
 
     /// Says where the payloads of the next entries are; empty when this node makes them.
@@ -75,6 +78,7 @@ final class Storage implements RaftStore, StateMachine, InternalCommitAware {
 
     @Override
     public void flush() {
+        fuse.run(beforeSync);
         fuse.run(log::sync);
     }
 

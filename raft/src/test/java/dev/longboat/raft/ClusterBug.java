@@ -40,7 +40,7 @@ enum ClusterBug implements Runnable {
 
     // Reads
     FAILED_CONDITION_IS_TOLD_UNCONFIRMED(Mutation.replaced("raft.Leading", "begin", "Raft.confirm")),
-    LEADER_READS_WITHOUT_A_MAJORITY(Mutation.replaced("raft.Raft", "confirm", "RaftNode.query")),
+    LEADER_READS_WITHOUT_A_MAJORITY(Mutation.replaced("raft.Raft", "confirm", "RaftNodeImpl.query")),
     FOLLOWER_READS_BEFORE_IT_HAS_APPLIED(Mutation.dropped("raft.Barriers", "take", "Message$Index.index")),
     READ_RIDES_ON_AN_OLD_ANSWER(Mutation.dropped("raft.Barriers", "nextQuestion", "Post.draw")),
     READ_PASSES_NO_BARRIER(Mutation.dropped("engine.OpenStore", "begin", "Replicator.awaitCurrent")),

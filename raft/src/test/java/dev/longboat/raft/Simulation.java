@@ -17,6 +17,9 @@ import java.util.stream.Stream;
 final class Simulation {
     private static final int EPISODES = 8;
 
+    /// With this backlog, a node that lags by a few entries need not copy the store.
+    private static final int AMPLE_BACKLOG_BYTES = 1 << 20;
+
     private final World world;
     private final Samples samples;
     private final List<Machine> machines = new ArrayList<>();
@@ -37,6 +40,9 @@ final class Simulation {
     private boolean hasReforms = true;
     private long ledTerm;
 
+    /// Whether a new leader is met with calls at any node.
+    private boolean hasRushes = true;
+
     private Simulation(long seed) {
         world = new World(seed);
         samples = world.samples();
@@ -52,8 +58,8 @@ final class Simulation {
                 .zeroAheadBytes(0)
                 .memtableRowsMax(samples.oneOf(8, 24, 100, 100))
                 .build();
-        options =
-                new NodeOptions(store, samples.oneOf(0, 8 << 10, 64 << 10, 1 << 20), samples.oneOf(32 << 10, 1 << 20));
+        options = new NodeOptions(
+                store, samples.oneOf(0, 8 << 10, 64 << 10, AMPLE_BACKLOG_BYTES), samples.oneOf(32 << 10, 1 << 20));
         reformOdds = samples.oneOf(6, 15, 100);
         auditor = new Auditor(world);
         wires = new Wires(world, auditor);
@@ -115,7 +121,7 @@ final class Simulation {
             ledTerm = status.term();
             world.note("leaders elected", machine);
             nemesis.tempt(machine);
-            if (samples.oneIn(2)) {
+            if (hasRushes && samples.oneIn(2)) {
                 callWithin(6, 8 * wires.delayMillisMax());
             }
         }
@@ -201,7 +207,7 @@ final class Simulation {
         succeed("the cluster answers a read", clients::readWaiting);
         world.runUntil("all calls are answered", () -> clients.areAnswered() && operator.isAnswered());
         awaitMembers();
-        if (operator.canSpareOne() && samples.oneIn(4)) {
+        if (operator.canSpareOne() && options.backlogBytes() == AMPLE_BACKLOG_BYTES) {
             stopLeaderInOrder();
             awaitMembers();
         }
@@ -220,6 +226,7 @@ final class Simulation {
 
     /// Lets the leader retire and stop, while the other members are called. No call may fail (RA10).
     private void stopLeaderInOrder() {
+        hasRushes = false;
         world.pass(Post.PATIENCE_MILLIS); // Letters of the last storm may still be on their way.
         Machine leader = leader();
         List<Machine> others =

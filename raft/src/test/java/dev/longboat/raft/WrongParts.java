@@ -6,7 +6,7 @@ import dev.longboat.engine.Replica;
 import dev.longboat.engine.ReplicaEntry;
 import io.microraft.QueryPolicy;
 import io.microraft.RaftConfig;
-import io.microraft.RaftNode;
+import io.microraft.impl.RaftNodeImpl;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -39,7 +39,7 @@ final class WrongParts {
     }
 
     static CompletableFuture<?> query(
-            RaftNode node, Object operation, QueryPolicy policy, Optional<Long> index, Optional<Duration> timeout) {
+            RaftNodeImpl node, Object operation, QueryPolicy policy, Optional<Long> index, Optional<Duration> timeout) {
         return node.query(operation, QueryPolicy.EVENTUAL_CONSISTENCY, index, timeout);
     }
 
