@@ -26,21 +26,34 @@ import java.util.concurrent.CompletableFuture;
 /// Safe for concurrent use.
 public final class KeptLease implements AutoCloseable {
     private final LongboatClient client;
+    private final CallDriver calls;
     private final Lease lease;
     private final RenewalDriver renewals;
 
-    private KeptLease(LongboatClient client, Lease lease, RenewalDriver renewals) {
+    private KeptLease(LongboatClient client, CallDriver calls, Lease lease, RenewalDriver renewals) {
+        this.calls = calls;
         this.client = client;
         this.lease = lease;
         this.renewals = renewals;
     }
 
     static KeptLease begin(LongboatClient client, CallDriver calls, Duration ttl) {
+        try {
+            return grant(client, calls, ttl);
+        } catch (LongboatException.OutcomeUnknown unknown) {
+            if (!calls.hasSeveralNodes()) {
+                throw unknown;
+            }
+            return grant(client, calls, ttl); // If the first lease exists, it has no keys and ends by itself.
+        }
+    }
+
+    private static KeptLease grant(LongboatClient client, CallDriver calls, Duration ttl) {
         Tenure.Moment asked = RenewalDriver.now();
         Lease lease = client.grant(ttl);
         RenewalDriver renewals = new RenewalDriver(calls, lease, asked);
         renewals.start();
-        return new KeptLease(client, lease, renewals);
+        return new KeptLease(client, calls, lease, renewals);
     }
 
     /// Returns the lease as it was granted.
@@ -80,6 +93,17 @@ public final class KeptLease implements AutoCloseable {
         if (!renewals.stop()) {
             return;
         }
+        try {
+            revoke();
+        } catch (LongboatException.OutcomeUnknown unknown) {
+            if (!calls.hasSeveralNodes()) {
+                throw unknown;
+            }
+            revoke(); // A lease can end only once, so another node may be asked too.
+        }
+    }
+
+    private void revoke() {
         try {
             client.revoke(lease.id());
         } catch (LongboatException e) {

@@ -21,6 +21,7 @@ import java.time.Instant;
 /// @param leases         the number of leases that exist
 /// @param watches        the number of watches and their events
 /// @param settings       what is decided for the store as a whole
+/// @param node           the node that has answered; in a cluster, the totals are its own
 public record ServerStat(
         String serverVersion,
         String storeId,
@@ -37,7 +38,8 @@ public record ServerStat(
         Space space,
         long leases,
         Watches watches,
-        Settings settings) {
+        Settings settings,
+        NodeState node) {
     /// The number of requests since the server started, through all of its interfaces.
     ///
     /// @param sets         puts, including streamed ones

@@ -106,7 +106,8 @@ final class WireDecoder {
                 new ServerStat.Space(alarm(wire), wire.getQuotaBytes(), wire.getBallastBytes(), wire.getFreeBytes()),
                 wire.getLeases(),
                 new ServerStat.Watches(wire.getWatches(), wire.getWatchEvents()),
-                new ServerStat.Settings(wire.getRetention(), wire.getLeasesMax(), wire.getCompression()));
+                new ServerStat.Settings(wire.getRetention(), wire.getLeasesMax(), wire.getCompression()),
+                ClusterCalls.node(wire.getNode()));
     }
 
     static ScrubReport scrub(ScrubResponse wire) {

@@ -3,6 +3,7 @@ package dev.longboat.client;
 import dev.longboat.proto.v1.AccessGrpc;
 import dev.longboat.proto.v1.AuditRequest;
 import dev.longboat.proto.v1.AuditResponse;
+import dev.longboat.proto.v1.ClusterGrpc;
 import dev.longboat.proto.v1.CreateTokenRequest;
 import dev.longboat.proto.v1.CreateTokenResponse;
 import dev.longboat.proto.v1.DeleteRoleRequest;
@@ -54,7 +55,7 @@ final class MemoryAccess extends AccessGrpc.AccessImplBase implements ServerInte
     private static final Metadata.Key<String> AUTHORIZATION =
             Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
     private static final Set<MethodDescriptor<?, ?>> FOR_ANYBODY =
-            Set.of(AccessGrpc.getLoginMethod(), AccessGrpc.getWhoAmIMethod());
+            Set.of(ClusterGrpc.getDescribeMethod(), AccessGrpc.getLoginMethod(), AccessGrpc.getWhoAmIMethod());
     private static final long NOW_MS = 1_700_000_000_000L;
     private static final long LOGIN_MS = 30L * 24 * 60 * 60 * 1000;
 

@@ -22,6 +22,7 @@ import dev.longboat.proto.v1.LeaseStatus;
 import dev.longboat.proto.v1.ListLeasesRequest;
 import dev.longboat.proto.v1.ListLeasesResponse;
 import dev.longboat.proto.v1.LongboatGrpc;
+import dev.longboat.proto.v1.NodeState;
 import dev.longboat.proto.v1.RangeChunk;
 import dev.longboat.proto.v1.RangeRequest;
 import dev.longboat.proto.v1.ReadView;
@@ -103,6 +104,9 @@ final class MemoryDoor extends LongboatGrpc.LongboatImplBase {
 
     /// The keys whose next put in a session is refused for want of a leader.
     final Set<String> leaderless = ConcurrentHashMap.newKeySet();
+
+    /// What the statistics say of the node.
+    volatile Supplier<NodeState> node = NodeState::getDefaultInstance;
 
     MemoryDoor(MemoryStore store, int chunkBytes) {
         this.store = store;
@@ -341,7 +345,7 @@ final class MemoryDoor extends LongboatGrpc.LongboatImplBase {
     }
 
     private StatResponse stat() {
-        return StatResponse.newBuilder()
+        return StatResponse.newBuilder().setNode(node.get())
                 .setServerVersion("0.0.0-memory")
                 .setStoreId("00112233445566778899aabbccddeeff")
                 .setStartTimeMs(1_700_000_000_000L)

@@ -23,9 +23,15 @@ public final class MemoryNode extends ClusterGrpc.ClusterImplBase {
     /// Has a permit for each time that the node was asked how it is.
     final Semaphore questions = new Semaphore(0);
 
+    NodeState state() {
+        return state;
+    }
+
     /// Makes this node the leader of a term.
     public void lead(long term) {
         state = NodeState.newBuilder()
+                .setName("n2")
+                .setLeader("n2")
                 .setRole(NodeState.Role.LEADER)
                 .setReady(true)
                 .setTerm(term)

@@ -22,6 +22,7 @@ public final class MemoryServer implements AutoCloseable {
         this.store = store;
         this.access = access;
         this.door = door;
+        door.node = node::state;
         this.server = listen(0);
     }
 

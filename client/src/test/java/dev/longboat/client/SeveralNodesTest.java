@@ -32,6 +32,16 @@ final class SeveralNodesTest {
         first.node().follow();
         second.node().lead(1);
         third.node().follow();
+        awaitLeader(client, 1);
+    }
+
+    /// On a busy machine, a follower may answer long before the leader, and get the first calls.
+    private void awaitLeader(LongboatClient asking, long term) {
+        NodeState node = asking.cluster().describe();
+        while (node.role() != NodeState.Role.LEADER || node.term() != term) {
+            second.node().questions.acquireUninterruptibly();
+            node = asking.cluster().describe();
+        }
     }
 
     @AfterEach
@@ -44,9 +54,7 @@ final class SeveralNodesTest {
     private void handOver() {
         third.node().lead(2);
         second.node().follow();
-        while (client.cluster().describe().term() != 2) {
-            second.node().questions.acquireUninterruptibly();
-        }
+        awaitLeader(client, 2);
     }
 
     private void killLeader() {
@@ -72,17 +80,20 @@ final class SeveralNodesTest {
 
     @Test
     void oneEndpoint_isNeverAskedHowItIs() {
-        try (LongboatClient single = LongboatClient.connect(first.endpoint() + "," + first.endpoint())) {
+        try (MemoryServer alone = MemoryServer.start();
+                LongboatClient single = LongboatClient.connect(alone.endpoint() + "," + alone.endpoint())) {
             single.put("a", "one");
+            assertThat(alone.node().questions.availablePermits()).isZero();
         }
-        assertThat(first.node().questions.availablePermits()).isZero();
     }
 
     @Test
     void withoutTheLeader_anyNodeThatIsReadyWillDo() {
         second.stop();
         first.node().loseLeader();
-        client.put("a", "one");
+        try (LongboatClient later = LongboatClient.connect(all, PATIENT)) {
+            later.put("a", "one");
+        }
         assertThat(calls()).containsExactly(0, 0, 1);
     }
 
@@ -94,6 +105,7 @@ final class SeveralNodesTest {
             var small = once.async().put("a", "one");
             var large = once.async().put(Key.of("b"), Value.wrap(new byte[2 << 20]));
             var cancelled = once.async().put(Operation.put("c", "never"));
+            third.node().questions.drainPermits();
             third.node().questions.acquireUninterruptibly(4);
             cancelled.cancel(false);
             assertThat(calls()).containsOnly(0);
@@ -121,7 +133,7 @@ final class SeveralNodesTest {
     void withoutAnyNode_callsNameThemAll() {
         String last = third.endpoint();
         List.of(first, second, third).forEach(MemoryServer::stop);
-        assertThatThrownBy(() -> client.put("a", "one"))
+        assertThatThrownBy(() -> client.get("a"))
                 .isInstanceOf(LongboatException.Unavailable.class)
                 .hasMessageContainingAll("no node can be reached", last);
     }
@@ -129,10 +141,11 @@ final class SeveralNodesTest {
     @Test
     void waitingCalls_endWithTheirClient() {
         loseLeader();
-        var write = client.async().put("a", "one");
-        client.close();
+        LongboatClient later = LongboatClient.connect(all, PATIENT);
+        var write = later.async().put("a", "one");
+        later.close();
         assertThatThrownBy(write::join).hasCauseInstanceOf(LongboatException.Cancelled.class);
-        assertThatThrownBy(() -> client.get("a")).isInstanceOf(LongboatException.Cancelled.class);
+        assertThatThrownBy(() -> later.get("a")).isInstanceOf(LongboatException.Cancelled.class);
     }
 
     /// K1 and K2 hold across nodes.
@@ -152,9 +165,7 @@ final class SeveralNodesTest {
     void silentNode_isLeft_withItsWritesUnknown() throws IOException {
         try (DeadConnections way = new DeadConnections(second.port());
                 LongboatClient far = LongboatClient.connect(way.endpoint() + "," + third.endpoint(), PATIENT)) {
-            while (far.cluster().describe().role() != NodeState.Role.LEADER) {
-                second.node().questions.acquireUninterruptibly();
-            }
+            awaitLeader(far, 1);
             far.put("a", "one");
             way.dieForGood();
             var write = far.async().put("a", "two");
@@ -211,6 +222,17 @@ final class SeveralNodesTest {
         }
     }
 
+    @Test
+    void keptLease_beginsAndEnds_thoughTheirAnswersAreLost() {
+        Fault lost = new Fault.LoseAnswer(Faults.noLeader("unknown"));
+        second.order(lost);
+        try (KeptLease kept = client.keepLease(Duration.ofHours(1))) {
+            client.put(Operation.put("a", "one").living(kept.lifetime()));
+            second.order(lost);
+        }
+        assertThat(client.get("a")).isEmpty();
+    }
+
     private static List<CompletableFuture<OperationResult.Put>> put(Session session, int from, int to) {
         return IntStream.range(from, to)
                 .mapToObj(number -> session.put(Key.of("k" + number), Value.EMPTY))
@@ -234,7 +256,6 @@ final class SeveralNodesTest {
     @Test
     void session_followsAHandOver_inOrder() {
         first.door().holdSessions = true;
-        client.stat();
         List<CompletableFuture<OperationResult.Put>> puts = new ArrayList<>();
         try (Session session = client.session()) {
             puts.addAll(put(session, 0, 10));
@@ -260,7 +281,6 @@ final class SeveralNodesTest {
 
     @Test
     void session_whoseNodeDies_leavesItsWritesUnknown_andGoesOn() {
-        client.stat();
         first.door().holdSessions = true;
         try (Session session = client.session()) {
             var write = session.put(Key.of("a"), Value.EMPTY);
