@@ -1,7 +1,6 @@
 package dev.longboat.cli;
 
 import dev.longboat.client.ClientOptions;
-import dev.longboat.client.Endpoint;
 import dev.longboat.client.LongboatClient;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -17,20 +16,20 @@ final class Connections implements AutoCloseable {
 
     private @Nullable Open open;
 
-    private record Open(Endpoint endpoint, ClientOptions options, LongboatClient client) {
-        boolean is(Endpoint otherEndpoint, ClientOptions otherOptions) {
-            return endpoint.equals(otherEndpoint) && options.equals(otherOptions);
+    private record Open(Servers servers, ClientOptions options, LongboatClient client) {
+        boolean is(Servers otherServers, ClientOptions otherOptions) {
+            return servers.equals(otherServers) && options.equals(otherOptions);
         }
     }
 
-    /// Returns a client for a server, which this object closes. It is the previous client if the
-    /// server and the options are the same.
-    LongboatClient to(Endpoint endpoint, ClientOptions options) {
+    /// Returns a client for these servers, which this object closes. It is the previous client if
+    /// the servers and the options are the same.
+    LongboatClient to(Servers servers, ClientOptions options) {
         Open known = open;
-        if (known == null || !known.is(endpoint, options)) {
+        if (known == null || !known.is(servers, options)) {
             close();
             transport.setLevel(Level.OFF);
-            known = new Open(endpoint, options, LongboatClient.connectBriefly(endpoint.toString(), options));
+            known = new Open(servers, options, LongboatClient.connectBriefly(servers.toString(), options));
             open = known;
         }
         return known.client();

@@ -1,6 +1,5 @@
 package dev.longboat.cli;
 
-import dev.longboat.client.Endpoint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,6 +7,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,20 +92,19 @@ final class Contexts {
         return find(name).orElseThrow(() -> missing(name));
     }
 
-    /// Returns the context of a user at a server.
-    Optional<LoginContext> of(Endpoint server, String user) {
+    /// Returns the context of a user that counts at all of these servers.
+    Optional<LoginContext> of(Servers servers, String user) {
         return all.values().stream()
-                .filter(context -> context.isFor(server) && context.user().equals(user))
+                .filter(context -> context.isFor(servers) && context.user().equals(user))
                 .findFirst();
     }
 
-    /// Returns the authority that a server must have: that of the chosen context, or of another one
-    /// with the same server. A server without one must have that of the others in its list, so that
-    /// their failure never leads to plaintext. Empty if none is known.
-    String authority(Optional<LoginContext> chosen, Endpoint server, Servers list) {
-        return Stream.concat(Stream.of(server), list.all().stream())
-                .flatMap(each ->
-                        Stream.concat(chosen.stream(), all.values().stream()).filter(context -> context.isFor(each)))
+    /// Returns the authority that servers must have: that of the chosen context, or of another one
+    /// that shares a server with them. It holds for all of them, so that the failure of one never
+    /// leads to plaintext. Empty if none is known.
+    String authority(Optional<LoginContext> chosen, Servers servers) {
+        return Stream.concat(chosen.stream(), all.values().stream())
+                .filter(context -> !Collections.disjoint(context.servers().all(), servers.all()))
                 .map(LoginContext::authority)
                 .filter(authority -> !authority.isEmpty())
                 .findFirst()

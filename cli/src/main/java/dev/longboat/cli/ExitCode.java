@@ -15,7 +15,9 @@ enum ExitCode implements ExitStatus {
     UNKNOWN_OUTCOME(8),
     NOT_PERMITTED(9),
     LOCAL_FILE(10),
-    DAMAGED(11);
+    DAMAGED(11),
+    DEGRADED(12),
+    DOWN(13);
 
     private final int number;
 

@@ -17,6 +17,8 @@ record Failure(ExitCode code, Phrase phrase) {
     /// The reason of a server that does not know who the user is.
     static final String UNAUTHENTICATED = "UNAUTHENTICATED";
 
+    private static final String NO_LEADER = "NO_LEADER";
+
     /// Returns the failure that an exception stands for.
     ///
     /// @param target the server
@@ -54,7 +56,7 @@ record Failure(ExitCode code, Phrase phrase) {
     /// Removes the server's address from the beginning of the client's message. The line already
     /// names the server.
     private static String withoutAddress(String message, Target target) {
-        String address = target.server() + ": ";
+        String address = target.servers() + ": ";
         return message.startsWith(address) ? message.substring(address.length()) : message;
     }
 
@@ -65,12 +67,15 @@ record Failure(ExitCode code, Phrase phrase) {
         return switch (ExitCode.of(failure)) {
             case REFUSED -> Phrase.of("refused");
             case EXHAUSTED -> Phrase.of("no room, or a conflict; nothing was changed");
-            case UNAVAILABLE -> Phrase.of("no answer from %s; nothing was changed", target.server());
+            case UNAVAILABLE ->
+                failure.reason().equals(NO_LEADER)
+                        ? Phrase.of("no leader was found; nothing was changed")
+                        : Phrase.of("no answer from %s; nothing was changed", target.servers());
             case DEADLINE -> Phrase.of("the time was up; nothing was changed");
             case UNKNOWN_OUTCOME -> Phrase.of("the write was sent and not answered, so it may have been applied");
             case NOT_PERMITTED ->
                 failure.reason().equals(UNAUTHENTICATED) ? target.unknownUser() : Phrase.of("not permitted");
-            case OK, FAULT, USAGE, NOT_FOUND, LOCAL_FILE, DAMAGED -> Phrase.of("the server failed");
+            case OK, FAULT, USAGE, NOT_FOUND, LOCAL_FILE, DAMAGED, DEGRADED, DOWN -> Phrase.of("the server failed");
         };
     }
 

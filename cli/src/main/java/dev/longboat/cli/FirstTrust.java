@@ -33,12 +33,24 @@ final class FirstTrust {
     /// the user has confirmed it. Empty if the server speaks plaintext, and is on this machine or
     /// the user has agreed.
     ///
-    /// @param servers all that will get the token of this login
-    /// @throws IOException if the server cannot be reached
-    String authority(Call call, Servers servers, Duration patience) throws IOException {
-        Endpoint server = call.target().server();
+    /// The nodes of a cluster have one authority, so the first that answers speaks for all.
+    ///
+    /// @throws IOException if no server can be reached
+    String authority(Call call, Duration patience) throws IOException {
         String expected = fingerprint == null ? "" : normal(fingerprint);
-        List<X509Certificate> chain = ServerChain.of(server, patience);
+        List<Endpoint> all = call.target().servers().all();
+        for (Endpoint node : all.subList(0, all.size() - 1)) {
+            try {
+                return authority(call, node, ServerChain.of(node, patience.dividedBy(all.size())), expected);
+            } catch (IOException _) {
+                // The next node may answer.
+            }
+        }
+        return authority(call, all.getLast(), ServerChain.of(all.getLast(), patience), expected);
+    }
+
+    private static String authority(Call call, Endpoint server, List<X509Certificate> chain, String expected) {
+        Servers servers = call.target().servers();
         if (chain.isEmpty()) {
             if (!expected.isEmpty()) {
                 throw new UsageException(

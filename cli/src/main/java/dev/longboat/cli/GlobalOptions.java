@@ -40,15 +40,15 @@ final class GlobalOptions {
             names = "--endpoint",
             paramLabel = "HOST:PORT",
             scope = ScopeType.INHERIT,
-            description = "Both in one. Environment: LB_ENDPOINT.")
+            description = "Both in one; for a cluster, its nodes with commas between them. Environment: LB_ENDPOINT.")
     private @Nullable String endpoint;
 
     @Option(
             names = "--url",
             paramLabel = "URL",
             scope = ScopeType.INHERIT,
-            description = "The server, and who you are there: longboat://[USER@]HOST[:PORT]. Of several hosts with"
-                    + " commas between them, the first that can be reached is used. Environment: LONGBOAT_URL;"
+            description = "The server, and who you are there: longboat://[USER@]HOST[:PORT]. For a cluster, name its"
+                    + " nodes with commas between them. Environment: LONGBOAT_URL;"
                     + " LONGBOAT_CA, LONGBOAT_CERT and LONGBOAT_KEY name PEM files for TLS.")
     private @Nullable String url;
 
@@ -134,17 +134,16 @@ final class GlobalOptions {
         }
         Contexts contexts = Contexts.of(env);
         Servers servers = context != null ? contexts.named(context).servers() : servers(contexts);
-        Endpoint server = servers.firstReachable(clientOptions().deadline());
-        Optional<LoginContext> chosen = chosen(contexts, url(), server);
-        String authority = authority(contexts, chosen, server, servers);
+        Optional<LoginContext> chosen = chosen(contexts, url(), servers);
+        String authority = authority(contexts, chosen, servers);
         boolean certified = env("LONGBOAT_CERT") != null;
         if (variablesSayWho()) {
             String token = env("LONGBOAT_TOKEN");
-            return new Target(server, authority, token == null ? "" : token(token), certified, Optional.empty());
+            return new Target(servers, authority, token == null ? "" : token(token), certified, Optional.empty());
         }
         Optional<LoginContext> login =
-                chosen.filter(known -> known.isFor(server) && !known.token().isEmpty());
-        return new Target(server, authority, login.map(LoginContext::token).orElse(""), certified, login);
+                chosen.filter(known -> known.isFor(servers) && !known.token().isEmpty());
+        return new Target(servers, authority, login.map(LoginContext::token).orElse(""), certified, login);
     }
 
     /// Returns whether a token or a certificate of the environment says who the user is, instead of
@@ -162,18 +161,10 @@ final class GlobalOptions {
             throw new UsageException("the URL already says which server; leave the options for it out");
         }
         Contexts contexts = Contexts.of(env);
-        Servers servers = loginServers(contexts, given);
-        Endpoint server = servers.firstReachable(clientOptions().deadline());
-        Optional<LoginContext> chosen = chosen(contexts, given.or(this::url), server);
-        String authority = authority(contexts, chosen, server, servers);
-        return new Target(server, authority, "", false, chosen.filter(known -> known.isFor(server)));
-    }
-
-    /// Returns all servers for which a login counts.
-    ///
-    /// @param given the URL that the verb itself names
-    Servers loginServers(Contexts contexts, Optional<ServerUrl> given) {
-        return given.map(ServerUrl::servers).orElseGet(() -> servers(contexts));
+        Servers servers = given.map(ServerUrl::servers).orElseGet(() -> servers(contexts));
+        Optional<LoginContext> chosen = chosen(contexts, given.or(this::url), servers);
+        String authority = authority(contexts, chosen, servers);
+        return new Target(servers, authority, "", false, chosen.filter(known -> known.isFor(servers)));
     }
 
     /// Returns the URL that the option or the variable gives, unless something else has precedence.
@@ -186,9 +177,9 @@ final class GlobalOptions {
     }
 
     /// Returns the context of the user that a URL names, unless `--context` names another.
-    private Optional<LoginContext> chosen(Contexts contexts, Optional<ServerUrl> url, Endpoint server) {
+    private Optional<LoginContext> chosen(Contexts contexts, Optional<ServerUrl> url, Servers servers) {
         return url.filter(it -> context == null && !it.user().isEmpty())
-                .map(it -> contexts.of(server, it.user()))
+                .map(it -> contexts.of(servers, it.user()))
                 .orElseGet(() -> inUse(contexts));
     }
 
@@ -197,10 +188,10 @@ final class GlobalOptions {
     }
 
     /// Returns the authority that a server must have, in the PEM form; empty for plaintext.
-    private String authority(Contexts contexts, Optional<LoginContext> chosen, Endpoint server, Servers list) {
+    private String authority(Contexts contexts, Optional<LoginContext> chosen, Servers servers) {
         String file = env("LONGBOAT_CA");
         if (file == null) {
-            return contexts.authority(chosen, server, list);
+            return contexts.authority(chosen, servers);
         }
         try {
             return String.join(
@@ -242,10 +233,10 @@ final class GlobalOptions {
         if (url != null && (endpoint != null || host != null || port != null)) {
             throw new UsageException("--url already says what --endpoint, --host and --port would");
         }
-        return url().map(ServerUrl::servers).orElseGet(() -> Servers.of(endpoint()));
+        return url().map(ServerUrl::servers).orElseGet(this::endpoints);
     }
 
-    private Endpoint endpoint() {
+    private Servers endpoints() {
         if (endpoint != null && (host != null || port != null)) {
             throw new UsageException("--endpoint already says what --host and --port would");
         }
@@ -263,7 +254,7 @@ final class GlobalOptions {
                 ? port("--port", Integer.toString(port))
                 : envPort != null ? port("LB_PORT", envPort) : Endpoint.PORT_DEFAULT;
         try {
-            return new Endpoint(someHost, somePort);
+            return Servers.of(new Endpoint(someHost, somePort));
         } catch (IllegalArgumentException _) {
             throw new UsageException("a server's name or address is not '%s'", someHost);
         }
@@ -281,9 +272,9 @@ final class GlobalOptions {
         throw new UsageException("%s: a port is 1 to 65535, not %s", name, text);
     }
 
-    private static Endpoint parse(String name, String text) {
+    private static Servers parse(String name, String text) {
         try {
-            return Endpoint.parse(text);
+            return Servers.parse(text);
         } catch (IllegalArgumentException _) {
             throw new UsageException(
                     "%s: an endpoint is HOST:PORT or HOST, with a port of 1 to 65535; this is none: %s", name, text);

@@ -41,12 +41,14 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "3:the key was not found",
             "4:the server refused the request as invalid",
             "5:a conflict, or no room: too much in flight, the disk full",
-            "6:the server was not reached; nothing was changed",
+            "6:the server was not reached, or the cluster has no leader; nothing was changed",
             "7:the time was up; nothing was changed",
             "8:a write was sent and not answered: it may have been applied",
             "9:not permitted",
             "10:a file or pipe of this machine failed, or its memory was too small",
-            "11:a data directory, a backup or the server's store is damaged"
+            "11:a data directory, a backup or the server's store is damaged",
+            "12:cluster status: the cluster works, but a node does not",
+            "13:cluster status: the cluster has no leader"
         })
 public final class LbClient {
     /// The verbs in the order in which the help lists them. The name of a verb comes from its
@@ -85,6 +87,7 @@ public final class LbClient {
             AuditVerb.class,
             PingVerb.class,
             StatVerb.class,
+            ClusterVerb.class,
             TopVerb.class,
             SlowVerb.class,
             BackupVerb.class,
@@ -247,7 +250,7 @@ public final class LbClient {
         OutputFormat format = words == null ? format(verb) : null;
         Paper paper = new Paper(here.out());
         target = verb.target(options);
-        LongboatClient client = connections.to(target.server(), options.clientOptions(target));
+        LongboatClient client = connections.to(target.servers(), options.clientOptions(target));
         Report report = report(paper, format, words);
         ExitStatus code = verb.run(new Call(client, target, paper, report, format, inShell, options, here));
         paper.flush();
@@ -307,6 +310,16 @@ public final class LbClient {
         if (!failure.isQuiet()) {
             here.say(failure.phrase());
         }
+        if (thrown instanceof LongboatException.Unavailable unavailable
+                && unavailable.reason().isEmpty()) {
+            target.servers().withNeighbours().ifPresent(this::adviseNeighbours);
+        }
         return failure.code();
+    }
+
+    private void adviseNeighbours(Servers all) {
+        here.say(
+                "other servers listen on this machine; if they are nodes of the same cluster, name all: %s",
+                target.commandToUse(all.toString()));
     }
 }

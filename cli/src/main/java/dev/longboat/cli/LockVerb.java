@@ -6,6 +6,7 @@ import dev.longboat.client.KeptLease;
 import dev.longboat.client.Key;
 import dev.longboat.client.KeyRange;
 import dev.longboat.client.KeyVersion;
+import dev.longboat.client.LongboatException;
 import dev.longboat.client.Operation;
 import dev.longboat.client.Transaction;
 import dev.longboat.client.Value;
@@ -73,6 +74,11 @@ final class LockVerb implements Verb {
                         return runHolding(call, lease, held.get());
                     }
                     revision = claimed.revision();
+                } catch (LongboatException.OutcomeUnknown unknown) {
+                    if (Thread.currentThread().isInterrupted()) {
+                        throw unknown;
+                    }
+                    continue; // Closing the lease takes the claim back, so it can be made anew.
                 } finally {
                     boolean _ = Thread.interrupted(); // An interrupted thread could not release the lock.
                 }

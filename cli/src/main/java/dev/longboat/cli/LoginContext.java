@@ -1,6 +1,5 @@
 package dev.longboat.cli;
 
-import dev.longboat.client.Endpoint;
 import dev.longboat.client.Login;
 
 /// A server, and who the user is there. Immutable.
@@ -19,9 +18,9 @@ record LoginContext(String name, Servers servers, String authority, String user,
         return login.token();
     }
 
-    /// Returns whether the login named this server.
-    boolean isFor(Endpoint server) {
-        return servers.all().contains(server);
+    /// Returns whether the login named all of these servers.
+    boolean isFor(Servers others) {
+        return servers.all().containsAll(others.all());
     }
 
     LoginContext loggedOut() {

@@ -1,7 +1,6 @@
 package dev.longboat.cli;
 
 import dev.longboat.client.ClientOptions;
-import dev.longboat.client.Endpoint;
 import dev.longboat.client.Login;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
@@ -74,12 +73,12 @@ final class LoginVerb implements Verb {
     }
 
     /// Returns the options of a client that speaks only with the right server.
-    private ClientOptions trusting(Call call, Servers servers) throws IOException {
+    private ClientOptions trusting(Call call) throws IOException {
         ClientOptions options = call.options().clientOptions(call.target());
         if (!firstTrust.isGiven() && !options.tls().authorities().isEmpty()) {
             return options;
         }
-        String authority = firstTrust.authority(call, servers, options.deadline());
+        String authority = firstTrust.authority(call, options.deadline());
         return options.withTrust(authority.getBytes(StandardCharsets.US_ASCII));
     }
 
@@ -87,32 +86,31 @@ final class LoginVerb implements Verb {
     public ExitCode run(Call call) throws IOException {
         Duration lasting = ttl == null ? Duration.ZERO : TimeoutConverter.time("--ttl", ttl);
         Contexts contexts = Contexts.of(call.here().env());
-        Endpoint server = call.target().server();
-        Servers servers = call.options().loginServers(contexts, given());
+        Servers servers = call.target().servers();
         String name = name(call);
         ClientOptions options;
         try {
-            options = trusting(call, servers);
+            options = trusting(call);
         } catch (UnknownHostException _) {
             call.say(
                     "this machine does not know the name %s; write an address of the server in its place",
-                    server.host());
+                    servers.all().getLast().host());
             return ExitCode.UNAVAILABLE;
         } catch (SocketException | SocketTimeoutException _) {
-            call.say("no answer from %s; nothing was changed", server);
+            call.say("no answer from %s; nothing was changed", servers);
             return ExitCode.UNAVAILABLE;
         }
         String typed = password.present(call, name);
         Login login;
-        String before = contexts.of(server, name).map(LoginContext::token).orElse("");
-        try (LongboatClient client = LongboatClient.connectBriefly(server.toString(), options.withToken(before))) {
+        String before = contexts.of(servers, name).map(LoginContext::token).orElse("");
+        try (LongboatClient client = LongboatClient.connectBriefly(servers.toString(), options.withToken(before))) {
             login = client.access().login(name, typed, lasting);
         } catch (LongboatException.NotPermitted refused) {
             return refused(call, name, refused);
         }
         String context = call.options()
                 .context()
-                .or(() -> contexts.of(server, name).map(LoginContext::name))
+                .or(() -> contexts.of(servers, name).map(LoginContext::name))
                 .orElse(name + "@" + servers);
         contexts.put(new LoginContext(context, servers, options.tls().authorities(), name, login));
         contexts.use(context);
@@ -120,7 +118,7 @@ final class LoginVerb implements Verb {
         call.report()
                 .facts(new Facts()
                         .text("context", context)
-                        .text("server", server.toString())
+                        .text("server", servers.toString())
                         .text("user", name)
                         .instant(
                                 "expires",

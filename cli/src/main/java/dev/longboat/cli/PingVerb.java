@@ -1,6 +1,7 @@
 package dev.longboat.cli;
 
 import dev.longboat.client.LongboatException;
+import dev.longboat.client.NodeState;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 
@@ -12,9 +13,14 @@ import picocli.CommandLine.Command;
 final class PingVerb implements Verb {
     @Override
     public ExitCode run(Call call) throws IOException {
-        Facts facts = new Facts().flag("ready", true);
+        NodeState node = call.client().cluster().describe(); // The first call connects, so it is not timed.
+        Facts facts = new Facts().flag("ready", node.ready());
+        if (!node.ready()) {
+            call.report().facts(facts.text("trouble", node.trouble()));
+            return ExitCode.UNAVAILABLE;
+        }
         Runnable question = call.client()::stat;
-        try { // The first call connects, so its time is not measured.
+        try {
             facts.flag("takes_writes", call.client().stat().space().alarm().equals("none"));
         } catch (LongboatException.NotPermitted _) {
             question = call.client().access()::whoAmI; // This needs no rights.

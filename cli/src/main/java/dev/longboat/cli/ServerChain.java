@@ -29,7 +29,7 @@ final class ServerChain extends X509ExtendedTrustManager {
     /// @throws IOException if the server cannot be reached
     static List<X509Certificate> of(Endpoint server, Duration patience) throws IOException {
         ServerChain chain = new ServerChain();
-        int millis = (int) Math.min(patience.toMillis(), Integer.MAX_VALUE);
+        int millis = Math.clamp(patience.toMillis(), 1, Integer.MAX_VALUE);
         try (Socket plain = new Socket()) {
             plain.connect(new InetSocketAddress(server.host(), server.port()), millis);
             plain.setSoTimeout(millis);

@@ -3,7 +3,7 @@ package dev.longboat.cli;
 /// Servers and perhaps a user, written as `longboat://[USER@]HOST[:PORT],…`. Immutable.
 ///
 /// @param user    the name of the user; empty for none
-/// @param servers the addresses to try
+/// @param servers a server, or the nodes of a cluster
 record ServerUrl(String user, Servers servers) {
     private static final String SCHEME = "longboat://";
 

@@ -6,20 +6,20 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.UnknownHostException;
-import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 
-/// The addresses at which a store may be found, written as `HOST[:PORT],HOST[:PORT]`. Immutable.
+/// The address of a server, or those of the nodes of a cluster, written as `HOST[:PORT],HOST[:PORT]`.
+/// Immutable.
 ///
-/// A command chooses one of them before it sends anything, and stays with it. Going on to the next
-/// after a failed call could apply a write twice (L8).
-///
-/// @param all at least one address, in the order in which they are tried
+/// @param all at least one address
 record Servers(List<Endpoint> all) {
-    /// The longest wait for one server. It leaves TCP the time to repeat a lost packet.
-    private static final int PATIENCE_MILLIS_MAX = 2000;
+    /// How many ports after the usual one are looked at for further nodes on this machine.
+    private static final int NEIGHBOURS_MAX = 4;
+
+    private static final int NEIGHBOUR_PATIENCE_MILLIS = 100;
 
     Servers {
         all = List.copyOf(all);
@@ -33,24 +33,28 @@ record Servers(List<Endpoint> all) {
     ///
     /// @throws IllegalArgumentException if one of them is no address
     static Servers parse(String text) {
-        return new Servers(Stream.of(text.split(",", -1)).map(Endpoint::parse).toList());
+        return new Servers(Endpoint.parseAll(text));
     }
 
-    /// Returns the first server that accepts a connection. The last one is not tried here: the call
-    /// itself finds out, and says what is wrong.
-    Endpoint firstReachable(Duration timeout) {
-        int millis = Math.clamp(timeout.toMillis() / all.size(), 1, PATIENCE_MILLIS_MAX);
-        return all.stream()
-                .limit(all.size() - 1)
-                .filter(server -> accepts(server, millis))
-                .findFirst()
-                .orElseGet(all::getLast);
+    /// If this is the usual port of this machine, returns it together with the next ports at which
+    /// something listens. Nodes take these ports when they are started on one machine. So do servers
+    /// of other stores, which is why only the user may decide to go there.
+    Optional<Servers> withNeighbours() {
+        Endpoint only = all.getFirst();
+        if (all.size() > 1 || only.port() != Endpoint.PORT_DEFAULT || !areLoopback()) {
+            return Optional.empty();
+        }
+        List<Endpoint> found = IntStream.rangeClosed(0, NEIGHBOURS_MAX)
+                .mapToObj(offset -> new Endpoint(only.host(), only.port() + offset))
+                .filter(server -> server.equals(only) || accepts(server))
+                .toList();
+        return found.size() > 1 ? Optional.of(new Servers(found)) : Optional.empty();
     }
 
-    private static boolean accepts(Endpoint server, int millis) {
+    private static boolean accepts(Endpoint server) {
         return addresses(server).stream().anyMatch(address -> {
             try (Socket socket = new Socket()) {
-                socket.connect(new InetSocketAddress(address, server.port()), millis);
+                socket.connect(new InetSocketAddress(address, server.port()), NEIGHBOUR_PATIENCE_MILLIS);
                 return true;
             } catch (IOException _) {
                 return false;

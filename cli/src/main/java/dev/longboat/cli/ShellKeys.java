@@ -20,7 +20,7 @@ final class ShellKeys implements AutoCloseable {
 
     ShellKeys(Target target) {
         client = LongboatClient.connect(
-                target.server().toString(),
+                target.servers().toString(),
                 target.known(ClientOptions.DEFAULTS
                         .deadline(PATIENCE)
                         .idleDeadline(PATIENCE)

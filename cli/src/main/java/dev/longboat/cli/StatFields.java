@@ -1,11 +1,13 @@
 package dev.longboat.cli;
 
+import dev.longboat.client.NodeState;
 import dev.longboat.client.ServerStat;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /// Returns the fields of a server's statistics, in the order in which they are shown. Immutable.
 final class StatFields {
@@ -21,6 +23,24 @@ final class StatFields {
     private StatFields() {}
 
     static List<Field> of(ServerStat stat, ZoneId zone) {
+        return Stream.concat(ofServer(stat, zone).stream(), ofNode(stat.node()).stream())
+                .toList();
+    }
+
+    /// Returns the place of a node in its cluster. A single server has none.
+    private static List<Field> ofNode(NodeState node) {
+        if (node.role() == NodeState.Role.ALONE) {
+            return List.of();
+        }
+        Phrase role = ClusterPage.role(node.role());
+        return List.of(
+                text("node", node.name()),
+                new Field("role", role.toString(), role),
+                number("term", node.term()),
+                text("leader", node.leader()));
+    }
+
+    private static List<Field> ofServer(ServerStat stat, ZoneId zone) {
         ServerStat.Totals totals = stat.totals();
         ServerStat.Cache cache = stat.cache();
         ServerStat.Space space = stat.space();

@@ -5,18 +5,18 @@ import dev.longboat.client.Endpoint;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/// The server to which a run talks, and who the user is there. Immutable.
+/// The server or the cluster to which a run talks, and who the user is there. Immutable.
 ///
-/// @param server    the address of the server
+/// @param servers   the address of the server, or those of the nodes
 /// @param authority the authority that the server must have, a certificate in the PEM form; empty
 ///     for plaintext
 /// @param token     the token that is sent with each call; empty for none
 /// @param certified whether the client has a certificate of its own
 /// @param context   the context from which the token comes; empty if it does not come from one
-record Target(Endpoint server, String authority, String token, boolean certified, Optional<LoginContext> context) {
+record Target(Servers servers, String authority, String token, boolean certified, Optional<LoginContext> context) {
     /// Stands for no server. Runs that use only this machine have it.
     static final Target NONE =
-            new Target(new Endpoint("localhost", Endpoint.PORT_DEFAULT), "", "", false, Optional.empty());
+            new Target(Servers.of(new Endpoint("localhost", Endpoint.PORT_DEFAULT)), "", "", false, Optional.empty());
 
     /// Returns these options for a client that trusts no other server, and says who the user is.
     ClientOptions known(ClientOptions options) {
@@ -38,9 +38,15 @@ record Target(Endpoint server, String authority, String token, boolean certified
                 .orElseGet(() -> Phrase.of("the token in LONGBOAT_TOKEN is wrong, or has expired or been revoked"));
     }
 
+    /// Returns the command after which later runs go to these addresses, as the same user.
+    String commandToUse(String addresses) {
+        return context.map(login -> "lbclient login longboat://" + login.user() + "@" + addresses)
+                .orElseGet(() -> "export LONGBOAT_URL=longboat://" + addresses);
+    }
+
     /// Returns the target as text, without its token.
     @Override
     public String toString() {
-        return server.toString();
+        return servers.toString();
     }
 }

@@ -5,7 +5,8 @@
 /// the basic interface's original client. A [Shell] runs many lines of the same grammar, which come
 /// from [ShellLines], over the same [Connections]. [Surroundings] holds everything that the program
 /// knows about its process. [Contexts] are the servers at which the user has logged in, and a
-/// [Target] is the server of one run. A [Program] is a command of the user that a verb runs.
+/// [Target] is the server or cluster of one run. A [Program] is a command of the user that a verb
+/// runs.
 ///
 /// **Languages.** The English sentence in the code is the key of its translations: [Words]
 /// translate a [Phrase] into the user's [Language] with a [Catalogue], `es.po` or `pt.po`. A new
@@ -31,7 +32,7 @@
 /// - L6. A token goes only to the servers that its login named, and only its owner can read it.
 /// - L7. At a server with TLS, nothing secret is sent before its authority is confirmed: by a
 ///   fingerprint, by the user, or by an earlier login.
-/// - L8. A command sends its calls to only one of a list of [Servers], whatever becomes of them.
+/// - L8. A write that may have been applied is sent to no other of the [Servers].
 ///
 /// **Map.** Each type once, by what it is there for.
 /// - One run: LbClient, Surroundings, ProcessArguments, GlobalOptions, Verb, LocalVerb, Call,
@@ -45,6 +46,7 @@
 /// - Leases: LeaseVerb, TtlVerb, LockVerb, LifetimeOptions, Program.
 /// - Operating a server: PingVerb, StatVerb, StatFields, SlowVerb, TopVerb, TopPage, ScrubVerb,
 ///   BackupVerb, BackupReceiver, RestoreVerb, VerifyVerb.
+/// - Operating a cluster: ClusterVerb, ClusterPage.
 /// - Logging in: LoginVerb, LogoutVerb, WhoamiVerb, ContextVerb, Contexts, ContextFile,
 ///   ContextException, LoginContext, Target, ServerUrl, Servers, FirstTrust, ServerChain,
 ///   PasswordOption.

@@ -33,6 +33,8 @@ import java.util.stream.Stream;
 ///     terminal             makes both outputs a terminal from now on
 ///     stdin TEXT           sets the input of the next run; % is a line feed
 ///     fault NAME           makes the next call fail in this way
+///     leading              makes the server say that it leads a cluster
+///     lose COUNT           makes it say that so many of three nodes do not answer
 ///     file NAME BYTES      creates a file in DIR
 ///     show NAME            shows its length and first bytes, or that it does not exist
 ///     chmod RIGHTS NAME    sets who may do what with it, such as `rw-r--r--`
@@ -73,6 +75,8 @@ final class CliScript implements ScriptInterpreter, AutoCloseable {
             case "terminal" -> terminal = true;
             case "stdin" -> stdin = words.get(1).replace('%', '\n').getBytes(StandardCharsets.UTF_8);
             case "fault" -> server.order(fault(words.get(1)));
+            case "leading" -> server.node().lead(4);
+            case "lose" -> lose(Integer.parseInt(words.get(1)));
             case "file" -> Files.write(directory.resolve(words.get(1)), new byte[Integer.parseInt(words.get(2))]);
             case "chmod" ->
                 Files.setPosixFilePermissions(
@@ -83,6 +87,13 @@ final class CliScript implements ScriptInterpreter, AutoCloseable {
             default -> throw command.unknown();
         }
         return "";
+    }
+
+    private void lose(int nodes) {
+        server.node().lose(nodes);
+        if (nodes > 1) {
+            server.node().loseLeader();
+        }
     }
 
     private List<String> words(String line) {
@@ -102,6 +113,8 @@ final class CliScript implements ScriptInterpreter, AutoCloseable {
             case "damaged" -> new Fault.Refuse(Faults.damaged());
             case "store-failed" -> new Fault.Refuse(Faults.storeFailed());
             case "lose-answer" -> new Fault.LoseAnswer(Faults.lost());
+            case "no-leader" -> new Fault.Refuse(Faults.noLeader("no"));
+            case "leader-lost" -> new Fault.LoseAnswer(Faults.noLeader("unknown"));
             case "hang" -> new Fault.Hang();
             default -> throw new IllegalArgumentException(name);
         };

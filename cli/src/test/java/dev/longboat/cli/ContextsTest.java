@@ -91,20 +91,21 @@ final class ContextsTest {
     @Test
     void token_goesOnlyToTheServerThatGaveIt() {
         String home = env.getOrDefault("HOME", "");
-        assertThat(target(env)).isEqualTo(new Target(SERVER, ADA.authority(), "lbt_secret", false, Optional.of(ADA)));
+        assertThat(target(env))
+                .isEqualTo(new Target(ADA.servers(), ADA.authority(), "lbt_secret", false, Optional.of(ADA)));
         assertThat(target(Map.of("HOME", home, "LB_ENDPOINT", "[::1]:7")).token())
                 .isEqualTo("lbt_secret");
         assertThat(target(Map.of("HOME", home, "LB_ENDPOINT", "elsewhere:7")).token())
                 .isEmpty();
         assertThat(target(Map.of("HOME", home, "LONGBOAT_TOKEN", "lbt_other\n")))
-                .isEqualTo(new Target(SERVER, ADA.authority(), "lbt_other", false, Optional.empty()));
+                .isEqualTo(new Target(ADA.servers(), ADA.authority(), "lbt_other", false, Optional.empty()));
     }
 
     /// The server lets a token win, so none goes with a certificate.
     @Test
     void certificateOfTheEnvironment_takesThePlaceOfTheLogin() {
         String home = env.getOrDefault("HOME", "");
-        Target nobody = new Target(SERVER, ADA.authority(), "", true, Optional.empty());
+        Target nobody = new Target(ADA.servers(), ADA.authority(), "", true, Optional.empty());
         assertThat(target(Map.of("HOME", home, "LONGBOAT_CERT", "root.crt"))).isEqualTo(nobody);
         assertThat(nobody.unknownUser().toString()).contains("LONGBOAT_CERT", "authority");
         Map<String, String> both = Map.of("HOME", home, "LONGBOAT_CERT", "root.crt", "LONGBOAT_TOKEN", "lbt_other");
@@ -121,6 +122,7 @@ final class ContextsTest {
     void strangerInAList_getsNoToken_andMustHaveTheAuthorityOfTheOthers() {
         String url = "longboat://ada@[::1]:7,elsewhere";
         assertThat(target(Map.of("HOME", env.getOrDefault("HOME", ""), "LONGBOAT_URL", url)))
-                .isEqualTo(new Target(Endpoint.parse("elsewhere"), ADA.authority(), "", false, Optional.empty()));
+                .isEqualTo(
+                        new Target(Servers.parse("[::1]:7,elsewhere"), ADA.authority(), "", false, Optional.empty()));
     }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.client.ClientOptions;
-import dev.longboat.client.Endpoint;
 import dev.longboat.client.Key;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.MemoryServer;
@@ -56,7 +55,9 @@ final class LbClientTest {
                         "8 UNKNOWN_OUTCOME",
                         "9 NOT_PERMITTED",
                         "10 LOCAL_FILE",
-                        "11 DAMAGED");
+                        "11 DAMAGED",
+                        "12 DEGRADED",
+                        "13 DOWN");
     }
 
     @Test
@@ -116,7 +117,7 @@ final class LbClientTest {
     @Test
     void whatGrpcLogs_isNotShown() {
         try (Connections connections = new Connections()) {
-            LongboatClient _ = connections.to(Endpoint.parse("localhost:1"), ClientOptions.DEFAULTS);
+            LongboatClient _ = connections.to(Servers.parse("localhost:1"), ClientOptions.DEFAULTS);
             assertThat(Logger.getLogger("io.grpc.internal.ManagedChannelImpl").isLoggable(Level.SEVERE))
                     .isFalse();
         }
@@ -140,9 +141,9 @@ final class LbClientTest {
     void addressOfAService_isNoPort() {
         GlobalOptions options = new GlobalOptions();
         options.env(Map.of("LB_PORT", "tcp://10.0.0.7:50051", "LB_HOST", "here"));
-        assertThat(options.target().server()).hasToString("here:50051");
+        assertThat(options.target().servers()).hasToString("here:50051");
         options.env(Map.of("LB_PORT", "50052"));
-        assertThat(options.target().server()).hasToString("localhost:50052");
+        assertThat(options.target().servers()).hasToString("localhost:50052");
     }
 
     /// This program makes no such role, but others can.

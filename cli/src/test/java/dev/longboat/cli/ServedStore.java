@@ -8,6 +8,7 @@ import dev.longboat.grpc.AccessDoor;
 import dev.longboat.grpc.AdminDoor;
 import dev.longboat.grpc.Alone;
 import dev.longboat.grpc.ByteBudget;
+import dev.longboat.grpc.ClusterDoor;
 import dev.longboat.grpc.DoorResources;
 import dev.longboat.grpc.DoorStatistics;
 import dev.longboat.grpc.Draining;
@@ -72,6 +73,7 @@ final class ServedStore {
                 .addService(new LongboatDoor(resources))
                 .addService(new AdminDoor(resources))
                 .addService(new AccessDoor(resources))
+                .addService(new ClusterDoor(resources))
                 .intercept(new FullAfterBatches())
                 .intercept(new Others())
                 .build()

@@ -345,7 +345,8 @@ final class MemoryDoor extends LongboatGrpc.LongboatImplBase {
     }
 
     private StatResponse stat() {
-        return StatResponse.newBuilder().setNode(node.get())
+        return StatResponse.newBuilder()
+                .setNode(node.get())
                 .setServerVersion("0.0.0-memory")
                 .setStoreId("00112233445566778899aabbccddeeff")
                 .setStartTimeMs(1_700_000_000_000L)
