@@ -58,7 +58,7 @@ enum ClusterBug implements Runnable {
     // Members
     TWO_OF_FOUR_COMMIT(Mutation.dropped("raft.Followers", "count", "List.size")),
     LEADER_STAYS_WITHOUT_A_MAJORITY(Mutation.notLookedAt("raft.Followers", "count", "Followers.hasMajority")),
-    WIPED_NODE_TAKES_OLD_LETTERS(Mutation.replaced("raft.Node", "receive", "Post.isReceiver")),
+    WIPED_NODE_TAKES_OLD_LETTERS(Mutation.replaced("raft.Node", "take", "Post.isReceiver")),
     START_FORGETS_THE_MEMBERS(Mutation.replaced("raft.Log", "<init>", "Replica.appliedNote")),
 
     // Copies

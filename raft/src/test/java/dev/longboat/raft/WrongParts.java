@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /// What a [ClusterBug] calls in place of the method with the same name. Immutable; holds no state.
-final class WrongParts {
+public final class WrongParts {
     private WrongParts() {}
 
     static Optional<NodeId> vote(NodeFile file) {
@@ -47,7 +47,7 @@ final class WrongParts {
         return config.setCommitCountToTakeSnapshot(32);
     }
 
-    static CompletableFuture<?> thenRun(CompletableFuture<?> barrier, Runnable check) {
+    public static CompletableFuture<?> thenRun(CompletableFuture<?> barrier, Runnable check) {
         return CompletableFuture.completedFuture(true).thenRun(check);
     }
 

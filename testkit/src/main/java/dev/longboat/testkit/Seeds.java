@@ -57,8 +57,12 @@ public final class Seeds {
         try (ExecutorService threads = Executors.newFixedThreadPool(Integer.getInteger("longboat.threads", 1))) {
             List<Future<?>> runs = new ArrayList<>();
             seeds(count).forEach(seed -> runs.add(threads.submit(() -> run(seed, property))));
-            for (Future<?> run : runs) {
-                run.get();
+            try {
+                for (Future<?> run : runs) {
+                    run.get();
+                }
+            } finally {
+                runs.forEach(run -> run.cancel(false)); // A failure is told without waiting for the rest.
             }
         } catch (ExecutionException e) {
             throw new AssertionError(e.getMessage(), e);
