@@ -139,9 +139,7 @@ record OpenStore(
         if (replicator.isCurrent()) {
             return tryGetHere(key, view);
         }
-        return view.isNewest()
-                ? new Lookup.Unconfirmed(callers.given(replicator.barrier().thenApply(_ -> tryGetHere(key, view))))
-                : new Lookup.OnDisk();
+        return new Lookup.Unconfirmed(callers.given(replicator.barrier().thenApply(_ -> tryGetHere(key, view))));
     }
 
     private Lookup tryGetHere(Key key, View view) {

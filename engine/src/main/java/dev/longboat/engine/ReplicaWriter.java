@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Carries out the proposals of a [Replica], in steps that its host calls for. No step waits for
@@ -28,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 final class ReplicaWriter implements Writer, Replicator {
     /// How long nothing must have been written before a mark covers the last batch.
     private static final long IDLE_NANOS = 50_000_000;
+
+    /// Bound while a thread reads [#locally].
+    private final ScopedValue<Boolean> pastBarrier = ScopedValue.newInstance();
 
     private final StorePorts ports;
     private final Replica.Host host;
@@ -318,7 +322,15 @@ final class ReplicaWriter implements Writer, Replicator {
     }
 
     @Override
+    public <T> T locally(Supplier<T> reads) {
+        return ScopedValue.where(pastBarrier, true).call(reads::get);
+    }
+
+    @Override
     public void awaitCurrent() {
+        if (pastBarrier.isBound()) {
+            return;
+        }
         checkOpen();
         checkMayWait();
         await(barrier());

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /// Commits entries. This is the only thing in which a single store differs from one node of
 /// several. A committed entry stays, whichever node leads. An entry that is not committed may be
@@ -50,6 +51,11 @@ interface Replicator {
     ///
     /// @throws dev.longboat.api.NotLeadingException when this node cannot tell
     void awaitCurrent();
+
+    /// Runs reads for which [#awaitCurrent] returns at once.
+    default <T> T locally(Supplier<T> reads) {
+        return reads.get();
+    }
 
     /// Waits until a read of a revision gets the same answer here as on every other node.
     ///

@@ -49,6 +49,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /// A durable key-value store that keeps every version, in a directory of its own.
 ///
@@ -474,6 +475,12 @@ public final class Store implements AutoCloseable {
     public Snapshot localSnapshot(View view) {
         checkOpen();
         return parts.localSnapshot(view);
+    }
+
+    /// Runs reads for a caller who has passed a [#barrier()]. They see what this node has, and wait
+    /// for no other node. Without that barrier, a replica may show them the past.
+    public <T> T locally(Supplier<T> reads) {
+        return parts.replicator().locally(reads);
     }
 
     /// Whether this is the store of a node in a cluster.
