@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -26,8 +27,12 @@ import java.util.regex.Pattern;
 /// what it may do. Without the right `ADMIN` on all keys, a user who has logged in can change their
 /// own password, end their certificates, and see, make and revoke their own tokens.
 ///
+/// A node of a cluster admits nobody before it has caught up with a leader, nor when it has not
+/// been able to confirm what it knows for ten seconds. It then throws an [OutOfTouchException]
+/// instead of giving out a store.
+///
 /// Safe for concurrent use. Lifetime: must be closed before the store.
-public final class Access implements AutoCloseable {
+public final class Access implements Reception, AutoCloseable {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._@-]{1,64}");
 
     /// How many changes somebody may make at once to their own credentials. After that they may
@@ -41,24 +46,21 @@ public final class Access implements AutoCloseable {
     private final Tokens tokens;
     private final PasswordChecks passwords;
     private final Allowance ownChanges;
-
-    /// The store as somebody may use it who has no right at all.
-    private final GuardedStore nobodys;
-
-    private volatile boolean needsUsers;
+    private final LastKnown lastKnown;
 
     private Access(Store store, Clock clock, Secrets secrets, Passwords.Cost cost) {
         this.store = store;
         this.clock = clock;
-        this.nobodys = new GuardedStore(store, Principal.NOBODY);
         this.trail = new AuditTrail(store, clock);
         this.passwords = new PasswordChecks(new Passwords(secrets, cost), clock);
         this.ownChanges = new Allowance(clock, OWN_CHANGES, Duration.ofMinutes(1));
-        this.register = new Register(store, trail);
+        this.register = new Register(store, trail, clock);
         this.tokens = new Tokens(store, register, clock, secrets);
+        this.lastKnown = new LastKnown(store, register, tokens, trail, clock);
     }
 
     /// Reads everything that a store knows about users, and follows its changes from then on.
+    /// This does not wait for other nodes.
     public static Access open(Store store, Clock clock) {
         return open(store, clock, Randomness.system(), Passwords.RECOMMENDED);
     }
@@ -67,58 +69,62 @@ public final class Access implements AutoCloseable {
         return new Access(store, clock, new Secrets(randomness), cost);
     }
 
-    /// Whether there are users.
+    @Override
     public boolean isOn() {
-        return register.known().people().isAny();
+        return lastKnown.isOn();
     }
 
     /// Gives nobody any right from now on while there are no users. For servers that others can
     /// reach: removing the last user must not open them to everybody.
     public void requireUsers() {
-        needsUsers = true;
+        lastKnown.requireUsers();
     }
 
-    /// Returns the store for a caller without credentials. Without users the caller may do
-    /// everything, unless users are required. Otherwise they are the user `guest`, or may do
-    /// nothing if there is no such user. Never blocks.
+    @Override
     public GuardedStore withoutCredentials() {
-        UserStores known = register.known();
-        return needsUsers && !known.people().isAny() ? nobodys : known.anonymous();
+        requireCurrent();
+        return lastKnown.withoutCredentials();
     }
 
-    /// Returns the store for the owner of a token. Never blocks, and makes no new object.
-    ///
-    /// @throws UnauthenticatedException when the token is wrong, has expired or was revoked
+    @Override
     public GuardedStore by(Authorization shown) {
-        return isOn() ? tokens.store(shown) : withoutCredentials();
+        requireCurrent();
+        return lastKnown.by(shown);
     }
 
-    /// Returns the store for a user whose certificate has been verified. Never blocks.
-    ///
-    /// @throws UnauthenticatedException when there is no such user, the certificate has expired, or
-    ///     his certificates were ended after this one was made
+    @Override
     public GuardedStore by(CertifiedUser shown) {
-        UserStores known = register.known();
-        if (!known.people().isAny()) {
-            return withoutCredentials();
-        }
-        if (clock.wallMillis() > shown.endMillis()) {
-            throw refused(
-                    shown, "the certificate of the user " + shown.name() + " has expired: connect with a new one");
-        }
-        if (!known.people().accepts(shown)) {
-            throw refused(
-                    shown,
-                    "the certificates of the user " + shown.name()
-                            + " were ended after this one was made: use a new one");
-        }
-        return known.store(shown.name())
-                .orElseThrow(() -> refused(shown, "the certificate is good, but there is no user " + shown.name()));
+        requireCurrent();
+        return lastKnown.by(shown);
     }
 
-    private UnauthenticatedException refused(CertifiedUser shown, String why) {
-        trail.noteRefusedCertificate(shown.name(), why);
-        return new UnauthenticatedException(why);
+    /// Makes sure that this node admits callers. Never blocks.
+    ///
+    /// @throws OutOfTouchException when it does not
+    public void requireCurrent() {
+        Optional<String> trouble = trouble();
+        if (trouble.isPresent()) {
+            throw new OutOfTouchException(trouble.get());
+        }
+    }
+
+    /// Returns why this node admits nobody, in a sentence; empty when it admits callers, as a single
+    /// server always does. Never blocks.
+    public Optional<String> trouble() {
+        return register.freshness().trouble();
+    }
+
+    /// Returns a future that completes as soon as this node admits callers, or fails when this
+    /// object is closed before. Until then, [#isOn] may be wrong. What depends on the future must
+    /// not block.
+    public CompletableFuture<Void> whenCurrent() {
+        return register.freshness().whenCurrent();
+    }
+
+    /// Returns a reception that goes by the users last known, even while this node admits nobody.
+    /// It is only for calls that tell how the node is, and never what the store holds.
+    public Reception lastKnown() {
+        return lastKnown;
     }
 
     /// Notes in the audit trail that the store was given settings, if there are users.
@@ -156,6 +162,7 @@ public final class Access implements AutoCloseable {
     ///     to wait
     public CreatedToken login(
             String user, String password, long ttlMillis, Origin from, Optional<Authorization> before) {
+        register.catchUp();
         if (!isOn()) {
             throw RefusedChangeException.invalid("there are no users yet, so nobody needs to log in");
         }
@@ -184,6 +191,7 @@ public final class Access implements AutoCloseable {
 
     /// Ends a login: revokes the token that somebody shows, if it is their own.
     public void logout(Principal by, Authorization shown) {
+        register.catchUp();
         register.token(shown.hash())
                 .filter(token -> by.is(token.about().user()))
                 .ifPresent(token -> revokeToken(by, token.about().id()));
@@ -248,6 +256,7 @@ public final class Access implements AutoCloseable {
     /// Returns all users in the order of their names.
     public List<User> users(Principal by) {
         requireAdmin(by, "see all users");
+        register.catchUp();
         return register.known().people().users().values().stream()
                 .map(StoredUser::shown)
                 .toList();
@@ -283,6 +292,7 @@ public final class Access implements AutoCloseable {
     /// Returns all roles in the order of their names, among them `root`.
     public List<Role> roles(Principal by) {
         requireAdmin(by, "see all roles");
+        register.catchUp();
         return List.copyOf(register.known().people().roles().values());
     }
 
@@ -297,6 +307,7 @@ public final class Access implements AutoCloseable {
         } else {
             requireAdmin(by, "make this token");
         }
+        register.catchUp();
         if (!isOn()) {
             throw RefusedChangeException.invalid("there are no users yet, so nobody needs a token");
         }
@@ -314,6 +325,7 @@ public final class Access implements AutoCloseable {
         if (!isAdmin && !by.is(by.name())) {
             throw denied(by, "revoke tokens");
         }
+        register.catchUp();
         return noted(by, "token", "revoked " + id, tokens.revoke(by.name(), id, user -> isAdmin || by.is(user)));
     }
 

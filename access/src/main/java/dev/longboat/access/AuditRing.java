@@ -1,6 +1,7 @@
 package dev.longboat.access;
 
 import dev.longboat.api.Commit;
+import dev.longboat.api.Condition;
 import dev.longboat.api.CorruptionException;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
@@ -8,6 +9,7 @@ import dev.longboat.api.KeyValue;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
+import dev.longboat.api.View;
 import dev.longboat.engine.Caller;
 import dev.longboat.engine.Snapshot;
 import dev.longboat.engine.Store;
@@ -19,20 +21,26 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /// The newest events of a kind, in numbered slots of the store. Event number n lies in slot n
 /// modulo [#EVENTS_MAX], where it replaces an older one. An event that is damaged is left out, and
-/// the others can still be read. Safe for concurrent use.
+/// the others can still be read. All nodes of a cluster write into the same ring. Safe for
+/// concurrent use.
 final class AuditRing {
     static final int EVENTS_MAX = 10_000;
 
     private final Store store;
     private final String kind;
     private final Caller caller = Caller.accounted();
-    private final AtomicLong last;
+
+    /// The highest number that was given out here or found in the store.
+    private final AtomicLong last = new AtomicLong();
+
+    /// The revision at which all slots were looked at. No event up to it has a number above `last`.
+    private final AtomicLong seen = new AtomicLong();
 
     AuditRing(Store store, String kind) {
         this.store = store;
         this.kind = kind;
-        try (Snapshot snapshot = store.snapshot()) {
-            this.last = new AtomicLong(last(snapshot));
+        try (Snapshot snapshot = store.localSnapshot(View.NEWEST)) {
+            look(snapshot);
         }
     }
 
@@ -64,32 +72,53 @@ final class AuditRing {
         }
     }
 
-    /// Returns the highest number of all events that can be read.
-    private long last(Snapshot snapshot) {
-        return Found.of(snapshot, AccessKeys.events(kind), Slot::of).all().stream()
-                .mapToLong(Slot::number)
-                .max()
-                .orElse(0);
+    /// Learns the numbers of the events that have been stored since the last look.
+    private void look(Snapshot snapshot) {
+        long since = seen.get();
+        Found.of(
+                        snapshot,
+                        AccessKeys.events(kind),
+                        pair -> pair.version().revision() > since
+                                ? Slot.of(pair).number()
+                                : 0)
+                .all()
+                .forEach(number -> last.accumulateAndGet(number, Math::max));
+        seen.accumulateAndGet(snapshot.revision(), Math::max);
     }
 
-    /// Adds an event. Never blocks.
+    /// Adds an event. If its slot has been written since the last look, another node has taken the
+    /// number, or this one has gone round. The event then gets another number. Never blocks.
     CompletableFuture<Commit> add(Fields event) {
+        long since = seen.get();
         long number = last.incrementAndGet();
         // Slots are reused, so their old versions must go. A transaction may change a key only
         // once, so each event trims the slot of the previous one.
-        return store.commitAsync(
-                Transaction.of(
+        Transaction adding = Transaction.when(Condition.on(key(number)).revision(Condition.Is.LESS, since + 1))
+                .then(
                         new Operation.Trim(KeyRange.only(key(number - 1)), 1),
                         new Operation.Put(
                                 key(number),
-                                NewValue.of(event.with("number", number).encode()))),
-                caller);
+                                NewValue.of(event.with("number", number).encode())));
+        return store.commitAsync(adding, caller)
+                .thenCompose(
+                        commit -> commit.succeeded() ? CompletableFuture.completedFuture(commit) : addLater(event));
+    }
+
+    private CompletableFuture<Commit> addLater(Fields event) {
+        return CompletableFuture.runAsync(this::look, AuditDriver::execute).thenCompose(_ -> add(event));
+    }
+
+    private void look() {
+        try (Snapshot snapshot = store.snapshot()) {
+            look(snapshot);
+        }
     }
 
     /// Returns events, newest first. May block on disk.
     ///
     /// @param before only events with a lower id are returned
     List<AuditEvent> read(Snapshot snapshot, long before, int limit) {
+        look(snapshot);
         List<AuditEvent> events = new ArrayList<>();
         long newest = last.get();
         for (long number = newest; number > Math.max(0, newest - EVENTS_MAX) && events.size() < limit; number--) {

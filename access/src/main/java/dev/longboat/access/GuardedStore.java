@@ -16,6 +16,7 @@ import dev.longboat.api.OperationResult;
 import dev.longboat.api.Revert;
 import dev.longboat.api.Reverted;
 import dev.longboat.api.ScrubStatus;
+import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.StoreSettings;
 import dev.longboat.api.StoreStatistics;
 import dev.longboat.api.Sweep;
@@ -39,6 +40,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /// A store as one principal may use it. It has the methods of [Store] that servers need, and each
 /// of them first makes sure that the principal may do this to the keys that it touches (A2).
@@ -182,15 +184,19 @@ public final class GuardedStore {
         }
     }
 
-    /// Makes sure that the principal may use a lease, if there is one with this id.
+    /// Makes sure that the principal may use a lease, if this node has one with this id.
     private void requireLease(long id) {
         if (principal.rights() == Rights.ALL) {
             return;
         }
         requireSomewhere(Right.READ);
-        Optional<LeaseStatus> found = store.lease(id);
-        if (found.isPresent() && !leaseRights.mayUse(found.get().lease())) {
-            throw refused(DeniedException.to(principal, "use the lease " + id + " of somebody else"));
+        store.lease(id).ifPresent(this::requireUse);
+    }
+
+    private void requireUse(LeaseStatus found) {
+        if (!leaseRights.mayUse(found.lease())) {
+            throw refused(DeniedException.to(
+                    principal, "use the lease " + found.lease().id() + " of somebody else"));
         }
     }
 
@@ -212,6 +218,20 @@ public final class GuardedStore {
             after = page.more() ? page.keys().getLast().bytes() : after;
             left = page.more() ? left - page.keys().size() : 0;
         }
+    }
+
+    /// See [Store#barrier]. It tells nothing, so it needs no right. Failures come through the future.
+    public CompletableFuture<?> barrier() {
+        try {
+            return store.isReplica() ? store.barrier().thenAccept(_ -> {}) : CompletableFuture.completedFuture(true);
+        } catch (StoreClosedException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    /// See [Store#locally].
+    public <T> T locally(Supplier<T> reads) {
+        return store.locally(reads);
     }
 
     /// See [Store#get(Key)].
@@ -334,32 +354,49 @@ public final class GuardedStore {
         return store.lease(id).isEmpty();
     }
 
-    /// See [Store#renew].
-    public Optional<Duration> renew(long lease) {
-        requireLease(lease);
-        return store.renew(lease);
-    }
-
-    /// See [Store#lease].
-    public Optional<LeaseStatus> lease(long id) {
+    /// Whether there may be a lease with this id. A node of a cluster cannot rule that out, because
+    /// it may not have the lease yet. Never blocks.
+    public boolean mayHaveLease(long id) {
         requireLease(id);
-        return store.lease(id);
+        return store.isReplica() || store.lease(id).isPresent();
     }
 
-    /// See [Store#leases]. Leases that the principal may not use are left out.
+    /// See [Store#renewAsync]. If this node does not have the lease yet, the leader checks whose it
+    /// is.
+    public CompletableFuture<Optional<Duration>> renewAsync(long lease) {
+        requireLease(lease);
+        return store.renewAsync(lease, leaseRights);
+    }
+
+    /// Returns the state of a lease as the leader knows it; empty when there is no such lease.
+    public CompletableFuture<Optional<LeaseStatus>> leaseAsync(long id) {
+        requireLease(id);
+        return store.leasesAsync(id - 1, 1).thenApply(page -> {
+            Optional<LeaseStatus> found =
+                    page.stream().filter(each -> each.lease().id() == id).findAny();
+            found.ifPresent(this::requireUse);
+            return found;
+        });
+    }
+
+    /// See [Store#leasesAsync], for which this waits. Leases that the principal may not use are
+    /// left out.
     public List<LeaseStatus> leases(long after, int limit) {
         requireSomewhere(Right.READ);
         if (principal.rights().allowOnAll(Right.ADMIN)) {
-            return store.leases(after, limit);
+            return store.leasesAsync(after, limit).join();
         }
         List<LeaseStatus> usable = new ArrayList<>();
-        List<LeaseStatus> page = store.leases(after, LEASES_AT_ONCE);
-        while (!page.isEmpty() && usable.size() < limit) {
+        for (long last = after; usable.size() < limit; ) {
+            List<LeaseStatus> page = store.leasesAsync(last, LEASES_AT_ONCE).join();
             page.stream()
                     .filter(each -> leaseRights.mayUse(each.lease()))
                     .limit(limit - usable.size())
                     .forEach(usable::add);
-            page = store.leases(page.getLast().lease().id(), LEASES_AT_ONCE);
+            if (page.size() < LEASES_AT_ONCE) {
+                break;
+            }
+            last = page.getLast().lease().id();
         }
         return usable;
     }

@@ -2,10 +2,14 @@ package dev.longboat.access;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.longboat.api.Key;
+import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.RevisionException;
+import dev.longboat.api.StoreClosedException;
+import dev.longboat.api.View;
 import dev.longboat.api.WatchBatch;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.disk.Clock;
 import dev.longboat.engine.Snapshot;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.Watch;
@@ -21,7 +25,8 @@ import java.util.stream.Collectors;
 /// changed something waits until it is known here, and a thread brings in what others have changed.
 ///
 /// Requests look here without a lock. Whoever follows the store holds the monitor, also while the
-/// disk works, because changes must come in one after the other. Safe for concurrent use.
+/// disk works, because changes must come in one after the other. Nobody holds it while waiting for
+/// other nodes. Safe for concurrent use.
 final class Register implements AutoCloseable {
     private static final System.Logger LOGGER = System.getLogger(Register.class.getName());
 
@@ -29,6 +34,7 @@ final class Register implements AutoCloseable {
     private final AuditTrail trail;
     private final Function<Snapshot, People> reading;
     private final FollowDriver driver = new FollowDriver(this::follow);
+    private final Freshness freshness;
 
     /// The tokens by their hash.
     private final Map<String, StoredToken> tokens = new ConcurrentHashMap<>();
@@ -53,26 +59,29 @@ final class Register implements AutoCloseable {
 
     private volatile UserStores known;
 
-    Register(Store store, AuditTrail trail) {
-        this(store, trail, People::read);
+    Register(Store store, AuditTrail trail, Clock clock) {
+        this(store, trail, clock, People::read);
     }
 
     /// @param reading reads all users and roles
-    Register(Store store, AuditTrail trail, Function<Snapshot, People> reading) {
+    Register(Store store, AuditTrail trail, Clock clock, Function<Snapshot, People> reading) {
         this.store = store;
         this.reading = reading;
         this.trail = trail;
-        try (Snapshot snapshot = store.snapshot()) {
+        this.freshness = new Freshness(store, clock, driver::wake);
+        this.isBehind = store.isReplica(); // What it has before its first barrier may lack rows.
+        try (Snapshot snapshot = store.localSnapshot(View.NEWEST)) {
             this.known = read(snapshot);
             this.revision = snapshot.revision();
         }
         this.watch = watch(revision);
         driver.start();
         driver.wake(); // A watch signals only after its first poll.
+        freshness.keepAsking();
     }
 
     private Watch watch(long after) {
-        return store.watch(WatchQuery.of(AccessKeys.WHO).from(after + 1), driver::wake);
+        return store.locally(() -> store.watch(WatchQuery.of(AccessKeys.WHO).from(after + 1), driver::wake));
     }
 
     /// Reads everything. Tokens that are still good stay so meanwhile.
@@ -136,18 +145,57 @@ final class Register implements AutoCloseable {
                 .findFirst();
     }
 
-    /// Waits until everything up to a revision is known.
-    synchronized void await(long wanted) {
+    /// Whether what is known is recent enough to admit callers by it.
+    Freshness freshness() {
+        return freshness;
+    }
+
+    /// Waits until everything is known that any node has acknowledged.
+    void catchUp() {
+        if (store.isReplica()) {
+            try (Snapshot current = store.snapshot()) {
+                reach(current.revision());
+            }
+        }
+    }
+
+    /// Waits until a commit is known. If this node does not get it, the commit is done all the
+    /// same. So this does not fail then, but nobody is admitted until the commit is known (A4).
+    void await(long committed) {
+        try {
+            if (store.revision() < committed) {
+                store.snapshot().close();
+            }
+            reach(committed);
+        } catch (NotLeadingException | StoreClosedException _) {
+            freshness.owe(committed);
+        }
+    }
+
+    /// Brings in everything up to a revision that the store has.
+    private synchronized void reach(long wanted) {
         while (revision < wanted) {
             step();
         }
     }
 
     /// @param isRetry whether it is time to look again for what could not be read
-    /// @return whether everything is known
-    private synchronized boolean follow(boolean isRetry) {
+    /// @return whether everything is known that can be known now
+    private boolean follow(boolean isRetry) {
+        Optional<Freshness.Barrier> passed = freshness.passed();
+        if (passed.isEmpty() && store.isReplica()) {
+            return true;
+        }
+        boolean isKnown =
+                follow(isRetry, passed.map(Freshness.Barrier::revision).orElse(0L));
+        passed.ifPresent(freshness::reached);
+        return isKnown;
+    }
+
+    private synchronized boolean follow(boolean isRetry, long wanted) {
         isBehind |= isRetry && !isWhole;
         step();
+        reach(wanted);
         return !isBehind && isWhole;
     }
 
@@ -159,7 +207,8 @@ final class Register implements AutoCloseable {
             readAgain();
         }
         isBehind = true;
-        try (WatchBatch batch = watch.poll()) {
+        Watch following = watch;
+        try (WatchBatch batch = store.locally(following::poll)) {
             boolean peopleChanged = false;
             for (WatchEvent event : batch.events()) {
                 if (!AccessKeys.TOKENS.contains(event.key())) {
@@ -171,7 +220,7 @@ final class Register implements AutoCloseable {
                 }
             }
             if (peopleChanged) {
-                try (Snapshot snapshot = store.snapshot()) {
+                try (Snapshot snapshot = store.localSnapshot(View.NEWEST)) {
                     known = stores(snapshot, isWhole);
                 }
             }
@@ -188,7 +237,7 @@ final class Register implements AutoCloseable {
     /// Reads everything, and follows the changes from there on.
     @GuardedBy("this")
     private void readAgain() {
-        try (Snapshot snapshot = store.snapshot()) {
+        try (Snapshot snapshot = store.localSnapshot(View.NEWEST)) {
             known = read(snapshot);
             Watch next = watch(snapshot.revision());
             watch.close();
@@ -199,6 +248,7 @@ final class Register implements AutoCloseable {
 
     @Override
     public void close() {
+        freshness.close();
         driver.close();
         synchronized (this) {
             watch.close();

@@ -5,21 +5,26 @@
 /// face of the room. `Access` looks into the [Register], which has all that requests need in
 /// memory. A [PeopleChange] is planned from the [People] that the store has now. [Tokens] are kept
 /// by their hash, and [Passwords] by a hash that takes long to make. [PasswordChecks] slow down
-/// whoever tries passwords, in their [Lane] alone. The [AuditTrail] has the newest events.
+/// whoever tries passwords, in their [Lane] alone. The [AuditTrail] has the newest events. `Access`
+/// is a [Reception] that admits nobody while the [Freshness] of the register is in doubt.
 ///
 /// **Files.** None. Users, roles, tokens and events are ordinary keys of the store, in the keyspace
 /// `ACCESS`. [AccessKeys] names them, and `docs/formats/access.md` describes their values.
 ///
 /// **Threads.** `access-follow` brings in what others have changed about users. Whether a request
 /// is allowed is decided from memory alone, except that revoking a lease may need its keys.
+/// `access-audit` finds another place for an event whose place was taken.
 ///
 /// **Invariants.**
 /// - A2. Whatever touches keys is checked before anything is done, and every key that it may touch
 ///   is.
 /// - A3. A right holds on a range exactly when it holds on every key of it.
-/// - A4. A change of users, roles or tokens counts for every call that begins after its answer.
+/// - A4. A change of users, roles or tokens counts for every call that begins at the same node
+///   after its answer.
 /// - A5. The store has the hashes of tokens and passwords, never the secrets themselves.
 /// - A6. As long as there are users, one of them has the role `root` and a password.
+/// - A7. A node of a cluster admits callers only while it knows every change of users, roles and
+///   tokens that was acknowledged more than ten seconds ago.
 @NullMarked
 package dev.longboat.access;
 

@@ -11,7 +11,8 @@ enum AccessMutant {
             AccessProof.TOKENS, Mutation.dropped("access.StoredToken", "isExpired", "Token.expiresMillis")),
     REVOKED_TOKEN_IS_REMEMBERED(AccessProof.TOKENS, Mutation.dropped("access.Register", "remove", "Map.remove")),
     ANYBODY_CHANGES_USERS(AccessProof.ADMINS, Mutation.dropped("access.Access", "putUser", "Access.requireAdmin")),
-    ENDED_CERTIFICATE_IS_ACCEPTED(AccessProof.CERTIFIED, Mutation.notLookedAt("access.Access", "by", "People.accepts")),
+    ENDED_CERTIFICATE_IS_ACCEPTED(
+            AccessProof.CERTIFIED, Mutation.notLookedAt("access.LastKnown", "by", "People.accepts")),
     GUESSING_IS_NOT_SLOWED_DOWN(
             AccessProof.LOGINS, Mutation.dropped("access.PasswordChecks", "check", "Attempts.begin")),
     RANGE_IS_TAKEN_AS_A_PREFIX(

@@ -391,7 +391,7 @@ final class AccessTest extends AccessGround {
         Principal root = root();
         String gone = access.createToken(root, Optional.empty(), "", 0).token();
         String kept = access.createToken(root, Optional.empty(), "", 0).token();
-        try (Register register = new Register(store, new AuditTrail(store, clock))) {
+        try (Register register = new Register(store, new AuditTrail(store, clock), clock)) {
             register.await(store.revision());
             synchronized (register) { // It hears of nothing before the store has forgotten it.
                 user(root, "eva");
@@ -416,7 +416,7 @@ final class AccessTest extends AccessGround {
         Principal root = root();
         user(root, "eva");
         AtomicInteger failures = new AtomicInteger();
-        try (Register register = new Register(store, new AuditTrail(store, clock), snapshot -> {
+        try (Register register = new Register(store, new AuditTrail(store, clock), clock, snapshot -> {
             if (failures.getAndDecrement() > 0) {
                 throw new CorruptionException("for this test", new IOException());
             }
@@ -433,7 +433,7 @@ final class AccessTest extends AccessGround {
     void damage_isNotLookedAtAgain_forEachChange() {
         Principal root = root();
         AtomicInteger readings = new AtomicInteger();
-        try (Register register = new Register(store, new AuditTrail(store, clock), snapshot -> {
+        try (Register register = new Register(store, new AuditTrail(store, clock), clock, snapshot -> {
             readings.incrementAndGet();
             People people = People.read(snapshot);
             return new People(people.users(), people.roles(), people.certificatesEnded(), false);
@@ -450,7 +450,7 @@ final class AccessTest extends AccessGround {
     void damage_isLookedAtAgain_howeverManyChangesThereAre() {
         Principal root = root();
         AtomicInteger readings = new AtomicInteger();
-        try (Register register = new Register(store, new AuditTrail(store, clock), snapshot -> {
+        try (Register register = new Register(store, new AuditTrail(store, clock), clock, snapshot -> {
             People people = People.read(snapshot);
             boolean isWhole = readings.incrementAndGet() > 2;
             return new People(people.users(), people.roles(), people.certificatesEnded(), isWhole);
@@ -570,14 +570,14 @@ final class AccessTest extends AccessGround {
         user(root, "eva", "shop");
         certified("eva").commit(Transaction.of(new Operation.Grant(7, HOUR)));
         access.putUser(root, "eva", Optional.of("another password"), Optional.empty());
-        assertThat(certified("eva").renew(7)).isPresent();
+        assertThat(certified("eva").renewAsync(7).join()).isPresent();
         access.deleteUser(root, "eva");
         user(root, "eva", "shop");
         GuardedStore another = new GuardedStore(store, login("eva", "password of eva"));
         assertThat(another.leases(0, 10)).isEmpty();
-        assertThatThrownBy(() -> another.renew(7)).isInstanceOf(DeniedException.class);
+        assertThatThrownBy(() -> another.renewAsync(7)).isInstanceOf(DeniedException.class);
         another.commit(Transaction.of(
                 new Operation.Grant(8, HOUR), new Operation.Put(Key.of("shop/1"), NewValue.of(new byte[1]), 8)));
-        assertThat(another.renew(8)).isPresent();
+        assertThat(another.renewAsync(8).join()).isPresent();
     }
 }

@@ -224,8 +224,17 @@ final class Matrix {
     private static void leases(List<Use> uses) {
         for (long lease : List.of(OWN_LEASE, FOREIGN_LEASE, NO_LEASE)) {
             Predicate<GrantedSpans> rule = forLease(lease);
-            uses.add(new Use("renew/1", "lease " + lease, rule, store -> store.renew(lease)));
-            uses.add(new Use("lease/1", "lease " + lease, rule, store -> store.lease(lease)));
+            uses.add(new Use(
+                    "renewAsync/1",
+                    "lease " + lease,
+                    rule,
+                    store -> store.renewAsync(lease).join()));
+            uses.add(new Use(
+                    "leaseAsync/1",
+                    "lease " + lease,
+                    rule,
+                    store -> store.leaseAsync(lease).join()));
+            uses.add(new Use("mayHaveLease/1", "lease " + lease, rule, store -> store.mayHaveLease(lease)));
             uses.add(new Use("heldKeys/3", "lease " + lease, rule, store -> held(store, lease)));
             uses.add(new Use(
                     "isFreeLease/1", "lease " + lease, somewhere(Right.WRITE), store -> store.isFreeLease(lease)));
@@ -248,6 +257,8 @@ final class Matrix {
             return "";
         }));
         uses.add(new Use("principal/0", "", _ -> true, GuardedStore::principal));
+        uses.add(new Use("barrier/0", "", _ -> true, store -> store.barrier().isDone()));
+        uses.add(new Use("locally/1", "", somewhere(Right.READ), store -> store.locally(store::snapshot)));
         uses.add(new Use("revision/0", "", somewhere(Right.READ), GuardedStore::revision));
         uses.add(new Use("oldestRevision/0", "", somewhere(Right.READ), GuardedStore::oldestRevision));
         uses.add(new Use("revisionAt/1", "", somewhere(Right.READ), store -> store.revisionAt(Instant.EPOCH)));

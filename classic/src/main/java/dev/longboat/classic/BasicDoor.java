@@ -13,6 +13,7 @@ import dev.longboat.grpc.DoorResources;
 import dev.longboat.grpc.DoorStatistics;
 import dev.longboat.grpc.Keys;
 import dev.longboat.grpc.Limits;
+import dev.longboat.grpc.Reading;
 import dev.longboat.grpc.ReceivedMarshaller;
 import dev.longboat.grpc.Reply;
 import dev.longboat.grpc.Responder;
@@ -98,11 +99,15 @@ public final class BasicDoor implements BindableService {
     private void get(GetRequest request, Responder responder) {
         statistics.gets().increment();
         Key key = key(request.getKey());
-        switch (responder.store().tryGet(key, View.NEWEST)) {
+        answer(responder.store().tryGet(key, View.NEWEST), key, responder);
+    }
+
+    private void answer(Lookup lookup, Key key, Responder responder) {
+        switch (lookup) {
             case Lookup.Found found -> responder.answer(found(found.pair()));
             case Lookup.Absent _ -> responder.answer(Reply.of(GetResponse.getDefaultInstance()));
-            case Lookup.OnDisk _, Lookup.Unconfirmed _ ->
-                resources.readers().read(responder, () -> getFromDisk(key, responder));
+            case Lookup.OnDisk _ -> resources.readers().readConfirmed(responder, () -> getFromDisk(key, responder));
+            case Lookup.Unconfirmed(var later) -> Reading.when(later, responder, now -> answer(now, key, responder));
         }
     }
 

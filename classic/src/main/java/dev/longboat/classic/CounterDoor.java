@@ -14,6 +14,7 @@ import dev.longboat.grpc.DoorStatistics;
 import dev.longboat.grpc.Failures;
 import dev.longboat.grpc.Gathering;
 import dev.longboat.grpc.Limits;
+import dev.longboat.grpc.Reading;
 import dev.longboat.grpc.ReceivedMarshaller;
 import dev.longboat.grpc.Reply;
 import dev.longboat.grpc.ReplySource;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// The counter interface, the service `kvs.KVS`: keys and values are text of at least 3 characters,
 /// and a version is an ordinal of 32 bits. Safe for concurrent use.
@@ -149,29 +151,32 @@ public final class CounterDoor implements BindableService {
             return;
         }
         View view = view(request.getVersao());
-        switch (responder.store().tryGet(key.get(), view)) {
+        answer(responder.store().tryGet(key.get(), view), key.get(), view, responder);
+    }
+
+    private void answer(Lookup lookup, Key key, View view, Responder responder) {
+        switch (lookup) {
             case Lookup.Found found -> responder.answer(CounterReplies.of(found.pair()));
             case Lookup.Absent _ -> responder.answer(CounterReplies.blank());
-            case Lookup.OnDisk _, Lookup.Unconfirmed _ ->
+            case Lookup.OnDisk _ ->
                 resources
                         .readers()
-                        .read(
+                        .readConfirmed(
                                 responder,
                                 () -> responder.answer(
-                                        CounterReplies.of(responder.store().get(key.get(), view))));
+                                        CounterReplies.of(responder.store().get(key, view))));
+            case Lookup.Unconfirmed(var later) ->
+                Reading.when(later, responder, now -> answer(now, key, view, responder));
         }
     }
 
     private CompletableFuture<ReplySource> lookUpMany(List<ChaveVersao> requests, GuardedStore store) {
-        return CompletableFuture.completedFuture(ReplySource.of(
-                requests.stream()
-                        .map(request -> {
-                            statistics.gets().increment();
-                            return CounterReplies.of(key(request.getChaveBytes())
-                                    .flatMap(key -> store.get(key, view(request.getVersao()))));
-                        })
-                        .iterator(),
-                () -> {}));
+        Stream<Reply> answers = requests.stream().map(request -> {
+            statistics.gets().increment();
+            return CounterReplies.of(key(request.getChaveBytes())
+                    .flatMap(key -> store.locally(() -> store.get(key, view(request.getVersao())))));
+        });
+        return store.barrier().thenApply(_ -> ReplySource.of(answers.iterator(), () -> {}));
     }
 
     private void remove(ChaveVersao request, Responder responder) {
@@ -189,8 +194,9 @@ public final class CounterDoor implements BindableService {
     private CompletableFuture<ReplySource> removeMany(List<ChaveVersao> requests, GuardedStore store, Account account) {
         CounterRemovals removals =
                 new CounterRemovals(() -> store, resources.readers().steps(account));
-        return InOrder.source(
-                removals.remove(requests, account.caller()), removal -> removal.handle(this::answerToRemoval));
+        return store.barrier()
+                .thenCompose(_ -> InOrder.source(
+                        removals.remove(requests, account.caller()), removal -> removal.handle(this::answerToRemoval)));
     }
 
     private Supplier<Reply> answerToRemoval(Integer version, Throwable thrown) {

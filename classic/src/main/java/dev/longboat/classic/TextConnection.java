@@ -3,6 +3,7 @@ package dev.longboat.classic;
 import dev.longboat.access.CertifiedUser;
 import dev.longboat.access.DeniedException;
 import dev.longboat.access.GuardedStore;
+import dev.longboat.access.OutOfTouchException;
 import dev.longboat.access.UnauthenticatedException;
 import dev.longboat.grpc.Account;
 import dev.longboat.grpc.DoorResources;
@@ -238,7 +239,7 @@ final class TextConnection extends ChannelInboundHandlerAdapter {
             Waiting next = waiting.remove();
             bytesWaiting -= next.bytes();
             takeLines();
-            start(next.command());
+            start(ctx, next.command());
         }
         count();
         moveDump(ctx);
@@ -276,7 +277,7 @@ final class TextConnection extends ChannelInboundHandlerAdapter {
         return slots.isEmpty() || (!exclusive && next.command().mayOverlap() && slots.size() < WRITES_IN_FLIGHT_MAX);
     }
 
-    private void start(TextCommand command) {
+    private void start(ChannelHandlerContext ctx, TextCommand command) {
         exclusive = !command.mayOverlap();
         switch (command) {
             case TextCommand.Hopeless _ -> {
@@ -284,7 +285,7 @@ final class TextConnection extends ChannelInboundHandlerAdapter {
                 waiting.clear();
                 bytesWaiting = 0;
             }
-            case TextCommand.Dump _ -> startDump();
+            case TextCommand.Dump _ -> startDump(ctx);
             case TextCommand.Invalid _,
                     TextCommand.Refused _,
                     TextCommand.Post _,
@@ -362,12 +363,12 @@ final class TextConnection extends ChannelInboundHandlerAdapter {
                 : resources.access().by(user);
     }
 
-    private void startDump() {
+    private void startDump(ChannelHandlerContext ctx) {
         GuardedStore store;
         try {
             store = store();
             store.requireReadingAll();
-        } catch (DeniedException | UnauthenticatedException e) {
+        } catch (DeniedException | UnauthenticatedException | OutOfTouchException e) {
             resources.statistics().errors().increment();
             answer(opened(), TextOperations.shown(Failures.ofRead(e)));
             return;
@@ -375,9 +376,24 @@ final class TextConnection extends ChannelInboundHandlerAdapter {
         if (account.tryTake(DUMP_BYTES)) {
             resources.statistics().ranges().increment();
             dump = new TextDump(store);
+            dumpMoves = true;
+            var _ = store.barrier().whenCompleteAsync((_, thrown) -> dumpConfirmed(thrown), ctx.executor());
         } else {
             answer(opened(), TextOperations.shown(account.refusal()));
         }
+    }
+
+    /// Lets a dump begin that has passed its barrier, or tells the client why it has not.
+    private void dumpConfirmed(@Nullable Throwable thrown) {
+        dumpMoves = false;
+        if (closing) {
+            closeDump();
+        } else if (thrown != null) {
+            closeDump();
+            resources.statistics().errors().increment();
+            answer(opened(), TextOperations.shown(Failures.ofRead(thrown)));
+        }
+        advance();
     }
 
     /// Makes the next chunk of a dump if the transport has room for it.

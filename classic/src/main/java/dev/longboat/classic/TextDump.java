@@ -29,6 +29,7 @@ final class TextDump implements AutoCloseable {
     private boolean first = true;
     private boolean ended;
 
+    /// @param store passes a barrier before the first chunk is asked for
     TextDump(GuardedStore store) {
         this.store = store;
     }
@@ -78,7 +79,7 @@ final class TextDump implements AutoCloseable {
     private KeyCursor cursor() {
         KeyCursor opened = cursor;
         if (opened == null) {
-            GuardedSnapshot now = store.snapshot();
+            GuardedSnapshot now = store.locally(store::snapshot);
             moment = now;
             opened = now.range(KeyRange.all(), Order.ASCENDING);
             cursor = opened;

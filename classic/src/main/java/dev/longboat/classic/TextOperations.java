@@ -133,13 +133,24 @@ final class TextOperations {
 
     private void get(Key key, boolean line, Consumer<byte[]> answer) {
         statistics.gets().increment();
-        switch (store.get().tryGet(key, View.NEWEST)) {
+        answer(store.get().tryGet(key, View.NEWEST), key, line, answer);
+    }
+
+    private void answer(Lookup lookup, Key key, boolean line, Consumer<byte[]> answer) {
+        switch (lookup) {
             case Lookup.Found found -> answer.accept(shown(found.pair(), line));
             case Lookup.Absent _ -> answer.accept(NULL);
-            case Lookup.OnDisk _, Lookup.Unconfirmed _ -> {
+            case Lookup.OnDisk _ -> {
                 if (!resources.readers().tryExecute(account, () -> getFromDisk(key, line, answer))) {
                     throw new RefusedException(resources.readers().refusal());
                 }
+            }
+            case Lookup.Unconfirmed(var later) -> {
+                var _ = later.thenAccept(now -> answer(now, key, line, answer)).whenComplete((_, thrown) -> {
+                    if (thrown != null) {
+                        fail(Failures.ofRead(thrown), answer);
+                    }
+                });
             }
         }
     }
@@ -147,7 +158,10 @@ final class TextOperations {
     private void getFromDisk(Key key, boolean line, Consumer<byte[]> answer) {
         byte[] shown;
         try {
-            shown = store.get().get(key).map(found -> shown(found, line)).orElse(NULL);
+            GuardedStore now = store.get();
+            shown = now.locally(() -> now.get(key))
+                    .map(found -> shown(found, line))
+                    .orElse(NULL);
         } catch (RuntimeException e) {
             fail(Failures.ofRead(e), answer);
             return;

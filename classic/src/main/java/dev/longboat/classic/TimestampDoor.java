@@ -21,6 +21,7 @@ import dev.longboat.grpc.DoorStatistics;
 import dev.longboat.grpc.Failures;
 import dev.longboat.grpc.Gathering;
 import dev.longboat.grpc.Limits;
+import dev.longboat.grpc.Reading;
 import dev.longboat.grpc.ReceivedMarshaller;
 import dev.longboat.grpc.Reply;
 import dev.longboat.grpc.ReplySource;
@@ -112,16 +113,22 @@ public final class TimestampDoor {
             return;
         }
         View view = View.NEWEST.within(bound(request.getVer()));
-        switch (responder.store().tryGet(key.get(), view)) {
+        answer(responder.store().tryGet(key.get(), view), key.get(), view, responder);
+    }
+
+    private void answer(Lookup lookup, Key key, View view, Responder responder) {
+        switch (lookup) {
             case Lookup.Found found -> responder.answer(TimestampReplies.of(found.pair()));
-            case Lookup.Absent _ -> responder.answer(TimestampReplies.blank(request.getKey()));
-            case Lookup.OnDisk _, Lookup.Unconfirmed _ ->
+            case Lookup.Absent _ -> responder.answer(TimestampReplies.blank(key.text()));
+            case Lookup.OnDisk _ ->
                 resources
                         .readers()
-                        .read(
+                        .readConfirmed(
                                 responder,
                                 () -> responder.answer(TimestampReplies.of(
-                                        request.getKey(), responder.store().get(key.get(), view))));
+                                        key.text(), responder.store().get(key, view))));
+            case Lookup.Unconfirmed(var later) ->
+                Reading.when(later, responder, now -> answer(now, key, view, responder));
         }
     }
 
@@ -136,8 +143,13 @@ public final class TimestampDoor {
     private CompletableFuture<ReplySource> getAll(List<KeyRequest> requests, GuardedStore store) {
         View.Bound bound =
                 bound(requests.stream().mapToLong(KeyRequest::getVer).max().orElse(0));
-        GuardedSnapshot moment = store.snapshot(View.NEWEST.within(bound));
-        return CompletableFuture.completedFuture(ReplySource.of(
+        return store.barrier()
+                .thenApply(_ -> answers(requests, store.locally(() -> store.snapshot(View.NEWEST.within(bound)))));
+    }
+
+    /// @param moment is closed with the source
+    private ReplySource answers(List<KeyRequest> requests, GuardedSnapshot moment) {
+        return ReplySource.of(
                 requests.stream()
                         .map(request -> {
                             statistics.gets().increment();
@@ -146,7 +158,7 @@ public final class TimestampDoor {
                                     Texts.key(request.getKeyBytes()).flatMap(moment::get));
                         })
                         .iterator(),
-                moment::close));
+                moment::close);
     }
 
     private void put(KeyValueRequest request, Responder responder) {
@@ -244,7 +256,9 @@ public final class TimestampDoor {
         Set<Key> keys = new LinkedHashSet<>();
         requests.forEach(request -> Texts.key(request.getKeyBytes()).ifPresent(keys::add));
         Removals removals = new Removals(() -> store, resources.readers().steps(account));
-        return removals.remove(keys, TimestampDoor::purge, account.caller()).thenApply(removed -> {
+        CompletableFuture<Removed> removal =
+                store.barrier().thenCompose(_ -> removals.remove(keys, TimestampDoor::purge, account.caller()));
+        return removal.thenApply(removed -> {
             statistics.deletes().add(removed.found().size());
             Set<Key> answered = new LinkedHashSet<>();
             return ReplySource.ofDoneWork(

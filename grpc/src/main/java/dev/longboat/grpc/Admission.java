@@ -1,9 +1,9 @@
 package dev.longboat.grpc;
 
-import dev.longboat.access.Access;
 import dev.longboat.access.Authorization;
 import dev.longboat.access.CertifiedUser;
 import dev.longboat.access.GuardedStore;
+import dev.longboat.access.Reception;
 import dev.longboat.access.UnauthenticatedException;
 import dev.longboat.proto.v1.ErrorReason;
 import io.grpc.Metadata;
@@ -13,13 +13,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// The credentials of a streaming call, and the store as its caller may use it. [Patience] checks
-/// them again every second, because rights can be taken away and tokens expire. Safe for concurrent
-/// use.
+/// them again every second, because rights can be taken away, tokens expire, and a node can lose
+/// touch with its cluster. Safe for concurrent use.
 final class Admission {
     static final Metadata.Key<String> AUTHORIZATION =
             Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
 
-    private final Access access;
+    private final Reception access;
 
     /// Null if the caller has shown no token.
     private final @Nullable Authorization shown;
@@ -29,7 +29,7 @@ final class Admission {
 
     private volatile GuardedStore store;
 
-    private Admission(Access access, @Nullable Authorization shown, @Nullable CertifiedUser certified) {
+    private Admission(Reception access, @Nullable Authorization shown, @Nullable CertifiedUser certified) {
         this.access = access;
         this.shown = shown;
         this.certified = certified;
@@ -41,13 +41,14 @@ final class Admission {
     ///
     /// @param shown what [#shown] returned when the call began
     /// @throws UnauthenticatedException when the credentials are wrong
-    static GuardedStore store(Access access, ServerCall<?, ?> call, @Nullable Authorization shown) {
+    static GuardedStore store(Reception access, ServerCall<?, ?> call, @Nullable Authorization shown) {
         return access.isOn() ? store(access, shown, certified(call)) : access.withoutCredentials();
     }
 
     /// A token takes precedence over a certificate, because it belongs to the call and not to the
     /// connection.
-    private static GuardedStore store(Access access, @Nullable Authorization shown, @Nullable CertifiedUser certified) {
+    private static GuardedStore store(
+            Reception access, @Nullable Authorization shown, @Nullable CertifiedUser certified) {
         if (shown != null) {
             return access.by(shown);
         }
@@ -61,7 +62,7 @@ final class Admission {
     /// Returns the token that a beginning call shows, or null if it shows none. An open call keeps
     /// this and not its headers, which can be long. While there are no users there are no tokens,
     /// so this looks at nothing and makes nothing.
-    static @Nullable Authorization shown(Access access, ServerCall<?, ?> call, Metadata headers) {
+    static @Nullable Authorization shown(Reception access, ServerCall<?, ?> call, Metadata headers) {
         String header = access.isOn() ? headers.get(AUTHORIZATION) : null;
         return header == null ? null : CallMeter.authorization(call, header);
     }
@@ -75,7 +76,18 @@ final class Admission {
             ServerCall<Q, ?> call,
             Metadata headers,
             Function<Admission, ServerCall.Listener<Q>> begun) {
-        Access access = resources.access();
+        return begin(resources, resources.access(), call, headers, begun);
+    }
+
+    /// Begins a streaming call whose caller is received by `access`.
+    ///
+    /// @param <Q> the request
+    static <Q> ServerCall.Listener<Q> begin(
+            DoorResources resources,
+            Reception access,
+            ServerCall<Q, ?> call,
+            Metadata headers,
+            Function<Admission, ServerCall.Listener<Q>> begun) {
         try {
             return begun.apply(new Admission(access, shown(access, call, headers), certified(call)));
         } catch (RuntimeException e) {

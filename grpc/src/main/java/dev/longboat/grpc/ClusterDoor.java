@@ -32,12 +32,12 @@ public final class ClusterDoor implements BindableService {
                 .method(
                         ClusterGrpc.getDescribeMethod(),
                         received(DescribeNodeRequest.parser()),
-                        UnaryMethod.forAnybody(
+                        UnaryMethod.forObservers(
                                 resources, (_, responder) -> responder.answer(Reply.of(describe(responder.store())))))
                 .method(
                         ClusterGrpc.getStatusMethod(),
                         received(ClusterStatusRequest.parser()),
-                        UnaryMethod.forAnybody(resources, (_, responder) -> status(responder)))
+                        UnaryMethod.forObservers(resources, (_, responder) -> status(responder)))
                 .method(
                         ClusterGrpc.getChangeMethod(),
                         received(ClusterChange.parser()),

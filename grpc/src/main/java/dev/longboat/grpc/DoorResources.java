@@ -37,9 +37,13 @@ public record DoorResources(
     public static final Attributes.Key<CertifiedUser> CERTIFIED_USER =
             Attributes.Key.create("dev.longboat.certified-user");
 
-    /// Tells how this node is. Never blocks.
+    /// Tells how this node is. It is not ready while it admits nobody. Never blocks.
     public NodeState node() {
-        return membership.here();
+        NodeState node = membership.here();
+        return access.trouble()
+                .filter(_ -> node.getReady())
+                .map(why -> node.toBuilder().setReady(false).setTrouble(why).build())
+                .orElse(node);
     }
 
     /// How much all gRPC doors have read and written in each of the last seconds.

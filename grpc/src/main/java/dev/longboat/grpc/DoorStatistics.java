@@ -1,6 +1,7 @@
 package dev.longboat.grpc;
 
 import dev.longboat.disk.Clock;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 
 /// Counts what all doors together have done since the server started. Safe for concurrent use.
@@ -17,6 +18,8 @@ public final class DoorStatistics {
     private final LongAdder watches = new LongAdder();
     private final LongAdder watchEvents = new LongAdder();
     private final LongAdder errors = new LongAdder();
+    private final LongAdder leaderChanges = new LongAdder();
+    private final AtomicReference<String> leader = new AtomicReference<>("");
     private final Pulse pulse;
     private final SlowCalls slowCalls;
 
@@ -82,6 +85,21 @@ public final class DoorStatistics {
     /// The number of requests that were answered with an error.
     public LongAdder errors() {
         return errors;
+    }
+
+    /// Notes which node leads now.
+    ///
+    /// @param name empty while none is known
+    public void noteLeader(String name) {
+        String before = name.isEmpty() ? name : leader.getAndSet(name);
+        if (!before.isEmpty() && !before.equals(name)) {
+            leaderChanges.increment();
+        }
+    }
+
+    /// How often the lead has gone to another node.
+    public LongAdder leaderChanges() {
+        return leaderChanges;
     }
 
     /// What was done in each of the last seconds.

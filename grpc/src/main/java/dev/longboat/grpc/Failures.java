@@ -1,6 +1,7 @@
 package dev.longboat.grpc;
 
 import dev.longboat.access.DeniedException;
+import dev.longboat.access.OutOfTouchException;
 import dev.longboat.access.RefusedChangeException;
 import dev.longboat.access.UnauthenticatedException;
 import dev.longboat.api.BackupException;
@@ -44,6 +45,7 @@ public final class Failures {
                         String.valueOf(denied.getMessage()));
             case UnauthenticatedException unknown ->
                 Failure.of(ErrorReason.UNAUTHENTICATED, String.valueOf(unknown.getMessage()));
+            case OutOfTouchException away -> Failure.of(ErrorReason.NO_LEADER, String.valueOf(away.getMessage()));
             case RefusedChangeException refused ->
                 Failure.of(
                         switch (refused.reason()) {

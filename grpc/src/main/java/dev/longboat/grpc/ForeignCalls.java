@@ -2,6 +2,7 @@ package dev.longboat.grpc;
 
 import com.google.protobuf.MessageLite;
 import dev.longboat.access.GuardedStore;
+import dev.longboat.access.Reception;
 import io.grpc.BindableService;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -25,12 +26,15 @@ public final class ForeignCalls {
     private static final int REQUEST_BYTES_MAX = 1 << 10;
 
     private final DoorResources resources;
+    private final Reception reception;
     private final Consumer<GuardedStore> check;
 
+    /// @param reception finds out who a caller is
     /// @param check throws if a caller may not use these services, given the store as they may use
     ///     it
-    public ForeignCalls(DoorResources resources, Consumer<GuardedStore> check) {
+    public ForeignCalls(DoorResources resources, Reception reception, Consumer<GuardedStore> check) {
         this.resources = resources;
+        this.reception = reception;
         this.check = check;
     }
 
@@ -58,7 +62,7 @@ public final class ForeignCalls {
                 REQUEST_BYTES_MAX);
         return ServerMethodDefinition.create(
                 generated.toBuilder(requests, generated.getResponseMarshaller()).build(),
-                (call, headers) -> Admission.begin(resources, call, headers, admission -> {
+                (call, headers) -> Admission.begin(resources, reception, call, headers, admission -> {
                     check.accept(admission.store());
                     ForeignCall<Q, A> guarded = new ForeignCall<>(call, generated, admission);
                     CallMeter.begun(call, guarded);

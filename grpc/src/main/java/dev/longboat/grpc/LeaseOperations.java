@@ -24,7 +24,6 @@ import dev.longboat.proto.v1.RevokeLeaseRequest;
 import dev.longboat.proto.v1.RevokeLeaseResponse;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /// Carries out the calls about leases. Finding the keys of a lease may wait for the disk, and
@@ -78,7 +77,7 @@ final class LeaseOperations {
     /// Refuses a put on a lease that does not exist, before its value has arrived. The lease may
     /// still end before the put is committed.
     static void requireLease(GuardedStore store, Operation.Put put) {
-        if (put.lease() != 0 && put.ttlMillis() == 0 && store.lease(put.lease()).isEmpty()) {
+        if (put.lease() != 0 && put.ttlMillis() == 0 && !store.mayHaveLease(put.lease())) {
             throw new RefusedException(noLease(put.lease()));
         }
     }
@@ -103,14 +102,11 @@ final class LeaseOperations {
     }
 
     void renew(RenewLeaseRequest request, Responder responder) {
-        Optional<Duration> ttl = responder.store().renew(request.getLease());
-        if (ttl.isPresent()) {
-            responder.done(Reply.of(RenewLeaseResponse.newBuilder()
-                    .setTtlMs(ttl.get().toMillis())
-                    .build()));
-        } else {
-            responder.fail(noLease(request.getLease()));
-        }
+        Reading.when(responder.store().renewAsync(request.getLease()), responder, renewed -> {
+            Duration ttl = renewed.orElseThrow(() -> new RefusedException(noLease(request.getLease())));
+            responder.done(Reply.of(
+                    RenewLeaseResponse.newBuilder().setTtlMs(ttl.toMillis()).build()));
+        });
     }
 
     /// Ends a lease. For a caller who may not write every key, its keys are looked at first.
@@ -138,15 +134,15 @@ final class LeaseOperations {
         int limit = (int) Math.min(Numbers.notNegative("keys_limit", request.getKeysLimit()), PAGE_MAX);
         byte[] after = request.getKeysAfter().toByteArray();
         GuardedStore store = responder.store();
-        Runnable read = () -> store.lease(request.getLease())
-                .ifPresentOrElse(
-                        found -> responder.answer(Reply.of(status(store, found, after, limit))),
-                        () -> responder.fail(noLease(request.getLease())));
-        if (limit == 0) {
-            read.run();
-        } else {
-            resources.readers().read(responder, read);
-        }
+        Reading.when(store.leaseAsync(request.getLease()), responder, known -> {
+            var found = known.orElseThrow(() -> new RefusedException(noLease(request.getLease())));
+            Runnable read = () -> responder.answer(Reply.of(status(store, found, after, limit)));
+            if (limit == 0) {
+                read.run();
+            } else {
+                resources.readers().read(responder, read);
+            }
+        });
     }
 
     private static GetLeaseResponse status(

@@ -108,8 +108,11 @@ final class PointOperations {
                 ? Math.min(
                         Numbers.notNegative("inline_bytes_max", request.getInlineBytesMax()), Limits.INLINE_BYTES_MAX)
                 : Limits.INLINE_BYTES_MAX;
-        boolean keysOnly = request.getKeysOnly();
-        switch (responder.store().tryGet(key, view)) {
+        answer(responder.store().tryGet(key, view), key, view, request.getKeysOnly(), inlineBytesMax, responder);
+    }
+
+    private void answer(Lookup lookup, Key key, View view, boolean keysOnly, long inlineBytesMax, Responder responder) {
+        switch (lookup) {
             case Lookup.Found(KeyValue found, long revision) -> {
                 statistics.gets().increment();
                 responder.answer(Replies.found(Optional.of(found), revision, keysOnly, inlineBytesMax));
@@ -118,8 +121,12 @@ final class PointOperations {
                 statistics.gets().increment();
                 responder.answer(Replies.found(Optional.empty(), revision, keysOnly, inlineBytesMax));
             }
-            case Lookup.OnDisk _, Lookup.Unconfirmed _ ->
-                resources.readers().read(responder, () -> getFromDisk(key, view, keysOnly, inlineBytesMax, responder));
+            case Lookup.OnDisk _ ->
+                resources
+                        .readers()
+                        .readConfirmed(responder, () -> getFromDisk(key, view, keysOnly, inlineBytesMax, responder));
+            case Lookup.Unconfirmed(var later) ->
+                Reading.when(later, responder, now -> answer(now, key, view, keysOnly, inlineBytesMax, responder));
         }
     }
 

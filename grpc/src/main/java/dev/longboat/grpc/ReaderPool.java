@@ -57,18 +57,31 @@ public final class ReaderPool {
     /// Runs a new read, which must answer the request. The request fails if the read throws, or if
     /// too much is waiting already. What has waited is left out if the caller has given up, and
     /// uses the rights that they have by then.
+    ///
+    /// At a node of a cluster, the read first passes a barrier, for which it needs no thread. It
+    /// then waits for no other node, however often it looks at the store (G10).
     public void read(Responder responder, Runnable read) {
-        if (!tryExecute(responder.account(), () -> run(responder, read, Failures::ofRead))) {
+        Reading.when(responder.store().barrier(), responder, _ -> readConfirmed(responder, read));
+    }
+
+    /// Like [#read], for a request that has passed a barrier already.
+    public void readConfirmed(Responder responder, Runnable read) {
+        Runnable local = () -> Reading.locally(responder.store(), read);
+        if (!tryExecute(responder.account(), () -> run(responder, local, Failures::ofRead))) {
             responder.fail(refusal());
         }
     }
 
     /// Like [#read], for a write. If it fails, the caller is also told whether it may have been
-    /// applied.
+    /// applied. The write may wait for the leader, but takes no thread while there is none.
     public void write(Responder responder, Runnable write) {
-        if (!tryExecute(responder.account(), () -> run(responder, write, Failures::ofWrite))) {
-            responder.fail(refusal().notApplied());
-        }
+        var _ = responder.store().barrier().whenComplete((_, thrown) -> {
+            if (thrown != null) {
+                responder.fail(Failures.ofWrite(thrown));
+            } else if (!tryExecute(responder.account(), () -> run(responder, write, Failures::ofWrite))) {
+                responder.fail(refusal().notApplied());
+            }
+        });
     }
 
     /// Returns what runs the steps of a write that needs several of them. Each is a [#write].

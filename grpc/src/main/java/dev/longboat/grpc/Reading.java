@@ -1,5 +1,6 @@
 package dev.longboat.grpc;
 
+import dev.longboat.access.GuardedStore;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -18,6 +19,14 @@ public final class Reading {
             if (thrown != null) {
                 responder.fail(Failures.ofRead(thrown));
             }
+        });
+    }
+
+    /// Runs a read that has passed a barrier, so that it waits for no other node.
+    public static void locally(GuardedStore store, Runnable read) {
+        boolean _ = store.locally(() -> {
+            read.run();
+            return true;
         });
     }
 }

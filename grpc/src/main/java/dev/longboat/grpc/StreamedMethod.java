@@ -122,7 +122,7 @@ public final class StreamedMethod<Q> implements ServerCallHandler<Received<Q>, R
                         SlowCalls.Course course = resources.slowCalls().course();
                         course.begin(1);
                         course.about(message);
-                        start(new MeasuredSource(opener.open(message, admission.store(), pump::signal), course));
+                        open(message, course);
                     }
                     case Received.Unreadable<Q>(Failure failure) -> fail(failure);
                     case null -> fail(Failure.of(ErrorReason.STREAM_OUT_OF_ORDER, "a call without a request"));
@@ -130,6 +130,20 @@ public final class StreamedMethod<Q> implements ServerCallHandler<Received<Q>, R
             } catch (RuntimeException e) {
                 fail(Failures.ofRead(e));
             }
+        }
+
+        /// Opens the source and starts it, as soon as this node has everything that was
+        /// acknowledged before the request (G10).
+        private void open(Q message, SlowCalls.Course course) {
+            GuardedStore store = admission.store();
+            var _ = store.barrier()
+                    .thenApply(_ -> store.locally(() -> opener.open(message, store, pump::signal)))
+                    .thenAccept(source -> start(new MeasuredSource(source, store, course)))
+                    .whenComplete((_, thrown) -> {
+                        if (thrown != null) {
+                            fail(Failures.ofRead(thrown));
+                        }
+                    });
         }
 
         private void start(ReplySource opened) {
@@ -201,12 +215,14 @@ public final class StreamedMethod<Q> implements ServerCallHandler<Received<Q>, R
         /// there. Confined to one thread at a time.
         private final class MeasuredSource implements ReplySource {
             private final ReplySource source;
+            private final GuardedStore store;
             private final SlowCalls.Course course;
             private boolean asked;
             private boolean answered;
 
-            MeasuredSource(ReplySource source, SlowCalls.Course course) {
+            MeasuredSource(ReplySource source, GuardedStore store, SlowCalls.Course course) {
                 this.source = source;
+                this.store = store;
                 this.course = course;
             }
 
@@ -216,7 +232,8 @@ public final class StreamedMethod<Q> implements ServerCallHandler<Received<Q>, R
                     asked = true;
                     course.taken();
                 }
-                Optional<Reply> next = source.next();
+                // A source that also writes must see what others have done to its keys meanwhile.
+                Optional<Reply> next = source.reportsDoneWork() ? source.next() : store.locally(source::next);
                 if (!answered && next.isPresent()) {
                     answered = true;
                     course.told(SlowCalls.Outcome.READ);

@@ -2,6 +2,7 @@ package dev.longboat.grpc;
 
 import dev.longboat.access.Authorization;
 import dev.longboat.access.GuardedStore;
+import dev.longboat.access.Reception;
 import dev.longboat.proto.v1.ErrorReason;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
@@ -30,6 +31,7 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
     private final FailureReply failures;
 
     private final Callers callers;
+    private final Reception reception;
 
     /// Whom a method serves.
     private enum Callers {
@@ -37,6 +39,8 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
         WITH_RIGHTS,
         /// Also callers who may do nothing to the store.
         ANYBODY,
+        /// Anybody, even while the node admits nobody. It goes by the users last known.
+        OBSERVERS,
         /// Everybody, whatever credentials they show. Nobody looks at them.
         STRANGERS
     }
@@ -55,6 +59,7 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
         this.handler = handler;
         this.failures = failures;
         this.callers = callers;
+        this.reception = callers == Callers.OBSERVERS ? resources.access().lastKnown() : resources.access();
     }
 
     /// Returns a method that also serves callers who may do nothing to the store. Its handler
@@ -63,6 +68,14 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
     /// @param <Q> the request
     static <Q> UnaryMethod<Q> forAnybody(DoorResources resources, Handler<Q> handler) {
         return new UnaryMethod<>(resources, handler, FailureReply.NONE, Callers.ANYBODY);
+    }
+
+    /// Like [#forAnybody], for a method that tells how the node is. It answers even while the node
+    /// admits nobody.
+    ///
+    /// @param <Q> the request
+    static <Q> UnaryMethod<Q> forObservers(DoorResources resources, Handler<Q> handler) {
+        return new UnaryMethod<>(resources, handler, FailureReply.NONE, Callers.OBSERVERS);
     }
 
     /// Returns a method that takes every caller for a stranger. For logins: what has expired must
@@ -86,7 +99,7 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
     public ServerCall.Listener<Received<Q>> startCall(ServerCall<Received<Q>, Reply> call, Metadata headers) {
         UnaryCall listener;
         try {
-            Authorization shown = Admission.shown(resources.access(), call, headers);
+            Authorization shown = Admission.shown(reception, call, headers);
             listener = new UnaryCall(call, shown, admitted(call, shown));
             CallMeter.begun(call, listener);
         } catch (RuntimeException e) {
@@ -99,9 +112,9 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
     /// Returns the store as the caller may use it now, or throws if they may not call this method.
     private GuardedStore admitted(ServerCall<Received<Q>, Reply> call, @Nullable Authorization shown) {
         if (callers == Callers.STRANGERS) {
-            return resources.access().withoutCredentials();
+            return reception.withoutCredentials();
         }
-        GuardedStore store = Admission.store(resources.access(), call, shown);
+        GuardedStore store = Admission.store(reception, call, shown);
         if (callers == Callers.WITH_RIGHTS) {
             store.requireAnyRight();
         }

@@ -7,7 +7,8 @@
 /// [ReplyMarshaller] writes each [Reply], and a [UnaryMethod] connects the two. A [Responder] takes
 /// the answer to one request, and [Writing] gives it one when a write is durable. A [Failure] is an
 /// error as the caller sees it. [SlowCalls] remembers which calls took long, and the [Pulse] how
-/// much was done in each second.
+/// much was done in each second. The [ClusterDoor] tells of the server's [Membership], and
+/// [Reading] goes on with what has waited for other nodes.
 ///
 /// **Files.** None. The wire is described in `longboat.proto`, with examples in `docs/api.md`.
 ///
@@ -30,7 +31,9 @@
 /// - G8. A caller that leaves a request unfinished or an answer unread is eventually cut off. A
 ///   caller that has nothing to send or read is not.
 /// - G9. Each call works with the store as its caller may use it. A call that lasts ends soon after
-///   its caller has lost the rights with which it began.
+///   its caller has lost the rights with which it began, or its node has ceased to admit callers.
+/// - G10. A read at any node of a cluster sees every write that was answered before it. It waits
+///   for the leader without a thread.
 @NullMarked
 package dev.longboat.grpc;
 

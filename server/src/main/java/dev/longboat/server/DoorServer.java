@@ -16,6 +16,7 @@ import dev.longboat.proto.keyvalue.KeyValueGrpc;
 import dev.longboat.proto.kvs.KVSGrpc;
 import dev.longboat.proto.project.KeyValueStoreGrpc;
 import dev.longboat.proto.v1.LongboatGrpc;
+import dev.longboat.proto.v1.NodeState;
 import io.grpc.Attributes;
 import io.grpc.BindableService;
 import io.grpc.Grpc;
@@ -56,6 +57,9 @@ final class DoorServer {
     private static final int RESETS_WINDOW_SECONDS = 30;
     private static final int CHANNELZ_PAGE = 100;
 
+    /// How often a node of a cluster looks whether it is ready.
+    private static final int REPORT_MILLIS = 200;
+
     private final Server server;
     private final HealthStatusManager health;
     private final Loops loops;
@@ -85,6 +89,7 @@ final class DoorServer {
     /// opened. This includes the descriptors of the services, which take as long as all the rest.
     static Prepared prepare(ServerConfig config, Listening listening) {
         HealthStatusManager health = new HealthStatusManager();
+        health.setStatus(HealthStatusManager.SERVICE_NAME_ALL_SERVICES, ServingStatus.NOT_SERVING);
         services().forEach(service -> health.setStatus(service.getName(), ServingStatus.NOT_SERVING));
         List<InetSocketAddress> sockets = listening.sockets();
         Loops loops = Loops.start();
@@ -138,7 +143,9 @@ final class DoorServer {
                     .addService(new ClusterDoor(resources))
                     .addService(new BasicDoor(resources, config.largeAnswerBytesMax(), ZoneId.systemDefault()))
                     .addService(new CounterDoor(resources))
-                    .addService(foreign(health.getHealthService(), resources, GuardedStore::requireAnyRight))
+                    .addService(
+                            new ForeignCalls(resources, resources.access().lastKnown(), GuardedStore::requireAnyRight)
+                                    .around(health.getHealthService()))
                     .addService(
                             foreign(ProtoReflectionServiceV1.newInstance(), resources, GuardedStore::requireAnyRight))
                     .addService(foreign(
@@ -146,7 +153,13 @@ final class DoorServer {
             new TimestampDoor(resources).services().forEach(builder::addService);
             around.forEach(builder::intercept);
             Server server = builder.build().start();
-            services().forEach(service -> health.setStatus(service.getName(), ServingStatus.SERVING));
+            report(resources);
+            if (resources.node().getRole() != NodeState.Role.ALONE) {
+                var _ = resources
+                        .timer()
+                        .scheduleWithFixedDelay(
+                                () -> report(resources), REPORT_MILLIS, REPORT_MILLIS, TimeUnit.MILLISECONDS);
+            }
             return new DoorServer(server, health, loops);
         }
 
@@ -155,9 +168,18 @@ final class DoorServer {
             loops.end();
         }
 
+        /// Tells health checks whether this node is ready, and the statistics who leads.
+        private void report(DoorResources resources) {
+            NodeState node = resources.node();
+            ServingStatus status = node.getReady() ? ServingStatus.SERVING : ServingStatus.NOT_SERVING;
+            health.setStatus(HealthStatusManager.SERVICE_NAME_ALL_SERVICES, status);
+            services().forEach(service -> health.setStatus(service.getName(), status));
+            resources.statistics().noteLeader(node.getLeader());
+        }
+
         private static ServerServiceDefinition foreign(
                 BindableService service, DoorResources resources, Consumer<GuardedStore> check) {
-            return new ForeignCalls(resources, check).around(service);
+            return new ForeignCalls(resources, resources.access(), check).around(service);
         }
     }
 

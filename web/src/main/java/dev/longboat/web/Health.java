@@ -1,18 +1,23 @@
 package dev.longboat.web;
 
+import dev.longboat.proto.v1.NodeState;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 
 /// Knows whether a server is ready to serve requests. Safe for concurrent use.
 public final class Health {
     private final CompletableFuture<Throwable> failure;
+    private final Supplier<NodeState> node;
     private final AtomicBoolean stopping = new AtomicBoolean();
 
     /// Describes a server that serves from now on.
     ///
     /// @param failure completes when the store has failed
-    public Health(CompletableFuture<Throwable> failure) {
+    /// @param node tells how the server is in its cluster, without blocking
+    public Health(CompletableFuture<Throwable> failure, Supplier<NodeState> node) {
         this.failure = failure;
+        this.node = node;
     }
 
     /// Reports from now on that the server is stopping and should get no more requests.
@@ -20,16 +25,15 @@ public final class Health {
         stopping.set(true);
     }
 
-    /// Returns whether requests are served (W2).
-    boolean isReady() {
-        return notReady().isEmpty();
-    }
-
-    /// Returns why requests are not served; empty when they are.
+    /// Returns why requests are not served; empty when they are (W2).
     String notReady() {
         if (failure.isDone()) {
             return "the store has failed";
         }
-        return stopping.get() ? "stopping" : "";
+        if (stopping.get()) {
+            return "stopping";
+        }
+        NodeState now = node.get();
+        return now.getReady() ? "" : now.getTrouble();
     }
 }

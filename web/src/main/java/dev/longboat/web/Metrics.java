@@ -34,6 +34,7 @@ public final class Metrics implements AutoCloseable {
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final JvmGcMetrics collections = new JvmGcMetrics();
     private final Supplier<StoreStatistics> figures;
+    private final NodeMetrics node;
     private final ConcurrentHashMap<Kind, Timer> timers = new ConcurrentHashMap<>();
 
     /// The statistics of the store for the current scrape. All metrics of a scrape read the same
@@ -51,6 +52,7 @@ public final class Metrics implements AutoCloseable {
             DoorResources resources, Supplier<StoreStatistics> figures, LongSupplier freeBytes, CallTimer calls) {
         this.figures = figures;
         this.store = figures.get();
+        this.node = new NodeMetrics(resources, registry);
         operations(resources.statistics());
         journal();
         storage();
@@ -76,6 +78,7 @@ public final class Metrics implements AutoCloseable {
 
     /// Returns all metrics with their current values.
     String text() {
+        node.refresh();
         store = figures.get();
         return registry.scrape();
     }

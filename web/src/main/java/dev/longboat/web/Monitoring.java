@@ -28,9 +28,8 @@ record Monitoring(Health health, Supplier<Metrics> metrics) {
         if (head.path().equals(LIVE)) {
             return text(OK, TEXT, "live\n");
         }
-        return health.isReady()
-                ? text(OK, TEXT, "ready\n")
-                : text(UNAVAILABLE, TEXT, "not ready: " + health.notReady() + "\n");
+        String trouble = health.notReady();
+        return trouble.isEmpty() ? text(OK, TEXT, "ready\n") : text(UNAVAILABLE, TEXT, "not ready: " + trouble + "\n");
     }
 
     boolean isAboutMetrics(Head head) {

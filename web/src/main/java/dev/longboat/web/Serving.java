@@ -1,6 +1,8 @@
 package dev.longboat.web;
 
+import dev.longboat.access.Access;
 import dev.longboat.access.GuardedStore;
+import dev.longboat.access.Reception;
 import dev.longboat.disk.Clock;
 import dev.longboat.grpc.RefusedException;
 import io.netty.channel.Channel;
@@ -182,13 +184,14 @@ final class Serving {
     }
 
     private Work work(Head head, WebConnection connection, Body body) {
-        Supplier<GuardedStore> store = () -> visitors.store(head, connection.encryption());
+        Access access = visitors.access();
         if (monitoring.isAboutMetrics(head)) {
             if (head.isRead()) {
                 originCheck.checkUse(head, false); // From the first question on, every call is measured.
             }
             body.drop();
-            return reply -> reply.send(monitoring.metrics(head, store.get()));
+            return reply -> reply.send(
+                    monitoring.metrics(head, visitors.store(access.lastKnown(), head, connection.encryption())));
         }
         if (!METHODS.contains(head.method())) {
             body.drop();
@@ -198,6 +201,8 @@ final class Serving {
             Optional<String> path = mount.below(head.path());
             if (path.isPresent()) {
                 originCheck.checkUse(head, mount.isPage());
+                Reception reception = mount.site().needsStore(head.method(), path.get()) ? access : access.lastKnown();
+                Supplier<GuardedStore> store = () -> visitors.store(reception, head, connection.encryption());
                 GuardedStore found = store.get(); // Whoever shows wrong credentials is refused at once.
                 body.allow(mount.site().bodyBytesMax(head.method(), path.get(), found));
                 return reply -> answerBy(mount.site(), request(head, path.get(), connection, store, body), reply);

@@ -13,6 +13,14 @@ public interface Site {
     /// What this throws is answered like a refusal of the store, with the same reasons as in gRPC.
     Answer answer(Request request) throws Exception;
 
+    /// Whether a request is about the store. If it is not, it is answered even while this node of a
+    /// cluster admits nobody, by the users last known. Must not block.
+    ///
+    /// @param path as in the request
+    default boolean needsStore(String method, String path) {
+        return true;
+    }
+
     /// Returns how long the body of a request may be. Must not block.
     ///
     /// @param path as in the request

@@ -4,6 +4,7 @@ import dev.longboat.access.Access;
 import dev.longboat.access.Authorization;
 import dev.longboat.access.CertifiedUser;
 import dev.longboat.access.GuardedStore;
+import dev.longboat.access.Reception;
 import dev.longboat.access.UnauthenticatedException;
 import java.util.Optional;
 import java.util.function.Function;
@@ -17,23 +18,24 @@ public record Visitors(Access access, Function<SSLSession, Optional<CertifiedUse
     /// `Authorization`, then the cookie of a login, then the certificate. A cookie that is not good
     /// any more counts as none: browsers send it with every request, also with the next login.
     ///
+    /// @param reception that of [#access], or the one that goes by the users last known
     /// @param encryption empty if the connection has none
     /// @throws UnauthenticatedException when the credentials are wrong
-    GuardedStore store(Head head, Optional<SSLSession> encryption) {
+    GuardedStore store(Reception reception, Head head, Optional<SSLSession> encryption) {
         String header = head.header("authorization");
         if (!header.isEmpty()) {
-            return access.by(Authorization.of(header));
+            return reception.by(Authorization.of(header));
         }
         return LoginCookie.of(head.header("host"), encryption.isPresent())
                 .login(head.header("cookie"))
-                .flatMap(this::storeOfLogin)
-                .or(() -> encryption.flatMap(users).map(access::by))
-                .orElseGet(access::withoutCredentials);
+                .flatMap(shown -> storeOfLogin(reception, shown))
+                .or(() -> encryption.flatMap(users).map(reception::by))
+                .orElseGet(reception::withoutCredentials);
     }
 
-    private Optional<GuardedStore> storeOfLogin(Authorization shown) {
+    private static Optional<GuardedStore> storeOfLogin(Reception reception, Authorization shown) {
         try {
-            return Optional.of(access.by(shown));
+            return Optional.of(reception.by(shown));
         } catch (UnauthenticatedException _) {
             return Optional.empty();
         }

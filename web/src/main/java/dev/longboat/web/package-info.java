@@ -22,7 +22,7 @@
 /// - W1. What `/metrics` and `/health` answer reveals nothing that the store holds, and asking for
 ///   it changes nothing.
 /// - W2. `/health/ready` answers 200 only while requests are served: not after the store has
-///   failed, and not once the server begins to stop.
+///   failed, not while a node of a cluster cannot serve, and not once the server begins to stop.
 /// - W3. Every figure that is reported is described in `docs/metrics.md`.
 /// - W4. A site gets the store only as its caller may use it.
 /// - W5. No page of another site can read or change anything, or begin long work, through the

@@ -52,7 +52,7 @@ final class OpenWeb implements AutoCloseable {
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final DoorStatistics statistics = new DoorStatistics(Clock.system());
     private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
-    private final Health health = new Health(failure);
+    private final Health health;
     private final CallTimer calls = new CallTimer(Clock.system());
     private final ExecutorService requests;
     private final ByteBudget budget;
@@ -94,6 +94,7 @@ final class OpenWeb implements AutoCloseable {
                 1 << 20,
                 "test",
                 new Alone("localhost:50051", "test", store::revision));
+        health = new Health(failure, resources::node);
         metrics = new Metrics(resources, store::statistics, () -> 12_345_678, calls);
         port = freePort();
         WebNetwork network = new WebNetwork(

@@ -1,0 +1,71 @@
+package dev.longboat.access;
+
+import dev.longboat.disk.Clock;
+import dev.longboat.engine.Store;
+
+/// Receives callers by what the [Register] has now, however old that is. Safe for concurrent use.
+final class LastKnown implements Reception {
+    private final Register register;
+    private final Tokens tokens;
+    private final AuditTrail trail;
+    private final Clock clock;
+
+    /// The store as somebody may use it who has no right at all.
+    private final GuardedStore nobodys;
+
+    private volatile boolean needsUsers;
+
+    LastKnown(Store store, Register register, Tokens tokens, AuditTrail trail, Clock clock) {
+        this.register = register;
+        this.tokens = tokens;
+        this.trail = trail;
+        this.clock = clock;
+        this.nobodys = new GuardedStore(store, Principal.NOBODY);
+    }
+
+    /// Does what [Access#requireUsers] says.
+    void requireUsers() {
+        needsUsers = true;
+    }
+
+    @Override
+    public boolean isOn() {
+        return register.known().people().isAny();
+    }
+
+    @Override
+    public GuardedStore withoutCredentials() {
+        UserStores known = register.known();
+        return needsUsers && !known.people().isAny() ? nobodys : known.anonymous();
+    }
+
+    @Override
+    public GuardedStore by(Authorization shown) {
+        return isOn() ? tokens.store(shown) : withoutCredentials();
+    }
+
+    @Override
+    public GuardedStore by(CertifiedUser shown) {
+        UserStores known = register.known();
+        if (!known.people().isAny()) {
+            return withoutCredentials();
+        }
+        if (clock.wallMillis() > shown.endMillis()) {
+            throw refused(
+                    shown, "the certificate of the user " + shown.name() + " has expired: connect with a new one");
+        }
+        if (!known.people().accepts(shown)) {
+            throw refused(
+                    shown,
+                    "the certificates of the user " + shown.name()
+                            + " were ended after this one was made: use a new one");
+        }
+        return known.store(shown.name())
+                .orElseThrow(() -> refused(shown, "the certificate is good, but there is no user " + shown.name()));
+    }
+
+    private UnauthenticatedException refused(CertifiedUser shown, String why) {
+        trail.noteRefusedCertificate(shown.name(), why);
+        return new UnauthenticatedException(why);
+    }
+}

@@ -1,0 +1,77 @@
+package dev.longboat.web;
+
+import dev.longboat.grpc.DoorResources;
+import dev.longboat.proto.v1.ClusterStatus;
+import dev.longboat.proto.v1.NodeState;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
+
+/// The metrics of a server's place in its cluster. Safe for concurrent use.
+final class NodeMetrics {
+    private static final List<NodeState.Role> ROLES = List.of(
+            NodeState.Role.ALONE,
+            NodeState.Role.LEADER,
+            NodeState.Role.FOLLOWER,
+            NodeState.Role.LEARNER,
+            NodeState.Role.OUTSIDER);
+
+    private final DoorResources resources;
+    private final MeterRegistry registry;
+
+    /// How this node and all of them were when the current scrape began.
+    private volatile NodeState node = NodeState.getDefaultInstance();
+
+    private volatile ClusterStatus cluster = ClusterStatus.getDefaultInstance();
+
+    NodeMetrics(DoorResources resources, MeterRegistry registry) {
+        this.resources = resources;
+        this.registry = registry;
+        for (NodeState.Role role : ROLES) {
+            Gauge.builder("longboat.node.role", () -> node.getRole() == role ? 1 : 0)
+                    .description("1 for the role that this node has")
+                    .tag("role", role.name().toLowerCase(Locale.ROOT))
+                    .register(registry);
+        }
+        gauge("longboat.node.ready", "1 while this node can serve clients", () -> node.getReady() ? 1 : 0);
+        gauge("longboat.node.term", "the newest term of which it has heard", () -> node.getTerm());
+        gauge("longboat.node.applied.index", "of the last entry that it has applied", () -> node.getAppliedIndex());
+        gauge("longboat.node.lag", "entries that it has applied fewer than the leader", this::lag);
+        gauge("longboat.cluster.nodes", "members", () -> cluster.getNodesCount());
+        gauge("longboat.cluster.nodes.ready", "members that can serve clients", this::ready);
+        gauge(
+                "longboat.cluster.failures.tolerated",
+                "voters that may still fail",
+                () -> cluster.getFailuresTolerated());
+        FunctionCounter.builder(
+                        "longboat.leader.changes", resources.statistics().leaderChanges(), LongAdder::sum)
+                .description("how often this node has seen the lead go to another one")
+                .register(registry);
+    }
+
+    private void gauge(String name, String description, LongSupplier value) {
+        Gauge.builder(name, value::getAsLong).description(description).register(registry);
+    }
+
+    /// Asks all nodes how they are, which takes up to a second.
+    void refresh() {
+        cluster = resources.membership().status().join();
+        node = resources.node();
+    }
+
+    private long lag() {
+        return cluster.getNodesList().stream()
+                .filter(each -> each.getId().equals(node.getId()))
+                .mapToLong(NodeState::getLag)
+                .findAny()
+                .orElse(0);
+    }
+
+    private long ready() {
+        return cluster.getNodesList().stream().filter(NodeState::getReady).count();
+    }
+}
