@@ -7,6 +7,7 @@ import dev.longboat.web.Answer;
 import dev.longboat.web.Refusal;
 import dev.longboat.web.Request;
 import dev.longboat.web.Site;
+import dev.longboat.web.Turns;
 import dev.longboat.web.Visitor;
 import java.util.Map;
 import java.util.Set;
@@ -26,6 +27,9 @@ final class ConsoleSite implements Site {
     /// The calls that may change every key of a folder.
     private static final Set<String> REVERTS = Set.of("POST /revert", "POST /undo");
 
+    /// The calls with which the page shows how the nodes are, even if this one cannot serve.
+    private static final Set<String> ABOUT_NODES = Set.of("GET /session", "GET /cluster", "GET /openapi.yaml");
+
     private final Map<String, Call> calls;
 
     /// @param whole the store, with the right to read everything
@@ -37,6 +41,7 @@ final class ConsoleSite implements Site {
         RevertCalls reverts = new RevertCalls(times);
         SessionCalls sessions = new SessionCalls(resources.access());
         ServerCalls server = new ServerCalls(resources, whole, settings, measurement, times);
+        ClusterCalls cluster = new ClusterCalls(resources, whole);
         StorageCalls storage = new StorageCalls(measurement);
         AccessCalls access = new AccessCalls(resources.access());
         PulseCalls pulse = new PulseCalls(resources);
@@ -62,7 +67,8 @@ final class ConsoleSite implements Site {
                 route("DELETE /session", sessions::logout),
                 route("GET /status", Call.live(server::status)),
                 route("GET /pulse", pulse::pulse),
-                route("GET /cluster", Call.live(server::cluster)),
+                route("GET /cluster", Call.live(cluster::cluster)),
+                route("POST /cluster/leader", sessions.changing(cluster::handOver)),
                 route("GET /storage", Call.live(storage::storage)),
                 route("GET /slow", Call.live(server::slow)),
                 route("GET /settings", Call.live(server::settings)),
@@ -83,6 +89,11 @@ final class ConsoleSite implements Site {
     }
 
     @Override
+    public boolean needsStore(String method, String path) {
+        return !ABOUT_NODES.contains(method + " " + path);
+    }
+
+    @Override
     public int bodyBytesMax(String method, String path, GuardedStore store) {
         boolean mayWrite = store.principal().rights().allowSomewhere(Right.WRITE);
         return mayWrite && PUT_VALUE.equals(method + " " + path) ? VALUE_BODY_BYTES_MAX : BODY_BYTES_MAX;
@@ -98,18 +109,21 @@ final class ConsoleSite implements Site {
     }
 
     /// Answers a question. Reads take turns, and so does what may take long, such as a revert.
-    /// Writes of one key and logins take none, because they mostly wait.
+    /// Writes of one key, logins and questions about the nodes take none, because they mostly wait.
+    ///
+    /// At a node of a cluster, a read passes one barrier before its turn. So whatever it looks at
+    /// is current, and it keeps no shared thread waiting for the leader.
     private static Answer answer(String route, Call call, Question question) throws InterruptedException {
         Visitor visitor = question.request().visitor();
         if (REVERTS.contains(route)) {
             return visitor.reverts().take(() -> answer(call, question.renewed()));
         }
-        if (route.equals("GET /revert") || question.takesLong()) {
-            return visitor.longWork().take(() -> answer(call, question.renewed()));
+        if (!question.request().method().equals("GET") || ABOUT_NODES.contains(route)) {
+            return answer(call, question);
         }
-        return question.request().method().equals("GET")
-                ? visitor.reading().take(() -> answer(call, question.renewed()))
-                : answer(call, question);
+        question.store().barrier().join();
+        Turns turns = route.equals("GET /revert") || question.takesLong() ? visitor.longWork() : visitor.reading();
+        return turns.take(() -> question.store().locally(() -> answer(call, question.renewed())));
     }
 
     private static Answer answer(Call call, Question question) {

@@ -72,6 +72,11 @@ final class PageSite implements Site {
     }
 
     @Override
+    public boolean needsStore(String method, String path) {
+        return false;
+    }
+
+    @Override
     public Answer answer(Request request) {
         String path = request.path().equals("/") ? INDEX : request.path();
         Optional<PageFile> found = request.method().equals("GET") ? file(path) : Optional.empty();

@@ -32,6 +32,7 @@ record Question(Request request, Map<String, String> parameters) {
             "POST /revert",
                     List.of("key", "key_base64", "prefix", "prefix_base64", "at", "keep_newer", "unchanged_since"),
             "POST /undo", List.of("revision"),
+            "POST /cluster/leader", List.of("node"),
             "POST /session", List.of("name", "password"),
             "DELETE /access/token", List.of("id"));
 

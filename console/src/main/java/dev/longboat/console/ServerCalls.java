@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Answers the calls for the server's status, nodes, slow calls and settings. The records here
+/// Answers the calls for the server's status, slow calls and settings. The records here
 /// become JSON, so their components must match `openapi.yaml`. Safe for concurrent use.
 ///
 /// @param whole the store, with the right to read everything. It is used only for what every caller
@@ -121,25 +121,6 @@ record ServerCalls(
                 measured.map(Measurement.Measured::liveBytes),
                 measured.map(Measurement.Measured::historyBytes),
                 measured.map(Measurement.Measured::garbageBytes));
-    }
-
-    /// The nodes that hold the store. Until there is a cluster, the server is the only one.
-    private record Cluster(long revision, List<Node> nodes) {}
-
-    /// A node.
-    ///
-    /// @param name the name by which the caller has reached it
-    /// @param role `alone`
-    /// @param synced the newest revision that it has on disk
-    private record Node(String name, String role, long synced, Optional<Long> diskFree) {}
-
-    Object cluster(Question question) {
-        long revision = question.store().revision();
-        String name = question.request().header("host").orElse("this server");
-        Optional<Long> free = question.store().principal().seesAll()
-                ? StorageCalls.free(whole.statistics().space())
-                : Optional.empty();
-        return new Cluster(revision, List.of(new Node(name, "alone", revision, free)));
     }
 
     /// The calls that took long, newest first.

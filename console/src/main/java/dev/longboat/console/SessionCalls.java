@@ -92,7 +92,7 @@ record SessionCalls(Access access) {
     /// Revokes the token of the cookie, and clears the cookie.
     Answer logout(Question question) {
         shown(question).ifPresent(login -> access.logout(question.store().principal(), login));
-        Principal nobody = access.withoutCredentials().principal();
+        Principal nobody = access.lastKnown().withoutCredentials().principal();
         return Answers.document(
                 session(nobody), cookie(question.request().visitor().cookie().cleared()));
     }

@@ -322,11 +322,28 @@ paths:
 
   /cluster:
     get:
-      summary: Lists the nodes that hold the store. Until there is a cluster, there is one.
+      summary: Tells how the nodes are that hold the store. A single server is the only one.
+      description: This takes up to a second while a node is silent. It is answered even without a leader.
       responses:
         '200':
           description: the nodes
           content: {application/json: {schema: {$ref: '#/components/schemas/Cluster'}}}
+        default: {$ref: '#/components/responses/Refusal'}
+
+  /cluster/leader:
+    post:
+      summary: Hands the lead over to another voter. Only for those who may do everything.
+      parameters:
+        - $ref: '#/components/parameters/own'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [node], properties: {node: {type: string}}}
+      responses:
+        '200':
+          description: who leads now
+          content: {application/json: {schema: {$ref: '#/components/schemas/Leader'}}}
         default: {$ref: '#/components/responses/Refusal'}
 
   /storage:
@@ -766,19 +783,39 @@ components:
 
     Cluster:
       type: object
-      required: [revision, nodes]
+      required: [health, term, failures_tolerated, nodes]
       properties:
-        revision: {type: integer}
+        health: {type: string, enum: [healthy, degraded, down]}
+        term: {type: integer}
+        leader: {type: string, description: Missing while there is none.}
+        failures_tolerated: {type: integer, description: How many more voters may fail without stopping the store.}
+        may_change: {type: boolean, description: The caller may hand the lead over.}
         nodes:
           type: array
           items:
             type: object
-            required: [name, role, synced]
+            required: [name, role, voter, ready]
             properties:
-              name: {type: string, description: The name by which the caller has reached it.}
-              role: {type: string, enum: [alone]}
-              synced: {type: integer, description: The newest revision that it has on disk.}
+              name: {type: string}
+              role:
+                type: string
+                enum: [alone, leader, follower, learner, outsider, unknown]
+                description: A node that does not answer is `unknown`, and has no figures.
+              voter: {type: boolean}
+              ready: {type: boolean}
+              here: {type: boolean, description: This node has answered.}
+              trouble: {type: string, description: Why it is not ready. Only for those who may read everything.}
+              synced: {type: integer, description: The newest revision that it has.}
+              lag: {type: integer, description: How many entries it has applied fewer than the leader.}
+              term: {type: integer}
+              address: {type: string, description: Where clients reach it. Only for those who may read everything.}
               disk_free: {type: integer, description: Only for those who may read everything.}
+
+    Leader:
+      type: object
+      required: [leader]
+      properties:
+        leader: {type: string}
 
     Storage:
       type: object

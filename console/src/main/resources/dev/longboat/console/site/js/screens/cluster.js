@@ -1,19 +1,85 @@
-import { html } from '../view.js';
-import { useAnswer } from '../api.js';
+import { classes, html, useState } from '../view.js';
+import { post, useAnswer } from '../api.js';
 import { text } from '../strings.js';
 import * as format from '../format.js';
-import { Answered } from '../parts/basics.js';
+import { Answered, Button, Dialog } from '../parts/basics.js';
+import { Command, commandLine } from '../parts/command.js';
+import { attempt, tell } from '../parts/receipt.js';
 
-/** The nodes that hold the store. A server alone is one of them. */
-export const Cluster = () => html`
-  <${Answered} of=${useAnswer('/cluster', {}, { every: 1000 })} isScreen>${({ nodes }) => html`
-    <div class="verdict"><h1>${text.cluster.verdict}</h1><p class="quiet">${text.cluster.hint}</p></div>
-    <div class="nodes">${nodes.map((node) => html`<${Node} key=${node.name} node=${node} />`)}</div>`}</>`;
+/** Who leads, who follows and how closely, and why a node is not ready. A server alone is the only node. */
+export function Cluster() {
+  const answer = useAnswer('/cluster', {}, { every: 1000 });
+  const [heir, setHeir] = useState();
+  return html`
+    <${Answered} of=${answer} isScreen>${(cluster) => html`
+      <div class="verdict"><h1>${verdict(cluster)}</h1><p class="quiet">${hint(cluster)}</p></div>
+      <div class="nodes">${cluster.nodes.map((node) => html`
+        <${Node} key=${node.name} node=${node} onChoose=${cluster.may_change && cluster.leader && setHeir} />`)}
+      </div>`}</>
+    ${heir && html`<${HandOver} heir=${heir} onClose=${() => setHeir(undefined)} />`}`;
+}
 
-const Node = ({ node }) => html`
-  <section class="node">
-    <h2><i class="dot well" />${node.name}<span class="badge">${text.cluster.roles[node.role]}</span></h2>
-    <p class="synced"><b>${format.number(node.synced)}</b> <span class="quiet">${text.cluster.current}</span></p>
-    ${node.disk_free !== undefined && html`
-      <dl class="facts"><dt>${text.cluster.free}</dt><dd>${format.bytes(node.disk_free)}</dd></dl>`}
+const isAlone = ({ nodes }) => nodes.some(({ role }) => role === 'alone');
+
+/** How the cluster is, in one sentence. */
+export function verdict(cluster) {
+  const unready = cluster.nodes.filter(({ ready }) => !ready).map(({ name }) => name);
+  return text.cluster.verdicts[isAlone(cluster) ? 'alone' : cluster.health](cluster.nodes.length, unready);
+}
+
+function hint(cluster) {
+  if (isAlone(cluster)) return text.cluster.aloneHint;
+  const voters = cluster.nodes.filter(({ voter }) => voter).length;
+  const majority = Math.floor(voters / 2) + 1;
+  if (cluster.health === 'down') return text.cluster.downHint(majority, voters);
+  return `${text.cluster.hint(cluster.term, majority, voters)} ${text.cluster.tolerated(cluster.failures_tolerated)}`;
+}
+
+/** How a node stands, in a few words. */
+export function standing({ role, ready, lag }) {
+  if (role === 'unknown') return text.cluster.silent;
+  if (lag > 0) return text.cluster.behind(lag);
+  return ready ? text.cluster.current : text.cluster.unready;
+}
+
+export const Dot = ({ node }) => html`<i class=${classes('dot', node.ready ? 'well' : 'ill')} />`;
+
+const fact = (name, value, style) => value !== undefined && html`<dt>${name}</dt><dd class=${style}>${value}</dd>`;
+
+const Node = ({ node, onChoose }) => html`
+  <section class=${classes('node', node.role)}>
+    <h2>
+      <${Dot} node=${node} /><span class="name">${node.name}</span>
+      ${node.here && node.role !== 'alone' && html`<span class="quiet here">${text.cluster.here}</span>`}
+      <span class="badge">${text.cluster.roles[node.role]}</span>
+    </h2>
+    <p class="synced">
+      <b>${node.synced === undefined ? '–' : format.number(node.synced)}</b> <span class="quiet">${standing(node)}</span>
+    </p>
+    ${node.trouble && node.role !== 'unknown' && html`<p class="trouble" lang="en">${node.trouble}</p>`}
+    <dl class="facts">
+      ${node.role !== 'alone' && fact(text.cluster.address, node.address, 'mono')}
+      ${fact(text.cluster.term, node.term && format.number(node.term))}
+      ${fact(text.cluster.free, node.disk_free === undefined ? undefined : format.bytes(node.disk_free))}
+    </dl>
+    ${onChoose && node.role === 'follower' && node.ready && html`
+      <${Button} onClick=${() => onChoose(node.name)}>${text.cluster.handOver}</>`}
   </section>`;
+
+function HandOver({ heir, onClose }) {
+  const handOver = () => attempt(async () => {
+    onClose();
+    const { leader } = await post('/cluster/leader', { node: heir });
+    tell({ message: text.cluster.handedOver(leader) });
+  });
+  return html`
+    <${Dialog} title=${text.cluster.handOver} onClose=${onClose}>
+      <h2>${text.cluster.ask(heir)}</h2>
+      <p>${text.cluster.askHint}</p>
+      <${Command} line=${commandLine('cluster', 'transfer', heir)} />
+      <footer>
+        <${Button} onClick=${onClose}>${text.cancel}</>
+        <${Button} kind="main" onClick=${handOver}>${text.cluster.handOver}</>
+      </footer>
+    </>`;
+}

@@ -8,6 +8,7 @@ import { Answered, Empty, Failed, Figure, Legend, When } from '../parts/basics.j
 import { Chart } from '../parts/chart.js';
 import { Command, commandLine } from '../parts/command.js';
 import { justBefore } from '../parts/track.js';
+import { Dot, standing, verdict } from './cluster.js';
 
 const seconds = 900; // that the charts show
 
@@ -16,9 +17,11 @@ export function Overview({ address, moment }) {
   const question = { at: address.at };
   const status = useAnswer('/status', question, { every: 2000 });
   const exact = useExact('/status', question, status, ({ estimated }) => address.at && estimated);
+  const cluster = useAnswer(!address.at && '/cluster', {}, { every: 2000 });
+  if (!address.at && cluster.data?.health === 'down') return html`<${Down} cluster=${cluster} />`;
   return html`<${Answered} of=${status} isScreen>${(store) => {
-    if (store.verdict === 'empty') return html`<${FirstKey} />`;
-    return html`<${address.at ? Past : Present} store=${exact ?? store} moment=${moment} />`;
+    if (store.verdict === 'empty' && !isAiling(cluster)) return html`<${FirstKey} />`;
+    return html`<${address.at ? Past : Present} store=${exact ?? store} moment=${moment} cluster=${cluster} />`;
   }}</>`;
 }
 
@@ -28,9 +31,22 @@ const FirstKey = () => html`
     <${Command} line=${commandLine('set', 'greeting', 'hello, sea')} />
   </>`;
 
-const Present = ({ store, moment }) => html`
+const isAiling = ({ data }) => data?.health === 'degraded';
+
+/** Without a leader nothing can be read of the store. */
+const Down = ({ cluster }) => html`
+  <div class="verdict"><h1>${verdict(cluster.data)}</h1></div>
+  <div class="columns"><${Nodes} cluster=${cluster} /></div>`;
+
+/** The worst news comes first: that of this node's store, then that of the other nodes. */
+function news(store, cluster) {
+  const told = store.verdict === 'empty' ? 'well' : store.verdict;
+  return told === 'well' && isAiling(cluster) ? verdict(cluster.data) : text.overview.verdicts[told](store);
+}
+
+const Present = ({ store, moment, cluster }) => html`
   <div class="verdict">
-    <h1>${text.overview.verdicts[store.verdict](store)}</h1>
+    <h1>${news(store, cluster)}</h1>
     <p class="quiet">${text.overview.running(store.version, format.since(store.started_ms))}</p>
   </div>
   <${Pulse} />
@@ -38,7 +54,7 @@ const Present = ({ store, moment }) => html`
     <${Keys} store=${store} />
     ${store.disk && html`<${Disk} disk=${store.disk} />`}
   </div>
-  <div class="columns"><${Nodes} /><${LargeChanges} moment=${moment} /></div>`;
+  <div class="columns"><${Nodes} cluster=${cluster} /><${LargeChanges} moment=${moment} /></div>`;
 
 /** Of the past only the store is known, not the machine. */
 const Past = ({ store, moment }) => html`
@@ -114,15 +130,15 @@ function useSeen() {
   return isSeen;
 }
 
-const Nodes = () => html`
+const Nodes = ({ cluster }) => html`
   <section>
     <h2><a href=${linkTo('cluster')}>${text.screens.cluster}</a></h2>
-    <${Answered} of=${useAnswer('/cluster', {}, { every: 2000 })}>${({ nodes }) => html`
+    <${Answered} of=${cluster}>${({ nodes }) => html`
       <table><tbody>${nodes.map((node) => html`
         <tr key=${node.name}>
-          <td><i class="dot well" />${node.name}</td>
+          <td><${Dot} node=${node} />${node.name}</td>
           <td class="quiet">${text.cluster.roles[node.role]}</td>
-          <td class="number">${text.cluster.current}</td>
+          <td class="number">${standing(node)}</td>
         </tr>`)}
       </tbody></table>`}</>
   </section>`;

@@ -40,8 +40,10 @@ export default {
     404: 'Esa clave no existía en este momento',
     409: 'Alguien ha cambiado esto mientras tanto',
     429: 'El servidor está sobrecargado',
+    CLUSTER_REFUSED: 'El clúster ha rechazado el cambio',
     DISK_FULL: 'El disco está lleno',
     QUOTA_REACHED: 'Se alcanzó la cuota',
+    NO_LEADER: 'Este nodo no alcanza a ningún líder',
     REVISION_FUTURE: 'Este momento todavía no ha llegado',
     REVISION_LOST: 'Este momento se perdió al restaurar el servidor',
     REVISION_TRIMMED: 'El almacén ha olvidado este momento',
@@ -242,13 +244,34 @@ export default {
     quietHint: 'El próximo cambio aparece aquí.',
   },
   cluster: {
-    verdict: 'Este es un solo servidor.',
-    hint:
+    verdicts: {
+      alone: () => 'Este es un solo servidor.',
+      healthy: (count) => (count === 1 ? 'El único nodo está listo.' : `Los ${count} nodos están al día.`),
+      degraded: (count, unready) =>
+        (unready.length === 1 ? `${unready[0]} no está listo.` : `${unready.length} de ${count} nodos no están listos.`),
+      down: () => 'No hay líder. No se puede leer ni escribir nada.',
+    },
+    aloneHint:
       'Una escritura cuenta cuando está en el disco de este servidor. ' +
       'Si el disco se pierde, queda la copia de seguridad.',
-    roles: { alone: 'Solo' },
+    hint: (term, majority, voters) =>
+      `Mandato ${term}. Una escritura cuenta cuando está en ${majority} de ${plural(voters, 'disco', 'discos')}.`,
+    tolerated: (count) =>
+      (count === 0 ? 'No puede fallar ningún nodo más.' : `${plural(count, 'nodo más puede', 'nodos más pueden')} fallar.`),
+    downHint: (majority, voters) => `El almacén continúa en cuanto ${majority} de sus ${voters} votantes se comuniquen.`,
+    roles: { alone: 'Solo', leader: 'Líder', follower: 'Seguidor', learner: 'Aprendiz', outsider: 'No es miembro', unknown: 'Ausente' },
+    here: 'este nodo',
     current: 'al día',
+    behind: (count) => `${plural(count, 'entrada', 'entradas')} de retraso`,
+    unready: 'no está listo',
+    silent: 'no responde',
+    address: 'Dirección',
+    term: 'Mandato',
     free: 'Disco libre',
+    handOver: 'Hacer líder',
+    ask: (node) => `¿Ceder el liderazgo a ${node}?`,
+    askHint: 'Las escrituras esperan un instante, y ninguna se pierde.',
+    handedOver: (node) => `${node} es el líder ahora.`,
   },
   storage: {
     verdict: (size, merged) =>
@@ -319,6 +342,7 @@ export default {
       role: 'Cambió roles',
       token: 'Cambió tokens',
       sweep: 'Eliminó para siempre',
+      cluster: 'Cambió el clúster',
       trim: 'Olvidó el pasado',
       backup: 'Hizo una copia de seguridad',
       settings: 'Eligió ajustes',

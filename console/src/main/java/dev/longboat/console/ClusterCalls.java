@@ -1,0 +1,103 @@
+package dev.longboat.console;
+
+import dev.longboat.access.GuardedStore;
+import dev.longboat.access.Principal;
+import dev.longboat.access.Right;
+import dev.longboat.grpc.ClusterDoor;
+import dev.longboat.grpc.DoorResources;
+import dev.longboat.proto.v1.ClusterChange;
+import dev.longboat.proto.v1.ClusterStatus;
+import dev.longboat.proto.v1.NodeState;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/// Answers how the nodes are, and hands the lead over. Safe for concurrent use.
+///
+/// @param whole the store, with the right to read everything
+record ClusterCalls(DoorResources resources, GuardedStore whole) {
+    /// The nodes that hold the store. A single server is the only one.
+    ///
+    /// @param health `healthy`, `degraded` or `down`
+    /// @param mayChange true if the caller may hand the lead over
+    private record Cluster(
+            String health,
+            long term,
+            Optional<String> leader,
+            int failuresTolerated,
+            Optional<Boolean> mayChange,
+            List<Node> nodes) {}
+
+    /// A node. Its trouble, address and disk are shown only to those who may read everything.
+    ///
+    /// @param role `unknown` if it does not answer; its figures are missing then
+    /// @param here true for the node that has answered
+    /// @param trouble why it is not ready
+    /// @param synced the newest revision that it has
+    /// @param lag how many entries it has applied fewer than the leader
+    private record Node(
+            String name,
+            String role,
+            boolean voter,
+            boolean ready,
+            Optional<Boolean> here,
+            Optional<String> trouble,
+            Optional<Long> synced,
+            Optional<Long> lag,
+            Optional<Long> term,
+            Optional<String> address,
+            Optional<Long> diskFree) {}
+
+    Object cluster(Question question) {
+        question.store().requireAnyRight();
+        Principal by = question.store().principal();
+        ClusterStatus status = resources.membership().status().join();
+        return new Cluster(
+                word(status.getHealth()),
+                status.getTerm(),
+                Json.ifText(status.getLeader()),
+                status.getFailuresTolerated(),
+                Json.ifTrue(by.rights().allowOnAll(Right.ADMIN)),
+                status.getNodesList().stream()
+                        .map(node -> node(node, status, by.seesAll()))
+                        .toList());
+    }
+
+    private Node node(NodeState node, ClusterStatus status, boolean seesAll) {
+        Optional<NodeState> answer = Optional.of(node).filter(_ -> node.getRole() != NodeState.Role.UNKNOWN);
+        return new Node(
+                node.getName(),
+                word(node.getRole()),
+                node.getVoter(),
+                node.getReady(),
+                Json.ifTrue(node.getName().equals(status.getAnsweredBy())),
+                Json.ifText(node.getTrouble()).filter(_ -> seesAll),
+                answer.map(NodeState::getRevision),
+                answer.filter(_ -> !status.getLeader().isEmpty()).map(NodeState::getLag),
+                answer.map(NodeState::getTerm).filter(term -> term > 0),
+                Json.ifText(node.getClientAddress()).filter(_ -> seesAll),
+                answer.filter(_ -> seesAll).flatMap(this::free));
+    }
+
+    private Optional<Long> free(NodeState node) {
+        return node.getRole() == NodeState.Role.ALONE
+                ? StorageCalls.free(whole.statistics().space())
+                : Optional.of(node.getFreeBytes()).filter(bytes -> bytes >= 0);
+    }
+
+    private static String word(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT);
+    }
+
+    /// Who leads after a hand-over.
+    private record Leader(String leader) {}
+
+    Object handOver(Question question) {
+        String node = question.text("node").orElseThrow(() -> Json.malformed("the node is missing"));
+        ClusterChange change = ClusterChange.newBuilder().setTransfer(node).build();
+        return new Leader(new ClusterDoor(resources)
+                .change(question.store().principal(), change)
+                .join()
+                .getLeader());
+    }
+}
