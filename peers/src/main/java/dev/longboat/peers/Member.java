@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 /// A [Node] with a name and an address, which finds its cluster and stays in touch with it. Safe
 /// for concurrent use.
@@ -146,6 +147,13 @@ public final class Member implements Membership, Closeable {
     /// Tells the other nodes where clients reach this one.
     public void serves(Address clientAddress) {
         presence.serves(clientAddress);
+    }
+
+    /// Makes the node ready only while its doors admit callers.
+    ///
+    /// @param condition must not block
+    public void admitsWhile(BooleanSupplier condition) {
+        presence.admitsWhile(condition);
     }
 
     /// Whether this node is the only member. It then leads without help, and has all data.

@@ -8,6 +8,7 @@ import dev.longboat.raft.NodeStatus;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /// How this node is, and why it is not ready. Safe for concurrent use; nothing here waits.
 final class Presence {
@@ -21,6 +22,7 @@ final class Presence {
     private volatile String clientAddress = "";
     private volatile long freeBytes = -1;
     private volatile boolean isStopping;
+    private volatile BooleanSupplier isAdmitting = () -> true;
 
     Presence(AddressBook book, Neighbours neighbours, String version) {
         this.book = book;
@@ -39,6 +41,10 @@ final class Presence {
 
     void serves(Address address) {
         clientAddress = address.toString();
+    }
+
+    void admitsWhile(BooleanSupplier condition) {
+        isAdmitting = condition;
     }
 
     void stopping() {
@@ -81,7 +87,7 @@ final class Presence {
                     .build();
         }
         NodeStatus status = open.get().status();
-        Optional<String> trouble = trouble(roster, status);
+        Optional<String> trouble = trouble(roster, status).or(this::closedDoors);
         return state.setRole(role(roster, status, state.getVoter()))
                 .setReady(trouble.isEmpty())
                 .setTrouble(
@@ -134,6 +140,12 @@ final class Presence {
                         || !status.members().all().contains(self)
                 ? Optional.of("is catching up" + (lag > 1 ? ", and is " + lag + " entries behind" : ""))
                 : Optional.empty();
+    }
+
+    private Optional<String> closedDoors() {
+        return isAdmitting.getAsBoolean()
+                ? Optional.empty()
+                : Optional.of("admits nobody until a leader has confirmed that it knows all users");
     }
 
     /// Returns the end of a sentence that names the voters who do not answer.

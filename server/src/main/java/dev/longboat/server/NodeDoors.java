@@ -55,12 +55,14 @@ record NodeDoors(RunningServer server, ServerConfig config, CompletableFuture<Vo
 
     /// Opens doors before the store that the node has now.
     static NodeDoors open(ServerConfig config, String version, Member member) throws ConfigException, IOException {
+        member.admitsWhile(() -> false);
         Node node = member.node().join();
         while (true) {
             CompletableFuture<Void> exchanged = node.exchanged();
             try {
                 RunningServer server =
                         RunningServer.serve(config, version, new Backing(node.store(), Optional.of(member)));
+                member.admitsWhile(() -> server.protection().access().trouble().isEmpty());
                 member.serves(clientAddress(server.listening(), member));
                 return new NodeDoors(server, with(config, ports(server)), exchanged);
             } catch (StoreClosedException e) {

@@ -76,11 +76,11 @@ final class Protection implements AutoCloseable {
     /// @throws ConfigException when a certificate cannot be used, or when other machines could
     ///     reach a store that has no users
     static Protection open(ServerConfig config, Listening listening, Backing backing) throws ConfigException {
-        if (config.isEncrypted() && backing.member().isPresent() && backing.isAlone()) {
-            backing.store().barrier().join();
-        }
         Access access = Access.open(backing.store(), Clock.system());
         try {
+            if (config.isEncrypted() && backing.isAlone()) {
+                access.whenCurrent().join(); // Only then is it known whether there are users.
+            }
             Protection protection = open(config, listening, access, backing.isAlone());
             if (backing.member().isEmpty()) {
                 protection.noteSettings(config);
