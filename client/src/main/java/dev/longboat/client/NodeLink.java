@@ -21,7 +21,10 @@ final class NodeLink {
     /// How long a node may leave a question unanswered before new calls avoid it.
     private static final long SILENCE_MS = 1000;
 
-    /// How long a connection may be silent before it is replaced, even if no other node is ready.
+    /// How long a node may be silent before its calls are given up, while another node leads and in
+    /// any case. Their writes then have an unknown outcome, so a node that is only slow gets time.
+    private static final long SILENCE_MS_BESIDE_LEADER = 2000;
+
     private static final long SILENCE_MS_MAX = 5000;
 
     /// How long the other nodes may believe in a leader that has gone. What they forward to it
@@ -170,13 +173,12 @@ final class NodeLink {
     /// Ends the calls that wait here in vain, so that they can go on at another node. A node that
     /// is not ready still answers its calls, but its watches would hear of no more changes.
     ///
-    /// @param hasAlternative whether another node takes calls
-    void release(long nowMs, boolean hasAlternative) {
-        if (standing == Standing.NOT_READY && hasAlternative) {
+    /// @param best the best standing that any node has
+    void release(long nowMs, Standing best) {
+        long patienceMs = best == Standing.LEADS && hasCalls() ? SILENCE_MS_BESIDE_LEADER : SILENCE_MS_MAX;
+        if (standing == Standing.NOT_READY && best.takesCalls()) {
             calls.forEach(call -> call.endIfWatch(trouble()));
-        } else if (standing == Standing.SILENT
-                && question != null
-                && ((hasAlternative && hasCalls()) || nowMs - quietSinceMs >= SILENCE_MS_MAX)) {
+        } else if (standing == Standing.SILENT && question != null && nowMs - quietSinceMs >= patienceMs) {
             ManagedChannel silent = channel;
             channel = connect.get();
             question = null;

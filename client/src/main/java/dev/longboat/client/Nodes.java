@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// This channel never sends a call twice. That is decided above it, as for a single server.
 final class Nodes extends ManagedChannel {
     /// How often nodes are asked how they are: while all is well, and while calls wait for one.
-    private static final long CALM_PERIOD_MS = 500;
+    static final long CALM_PERIOD_MS = 500;
 
     private static final long URGENT_PERIOD_MS = 50;
 
@@ -95,10 +95,10 @@ final class Nodes extends ManagedChannel {
         chosen = willDo ? best : null;
         waiting.removeIf(each -> settle(each, best, willDo));
 
-        boolean urgent = !willDo && (!waiting.isEmpty() || links.stream().anyMatch(NodeLink::hasCalls));
+        boolean urgent = !waiting.isEmpty() || links.stream().anyMatch(link -> link.hasCalls() && !link.takesCalls());
         long periodMs = urgent ? URGENT_PERIOD_MS : CALM_PERIOD_MS;
         for (NodeLink link : links) {
-            link.release(nowMs, willDo);
+            link.release(nowMs, best.standing());
             if (!leads || link.standing() == Standing.LEADS || link.hasCalls()) {
                 link.ask(nowMs, periodMs);
             } else {

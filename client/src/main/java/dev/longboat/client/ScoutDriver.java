@@ -33,16 +33,15 @@ final class ScoutDriver {
         return ended.await(timeout, unit);
     }
 
-    /// The scout's clock advances by at most one period for each step. So if this process is
+    /// The scout's clock advances by at most one calm period for each step. So if this process is
     /// suspended, the nodes are not blamed for the silence.
     private void run() {
         long clockNanos = 0;
         try {
             while (!nodes.isShutdown()) {
                 long before = System.nanoTime();
-                long periodMs = nodes.step(TimeUnit.NANOSECONDS.toMillis(clockNanos));
-                awaitNews(periodMs);
-                clockNanos += Math.min(System.nanoTime() - before, TimeUnit.MILLISECONDS.toNanos(periodMs));
+                awaitNews(nodes.step(TimeUnit.NANOSECONDS.toMillis(clockNanos)));
+                clockNanos += Math.min(System.nanoTime() - before, TimeUnit.MILLISECONDS.toNanos(Nodes.CALM_PERIOD_MS));
             }
         } finally {
             nodes.shutdownNow(); // The last step may have made a new connection.
