@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /// A process that this program started and will end, at the latest when the program itself ends.
 /// Safe for concurrent use.
@@ -27,7 +28,12 @@ public final class Child implements Closeable {
     /// @param environment variables that it gets besides those of this program
     /// @param log         the file to which all of its output is appended
     public Child(List<String> command, Map<String, String> environment, Path log) throws IOException {
-        this.name = Path.of(command.getFirst()).getFileName().toString();
+        this(Path.of(command.getFirst()).getFileName().toString(), command, environment, log);
+    }
+
+    /// Starts a program that messages call by another name than its own.
+    Child(String name, List<String> command, Map<String, String> environment, Path log) throws IOException {
+        this.name = name;
         this.log = log;
         ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)
@@ -59,11 +65,22 @@ public final class Child implements Closeable {
                 : OptionalInt.empty();
     }
 
-    /// Stops the process for good with SIGSTOP. When this returns, none of its threads runs any
-    /// more, but what the kernel was doing for them still completes.
+    /// Stops the process with SIGSTOP. When this returns, none of its threads runs any more, but
+    /// what the kernel was doing for them still completes.
     public void freeze() throws IOException, InterruptedException {
-        Tool.of("sh", "-c", "kill -STOP " + pid()).run();
+        freeze(List.of(this));
+    }
+
+    /// Freezes several processes at the same moment.
+    static void freeze(List<Child> children) throws IOException, InterruptedException {
+        String pids = children.stream().map(child -> " " + child.pid()).collect(Collectors.joining());
+        Tool.of("sh", "-c", "kill -STOP" + pids).run();
         TimeUnit.MILLISECONDS.sleep(FREEZE_MILLIS);
+    }
+
+    /// Lets a frozen process go on.
+    public void thaw() throws IOException {
+        Tool.of("sh", "-c", "kill -CONT " + pid()).run();
     }
 
     /// Kills the process with SIGKILL, whatever it is doing. Returns when it is gone.

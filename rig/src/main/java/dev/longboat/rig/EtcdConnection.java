@@ -32,7 +32,8 @@ import java.util.regex.Pattern;
 /// DeleteRange  key 1                                       answer: header 1
 /// Txn          steps 2, each a Put 2 or a DeleteRange 3    answer: header 1
 /// Range        key 1, end 2, revision 4, only keys 8       answer: header 1, pairs 2
-/// header       revision 3
+/// Status       (of the service Maintenance)                answer: header 1, leader 4
+/// header       member 2, revision 3
 /// pair         key 1, revision 3, value 5
 /// ```
 final class EtcdConnection extends StubConnection {
@@ -114,6 +115,12 @@ final class EtcdConnection extends StubConnection {
         return revision(call("Range", of("any")));
     }
 
+    /// Returns whether the node at the other end leads its cluster.
+    boolean isToLeader() {
+        UnknownFieldSet status = call("Maintenance", "Status", UnknownFieldSet.newBuilder());
+        return number(status, 4) == number(header(status), 2);
+    }
+
     private List<UnknownFieldSet> pairs(UnknownFieldSet.Builder range) {
         return call("Range", range).getField(2).getLengthDelimitedList().stream()
                 .map(EtcdConnection::message)
@@ -121,11 +128,15 @@ final class EtcdConnection extends StubConnection {
     }
 
     private UnknownFieldSet call(String method, UnknownFieldSet.Builder request) {
+        return call("KV", method, request);
+    }
+
+    private UnknownFieldSet call(String service, String method, UnknownFieldSet.Builder request) {
         MethodDescriptor<UnknownFieldSet, UnknownFieldSet> descriptor = MethodDescriptor.newBuilder(
                         ProtoLiteUtils.marshaller(UnknownFieldSet.getDefaultInstance()),
                         ProtoLiteUtils.marshaller(UnknownFieldSet.getDefaultInstance()))
                 .setType(MethodDescriptor.MethodType.UNARY)
-                .setFullMethodName("etcdserverpb.KV/" + method)
+                .setFullMethodName("etcdserverpb." + service + "/" + method)
                 .build();
         return ClientCalls.blockingUnaryCall(channel(), descriptor, CallOptions.DEFAULT, request.build());
     }
@@ -161,7 +172,11 @@ final class EtcdConnection extends StubConnection {
     }
 
     private static long revision(UnknownFieldSet answer) {
-        return number(message(answer.getField(1).getLengthDelimitedList().getFirst()), 3);
+        return number(header(answer), 3);
+    }
+
+    private static UnknownFieldSet header(UnknownFieldSet answer) {
+        return message(answer.getField(1).getLengthDelimitedList().getFirst());
     }
 
     private static String key(UnknownFieldSet pair) {

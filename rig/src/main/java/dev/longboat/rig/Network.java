@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /// An isolated network whose machines are Linux network namespaces. All are connected to one
 /// switch, and none can reach anything else. It needs root. Confined to one thread.
@@ -35,9 +37,25 @@ public final class Network implements AutoCloseable {
 
     /// Adds a machine, and connects it.
     public Machine add() throws IOException {
+        return connect(name -> Tool.of("ip", "netns", "add", name));
+    }
+
+    /// Makes this process one of the machines, so that it can reach the others.
+    ///
+    /// @throws IllegalStateException unless the process runs in [Isolation]
+    public Machine join() throws IOException {
+        if (!Isolation.isInEffect()) {
+            throw new IllegalStateException("only a process in isolation may join a network");
+        }
+        String pid = Long.toString(ProcessHandle.current().pid());
+        return connect(name -> Tool.of("ip", "netns", "attach", name, pid));
+    }
+
+    /// @param maker returns the tool that makes a namespace with a given name
+    private Machine connect(Function<String, Tool> maker) throws IOException {
         int number = machines.size() + 1;
         Machine machine = new Machine(middle.name() + "-" + number, "10.0.0." + number);
-        Tool.of("ip", "netns", "add", machine.name()).run();
+        maker.apply(machine.name()).run();
         machines.add(machine);
         String port = "port" + number;
         middle.ip("link", "add", port, "type", "veth", "peer", "name", "eth0", "netns", machine.name());
@@ -73,6 +91,23 @@ public final class Network implements AutoCloseable {
             List<String> words = new ArrayList<>(List.of("ip", "netns", "exec", name));
             words.addAll(program);
             return words;
+        }
+
+        /// Drops everything that other machines send to a TCP port of this one, until [#open]. The
+        /// connections that this machine makes to them still work. It needs `nft`.
+        public void shut(int port, List<Machine> against) throws IOException {
+            String senders = against.stream().map(Machine::address).collect(Collectors.joining(","));
+            nft("table ip cut { chain in { type filter hook input priority 0; ip saddr { %s } tcp dport %d drop; }; }"
+                    .formatted(senders, port));
+        }
+
+        /// Takes back [#shut].
+        public void open() throws IOException {
+            nft("flush ruleset");
+        }
+
+        private void nft(String rules) throws IOException {
+            new Tool(command(List.of(Tool.find("nft").orElseThrow().toString(), rules))).run();
         }
 
         private void ip(String... words) throws IOException {

@@ -14,19 +14,10 @@ public enum Peer {
     ETCD("etcd", "etcd-server", 128 + 15) { // etcd ends by sending SIGTERM to itself.
         @Override
         List<String> options(int port, Path data) throws IOException {
-            String clients = "http://127.0.0.1:" + port;
-            String peers = "http://127.0.0.1:" + Ports.free();
-            return List.of(
-                    "--data-dir=" + data,
-                    "--listen-client-urls=" + clients,
-                    "--advertise-client-urls=" + clients,
-                    "--listen-peer-urls=" + peers,
-                    "--initial-advertise-peer-urls=" + peers,
-                    "--initial-cluster=default=" + peers,
-                    "--quota-backend-bytes=8589934592",
-                    "--max-request-bytes=16777216",
-                    "--auto-compaction-retention=0",
-                    "--log-level=error");
+            int peerPort = Ports.free();
+            List<String> options = etcdOptions(port, peerPort, data);
+            options.add("--initial-cluster=default=http://127.0.0.1:" + peerPort);
+            return options;
         }
 
         @Override
@@ -36,7 +27,7 @@ public enum Peer {
 
         @Override
         String words() {
-            return "one node, --quota-backend-bytes 8589934592 --max-request-bytes 16777216 --auto-compaction-retention"
+            return "--quota-backend-bytes 8589934592 --max-request-bytes 16777216 --auto-compaction-retention"
                     + " 0, otherwise defaults; an answered put is synced, reads are linearizable; etcdserverpb.KV by"
                     + " bare gRPC, one connection for each client";
         }
@@ -78,6 +69,22 @@ public enum Peer {
     /// Returns the options with which to start the server on an existing directory.
     abstract List<String> options(int port, Path data) throws IOException;
 
+    /// Returns the options of a node of etcd, to which the caller may add more.
+    static List<String> etcdOptions(int port, int peerPort, Path data) {
+        String clients = "http://127.0.0.1:" + port;
+        String peers = "http://127.0.0.1:" + peerPort;
+        return new ArrayList<>(List.of(
+                "--data-dir=" + data,
+                "--listen-client-urls=" + clients,
+                "--advertise-client-urls=" + clients,
+                "--listen-peer-urls=" + peers,
+                "--initial-advertise-peer-urls=" + peers,
+                "--quota-backend-bytes=8589934592",
+                "--max-request-bytes=16777216",
+                "--auto-compaction-retention=0",
+                "--log-level=error"));
+    }
+
     abstract Connection connect(int port);
 
     /// Describes for a reader how the server is run.
@@ -98,8 +105,12 @@ public enum Peer {
     /// @param log the file to which its output is appended
     public ServerProcess launch(Path data, Path log) throws IOException {
         int port = Ports.free();
+        return launch(options(port, data), port, data, log);
+    }
+
+    ServerProcess launch(List<String> options, int port, Path data, Path log) throws IOException {
         List<String> command = new ArrayList<>(List.of(program));
-        command.addAll(options(port, data));
+        command.addAll(options);
         return new ServerProcess(new Child(command, Map.of(), log), data, port, stopped, "", (_, _) -> connect(port));
     }
 

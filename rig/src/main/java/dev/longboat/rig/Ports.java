@@ -4,6 +4,9 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 
 /// Ports of the loopback interface. Immutable.
 public final class Ports {
@@ -14,6 +17,15 @@ public final class Ports {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             return socket.getLocalPort();
         }
+    }
+
+    /// Returns different ports on which no process listens now.
+    static List<Integer> free(int count) throws IOException {
+        Set<Integer> ports = new HashSet<>();
+        while (ports.size() < count) {
+            ports.add(free());
+        }
+        return List.copyOf(ports);
     }
 
     /// Returns whether a process listens on a port. Opens a connection to find out.

@@ -4,12 +4,18 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 
-/// A running store that can be put under load: a server in a process of its own, or a library in
-/// this process. Safe for concurrent use.
+/// A running store that can be put under load: a server in a process of its own, a cluster of such
+/// servers, or a library in this process. Safe for concurrent use.
 public interface Target extends Closeable {
-    /// Returns the id of the process that does the store's work.
+    /// Returns the id of the process that does the store's work, or of the first of them.
     long pid();
+
+    /// Returns the ids of all processes that do the store's work.
+    default List<Long> pids() {
+        return List.of(pid());
+    }
 
     /// Returns the directory of the store's data.
     Path directory();

@@ -6,7 +6,8 @@
 /// and reads what is [Held]. There is one class for each protocol: [LongboatConnection],
 /// [EtcdConnection], [RedisConnection], those of the classic systems behind each [Door], and
 /// [StoreConnection] for a store without a server. A [Child] is any process that we start, and a
-/// [Tool] is a program that we wait for. A [Network] has machines of its own.
+/// [Tool] is a program that we wait for. A [Network] has machines of its own, which a program in
+/// [Isolation] can join. A [Cluster] of three [Node]s is a target too, and so is an [EtcdCluster].
 ///
 /// **Files.** Everything that is measured or tried lies in a [Scratch] directory. It is created
 /// below the directory that `-Dlongboat.bench.directory` names, or else below the system's
