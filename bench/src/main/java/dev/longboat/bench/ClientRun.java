@@ -26,7 +26,7 @@ final class ClientRun {
     private final AtomicLong claimed = new AtomicLong();
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
     private final long startNanos;
-    private final long endNanos;
+    private volatile long endNanos;
 
     private final Histogram allReads = new Histogram(LATENCY_NANOS_MAX, DIGITS);
     private final Histogram allWrites = new Histogram(LATENCY_NANOS_MAX, DIGITS);
@@ -58,6 +58,11 @@ final class ClientRun {
         return failure.get() == null
                 && nanos - endNanos < 0
                 && (workload.operations() == 0 || claimed.getAndIncrement() < workload.operations());
+    }
+
+    /// Lets no operation begin that is due from now on.
+    void cutShort() {
+        endNanos = Math.min(endNanos, System.nanoTime());
     }
 
     Pair pairToRead(SplittableRandom random) {

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
 
 /// The connected clients of one workload on one target. Confined to the thread that made it.
 final class Clients implements Closeable {
@@ -43,7 +44,12 @@ final class Clients implements Closeable {
     ///
     /// @throws IllegalStateException when an operation failed
     Measured run(Duration most, LiveLine line) throws InterruptedException {
-        Usage serverBefore = Usage.of(target.pid());
+        return run(most, line, () -> false);
+    }
+
+    /// Runs the workload, and also ends after a tick at which `over` returns true.
+    Measured run(Duration most, LiveLine line, BooleanSupplier over) throws InterruptedException {
+        Usage serverBefore = Usage.of(target);
         Usage ourselvesBefore = Usage.of(ProcessHandle.current().pid());
         ClientRun run = new ClientRun(workload, chooser, most);
         List<Thread> loops = new ArrayList<>();
@@ -54,10 +60,13 @@ final class Clients implements Closeable {
         for (Thread loop : loops) {
             while (!loop.join(run.untilTick())) {
                 run.tick(line);
+                if (over.getAsBoolean()) {
+                    run.cutShort();
+                }
             }
         }
         return run.end(
-                Usage.of(target.pid()).since(serverBefore),
+                Usage.of(target).since(serverBefore),
                 Usage.of(ProcessHandle.current().pid()).since(ourselvesBefore));
     }
 

@@ -14,14 +14,19 @@ record Contestant(Product product, String door) {
     }
 
     /// Reads a text such as `longboat` or `longboat/session`. A text such as
-    /// `old=../old/bin/lbserver` gives a name to the server of another build.
+    /// `old=../old/bin/lbserver` gives a name to the server of another build, or to three of its
+    /// nodes if the name ends with `-cluster`.
     ///
     /// @throws IllegalArgumentException when there is no such product, or it has no such door
     static Contestant parse(String text) {
         String[] sides = text.split("=", 2);
         String[] parts = sides[0].split("/", 2);
-        Product product = sides.length < 2 ? Product.named(parts[0]) : Product.server(parts[0], Path.of(sides[1]));
+        Product product = sides.length < 2 ? Product.named(parts[0]) : build(parts[0], Path.of(sides[1]));
         return new Contestant(product, parts.length < 2 ? "" : parts[1]);
+    }
+
+    private static Product build(String name, Path launcher) {
+        return name.endsWith(Product.CLUSTER_SUFFIX) ? Product.cluster(name, launcher) : Product.server(name, launcher);
     }
 
     /// Returns a text such as `longboat/session`.

@@ -22,6 +22,7 @@ import picocli.CommandLine.Spec;
             EngineExperiment.class,
             SyncExperiment.class,
             MemoryExperiment.class,
+            RejoinExperiment.class,
             AllExperiments.class,
             ReportCommand.class,
             Fill.class,

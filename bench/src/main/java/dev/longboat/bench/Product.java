@@ -4,6 +4,8 @@ import dev.longboat.api.Retention;
 import dev.longboat.client.Key;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.rig.Cluster;
+import dev.longboat.rig.EtcdCluster;
 import dev.longboat.rig.Peer;
 import dev.longboat.rig.ServerProcess;
 import dev.longboat.rig.ServerSettings;
@@ -53,6 +55,11 @@ record Product(
     /// How long a start may take. This is longer than a server needs to read its whole log.
     private static final Duration START_MAX = Duration.ofMinutes(10);
 
+    /// The end of the name of every product that has three nodes.
+    static final String CLUSTER_SUFFIX = "-cluster";
+
+    static final Product CLUSTER = cluster("longboat" + CLUSTER_SUFFIX, ServerSettings.ours());
+
     static final List<Product> ALL = List.of(
             server("longboat", ServerSettings.ours()),
             new Product(
@@ -64,6 +71,14 @@ record Product(
                     SecureServer::start),
             peer(Peer.ETCD),
             peer(Peer.REDIS),
+            CLUSTER,
+            new Product(
+                    Peer.ETCD + CLUSTER_SUFFIX,
+                    List.of(""),
+                    Loading.BY_MANY,
+                    () -> "three nodes, clients at the leader, " + EtcdCluster.PATIENCE + "; " + Peer.ETCD.settings(),
+                    Peer.ETCD::missing,
+                    (directory, _) -> EtcdCluster.found(unused(directory))),
             new Product(
                     "echo",
                     List.of(""),
@@ -106,6 +121,27 @@ record Product(
                 (directory, workload) -> ServerProcess.start(
                         ServerSettings.below(Files.createDirectories(directory)).launcher(launcher),
                         firstKey(workload)));
+    }
+
+    /// Returns three nodes of our server, from this build or from another one.
+    static Product cluster(String name, Path launcher) {
+        return new Product(
+                name,
+                List.of("", "session"),
+                new Loading("session", 4, 1024),
+                () -> "three nodes of lbserver with defaults; an answered write is synced by a majority, reads are"
+                        + " linearizable; our client, one connection to the leader for each client. session: a"
+                        + " pipelined stream",
+                Optional::empty,
+                (directory, _) -> Cluster.found(unused(directory), launcher));
+    }
+
+    /// Returns the directory for a cluster, which cannot start again because its ports are drawn.
+    private static Path unused(Path directory) {
+        if (Files.exists(directory)) {
+            throw new IllegalArgumentException("a cluster cannot take part in an experiment that starts it again");
+        }
+        return directory;
     }
 
     private static Product peer(Peer peer) {

@@ -194,7 +194,7 @@ record Results(Path directory) {
     ///
     /// @param before what the target's process had used before the load
     static Row load(String system, Workload workload, Measured loaded, Target target, Usage before) throws IOException {
-        Usage usage = Usage.of(target.pid()).since(before);
+        Usage usage = Usage.of(target).since(before);
         return Row.EMPTY
                 .with("system", system)
                 .with("pairs", workload.pairs())

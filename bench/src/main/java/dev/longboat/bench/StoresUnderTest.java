@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /// The stores that take part in an experiment. They are started and loaded with the same pairs.
 /// Their slices are measured in turn, so that all of them meet the same noise. Confined to one
@@ -53,7 +53,7 @@ final class StoresUnderTest implements Closeable {
         if (!targets.containsKey(product.name())) {
             Target target = product.starter().start(scratch.directory().resolve(product.name()), workload);
             targets.put(product.name(), target);
-            Usage before = Usage.of(target.pid());
+            Usage before = Usage.of(target);
             Measured loaded = load(product, target, workload, workload.pairs(), line);
             loads.add(Results.load(product.name(), workload, loaded, target, before));
         }
@@ -116,7 +116,7 @@ final class StoresUnderTest implements Closeable {
 
     /// Returns how long the Java virtual machines of a target and of its clients have compiled.
     private static double compilationSeconds(Target target) {
-        return LongStream.of(ProcessHandle.current().pid(), target.pid())
+        return Stream.concat(Stream.of(ProcessHandle.current().pid()), target.pids().stream())
                 .distinct()
                 .mapToDouble(pid -> JvmCounters.of(pid).compilationSeconds())
                 .sum();

@@ -1,5 +1,6 @@
 package dev.longboat.bench;
 
+import dev.longboat.rig.Target;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,6 +51,13 @@ record Usage(
         }
     }
 
+    /// Returns what all processes of a store have used together since they began.
+    static Usage of(Target target) {
+        return target.pids().stream()
+                .map(Usage::of)
+                .reduce(NONE, (some, other) -> some.plus(other, some.residentBytes + other.residentBytes));
+    }
+
     /// Returns what the process has used since `before`.
     Usage since(Usage before) {
         return new Usage(
@@ -63,13 +71,17 @@ record Usage(
 
     /// Returns the sum of both. The memory is that of the later one.
     Usage and(Usage later) {
+        return plus(later, later.residentBytes);
+    }
+
+    private Usage plus(Usage other, long resident) {
         return new Usage(
-                cpuSeconds + later.cpuSeconds,
-                later.residentBytes,
-                readBytes + later.readBytes,
-                writtenBytes + later.writtenBytes,
-                collections + later.collections,
-                collectionSeconds + later.collectionSeconds);
+                cpuSeconds + other.cpuSeconds,
+                resident,
+                readBytes + other.readBytes,
+                writtenBytes + other.writtenBytes,
+                collections + other.collections,
+                collectionSeconds + other.collectionSeconds);
     }
 
     private static long field(List<String> lines, String name) {

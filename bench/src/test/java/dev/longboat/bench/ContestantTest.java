@@ -20,6 +20,17 @@ final class ContestantTest {
     }
 
     @Test
+    void nameOfAnotherBuild_saysWhetherItIsACluster() {
+        assertThat(Contestant.parse("again-cluster/session=bin/lbserver")
+                        .product()
+                        .settings()
+                        .get())
+                .startsWith("three nodes");
+        assertThat(Contestant.parse("again=bin/lbserver").product().settings().get())
+                .startsWith("lbserver");
+    }
+
+    @Test
     void unknownSystemOrDoor_isRefusedWithThoseThatThereAre() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Contestant.parse("mongo"))

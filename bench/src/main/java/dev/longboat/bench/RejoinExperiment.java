@@ -1,0 +1,138 @@
+package dev.longboat.bench;
+
+import dev.longboat.rig.Cluster;
+import dev.longboat.rig.Connection;
+import dev.longboat.rig.Door;
+import dev.longboat.rig.Node;
+import dev.longboat.rig.Scratch;
+import dev.longboat.rig.ServerSettings;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.concurrent.FutureTask;
+import org.HdrHistogram.Histogram;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/// Fills a cluster, wipes the disk of a follower, and starts it with the same command while clients
+/// work at a fixed rate. It measures how long the node takes to vote again, and what that costs the
+/// clients. Confined to the main thread.
+@Command(
+        name = "rejoin",
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        description = "Wipes a node of a loaded cluster: how long it takes to come back, and what clients notice.")
+final class RejoinExperiment implements Callable<Integer> {
+    private static final Duration REJOIN_MAX = Duration.ofHours(1);
+    private static final int CLIENTS = 8;
+    private static final int SAMPLES = 2_000;
+
+    @Option(
+            names = "--gigabytes",
+            paramLabel = "N",
+            description = "Values in the store; the disk needs three times as much (default ${DEFAULT-VALUE}).")
+    private double gigabytes = 1;
+
+    @Option(names = "--value-bytes", paramLabel = "SIZE", description = "Length of a value (default ${DEFAULT-VALUE}).")
+    private String valueBytes = "16k";
+
+    @Option(
+            names = "--rate",
+            paramLabel = "N",
+            description = "Operations due in a second, half of them writes (default ${DEFAULT-VALUE}).")
+    private double perSecond = 500;
+
+    @Option(
+            names = "--seconds",
+            paramLabel = "S",
+            description = "How long clients warm up, and are measured before and after (default ${DEFAULT-VALUE}).")
+    private int seconds = 15;
+
+    private final LiveLine line = LiveLine.here();
+
+    @Override
+    public Integer call() throws Exception {
+        int bytes = Math.toIntExact(Bytes.parse(valueBytes));
+        Workload workload = Workload.of(Math.round(gigabytes * 1e9 / Math.max(1, bytes)), bytes)
+                .withReadPercent(50)
+                .withClients(CLIENTS)
+                .withPerSecond(perSecond);
+        try (Scratch scratch = new Scratch();
+                Cluster cluster = Cluster.found(scratch.directory(), ServerSettings.ours())) {
+            Measured loaded = StoresUnderTest.load(Product.CLUSTER, cluster, workload, workload.pairs(), line);
+            line.end();
+            System.out.printf(
+                    Locale.ROOT,
+                    "Three nodes took %,d values of %s in %.1f s.%n",
+                    workload.pairs(),
+                    Bytes.text(bytes),
+                    loaded.seconds());
+            try (Clients clients = new Clients(cluster, "", workload)) {
+                measure(cluster, clients, workload);
+            }
+        }
+        return 0;
+    }
+
+    private void measure(Cluster cluster, Clients clients, Workload workload) throws Exception {
+        run(clients, "warming up");
+        Measured before = run(clients, "before");
+        Node node = cluster.others(cluster.awaitWhole()).getFirst();
+        node.process().kill();
+        Scratch.remove(node.directory());
+        node.start();
+        FutureTask<Duration> back = new FutureTask<>(() -> {
+            cluster.awaitWhole(REJOIN_MAX);
+            return node.process().sinceStart();
+        });
+        Thread.ofPlatform().daemon().start(back);
+        line.begin(node + " comes back");
+        Measured during = clients.run(REJOIN_MAX, line, back::isDone);
+        double took = back.get().toMillis() / 1e3;
+        Measured after = run(clients, "after");
+        double copied = Results.bytesIn(node.directory()) / 1e9;
+        line.end();
+        System.out.printf(
+                Locale.ROOT,
+                "%s was wiped, and voted again %.1f s after its start. It holds %.2f GB.%n",
+                node,
+                took,
+                copied);
+        sample(node, workload.dataset());
+        System.out.printf(
+                Locale.ROOT,
+                "%,d values that were read there are right, and no operation of a client failed.%n",
+                SAMPLES);
+        new Grid(
+                        List.of(workload.summary(), "operations", "p50 us", "p99 us", "p99.9 us", "max us"),
+                        List.of(row("before", before), row("while it came back", during), row("after", after)))
+                .print();
+    }
+
+    private Measured run(Clients clients, String title) throws InterruptedException {
+        line.begin(title);
+        return clients.run(Duration.ofSeconds(seconds), line);
+    }
+
+    private static void sample(Node node, Dataset dataset) throws IOException {
+        try (Connection connection = Door.NATIVE.open(node.endpoint(), 1)) {
+            for (int turn = 0; turn < SAMPLES; turn++) {
+                Pair pair = dataset.pick(0, turn);
+                pair.check(connection.read(pair.key()).join());
+            }
+        }
+    }
+
+    private static List<String> row(String when, Measured measured) {
+        Histogram nanos = measured.all();
+        return List.of(
+                when,
+                Long.toString(measured.operations()),
+                Tables.number(nanos.getValueAtPercentile(50) / 1e3),
+                Tables.number(nanos.getValueAtPercentile(99) / 1e3),
+                Tables.number(nanos.getValueAtPercentile(99.9) / 1e3),
+                Tables.number(nanos.getMaxValue() / 1e3));
+    }
+}
