@@ -6,13 +6,13 @@ ROUNDS ?= 100
 SEED ?=
 OUT ?= target/bench
 rounds = --rounds $(ROUNDS) $(if $(SEED),--seed $(SEED)) $(if $(AGAINST),--against $(AGAINST)) $(if $(FS),--fs $(FS)) \
-	$(if $(MINUTES),--minutes $(MINUTES))
+	$(if $(MINUTES),--minutes $(MINUTES)) $(if $(FAULTS),--faults $(FAULTS))
 history = ROOM=server TEST=ServerHistoryTest COUNT='$(ROUNDS)' SEED='$(SEED)' BASE='$(BASE)' scripts/sim
 
 # What the runnable files are made from. Directories are among them, so that a deletion counts too.
 sources := $(shell find pom.xml .mvn */pom.xml */src/main scripts/build -not -name '.*.sw?' 2>/dev/null)
 
-.PHONY: build run test console-test bench report jmh sim mutants fuzz demo check lab races stress golden fmt dist clean help
+.PHONY: build run test console-test bench report jmh sim mutants fuzz demo demo-cluster check lab races stress golden fmt dist clean help
 .DEFAULT_GOAL := build
 
 build: target/built ## compile everything and make bin/ runnable (the default)
@@ -35,10 +35,13 @@ golden: ## rewrite what the golden scripts expect, for you to read as a diff
 demo: build ## start a server and ten clients, check every answer, print the totals
 	@bin/lbbench demo $(ARGS)
 
+demo-cluster: build ## start three nodes, write, kill the leader, go on, compare all three
+	@bin/lbbench demo-cluster $(ARGS)
+
 check: build ## clients at once on every door, every answer held against what they expect; make check ARGS='--door text --operations 5000'
 	@bin/lbbench check $(ARGS)
 
-lab: build ## a laboratory: make lab KIND=crash ROUNDS=100 SEED=...; power-cut, tiny-disk, bad-disk, interrupt, low-memory, hostile, secure-line, history
+lab: build ## a laboratory: make lab KIND=crash ROUNDS=100 SEED=...; power-cut, tiny-disk, bad-disk, interrupt, low-memory, hostile, secure-line, history, cluster
 	@$(if $(filter history,$(KIND)),$(history),bin/lbbench $(or $(KIND),hostile) $(rounds)) $(ARGS)
 
 stress: ## let threads race for what they share, under jcstress; MODE=quick or tough, STRUCTURE=PinCount for one
@@ -75,4 +78,4 @@ clean: ## remove everything that was built, and no data
 	@rm -rf target */target
 
 help: ## list these targets
-	@sed -n 's/^\([a-z-]*\):[^#]*## \(.*\)/make \1|\2/p' Makefile | awk -F'|' '{ printf "%-16s %s\n", $$1, $$2 }'
+	@sed -n 's/^\([a-z-]*\):[^#]*## \(.*\)/make \1|\2/p' Makefile | awk -F'|' '{ printf "%-18s %s\n", $$1, $$2 }'

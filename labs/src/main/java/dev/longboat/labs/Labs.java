@@ -11,11 +11,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// The laboratories, the demonstration and the check, each as a command. Confined to the main
+/// The laboratories, the demonstrations and the check, each as a command. Confined to the main
 /// thread.
 @Command(
         name = "labs",
-        subcommands = {Demo.class, Check.class, HostileLab.class})
+        subcommands = {Demo.class, ClusterDemo.class, Check.class, HostileLab.class, ClusterLab.class})
 public final class Labs {
     private static final int MIB = 1 << 20;
 

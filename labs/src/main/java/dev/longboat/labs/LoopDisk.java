@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -78,6 +79,13 @@ final class LoopDisk implements Ground {
             ioctl($root, 0x8004587d, $log = pack('L', $log)) or die "the kernel does not cut off $disk: $!";
             """;
 
+    /// A script that freezes a file system for some seconds. It outlives an interrupted laboratory,
+    /// because a process that waits for a frozen file system cannot even be killed.
+    private static final String STALL = """
+            trap '' HUP INT TERM; PATH=$PATH:/usr/sbin:/sbin
+            fsfreeze --freeze "$0" && sleep "$1"; fsfreeze --unfreeze "$0"
+            """;
+
     private static final int UNMOUNTS_MAX = 250;
     private static final long UNMOUNT_PAUSE_NANOS = 20_000_000;
 
@@ -144,6 +152,12 @@ final class LoopDisk implements Ground {
     /// Simulates a power cut.
     void cut(Log log) throws IOException {
         Tool.of("perl", "-e", CUT, mount().toString(), log.flag).run();
+    }
+
+    /// Lets every write to the file system wait for some time, and returns when that is over.
+    void stall(Duration time) throws IOException {
+        Tool.of("sh", "-c", STALL, mount().toString(), Double.toString(time.toMillis() / 1e3))
+                .run();
     }
 
     /// Mounts the file system again with the contents of its device. No process may have a file

@@ -2,6 +2,7 @@ package dev.longboat.labs;
 
 import dev.longboat.client.Value;
 import java.nio.charset.StandardCharsets;
+import java.util.OptionalLong;
 import java.util.SplittableRandom;
 
 /// Makes values that name their key and their write, followed by bytes that only that write has
@@ -38,13 +39,18 @@ final class StampedValue {
     ///
     /// @param bytesMax the limit with which the value was made
     static boolean isWhole(String key, Value value, int bytesMax) {
+        OptionalLong number = number(key, value);
+        return number.isPresent() && value.equals(of(key, number.getAsLong(), bytesMax));
+    }
+
+    /// Returns the write that a value names; empty if it has no stamp of `key`.
+    static OptionalLong number(String key, Value value) {
         byte[] bytes = value.bytes();
         String start = new String(bytes, 0, Math.min(bytes.length, STAMP_BYTES_MAX), StandardCharsets.UTF_8);
         String[] stamp = start.split("\n", 3);
-        return stamp.length == 3
-                && stamp[0].equals(key)
-                && stamp[1].matches("\\d{1,18}")
-                && value.equals(of(key, Long.parseLong(stamp[1]), bytesMax));
+        return stamp.length == 3 && stamp[0].equals(key) && stamp[1].matches("\\d{1,18}")
+                ? OptionalLong.of(Long.parseLong(stamp[1]))
+                : OptionalLong.empty();
     }
 
     private static byte[] stamp(String key, long number) {

@@ -54,7 +54,7 @@ record Trial(String title, Plan plan) {
         System.out.println();
         Findings.print(columns);
         notRun.forEach(System.out::println);
-        if (ours.rounds() == 0) {
+        if (ours.rounds() == 0 && ours.isClean()) {
             System.out.println(title + ": not run: no fault was to strike");
             return NOT_RUN;
         }

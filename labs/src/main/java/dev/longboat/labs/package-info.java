@@ -19,9 +19,12 @@
 /// which counts only if other programs leave the [Processors] free. A [Footprint] says what the
 /// server must give back.
 ///
+/// In a [ClusterLab], three nodes on a [Rack] go through an [Ordeal] under [Traffic]. An [Audit]
+/// compares the [Minutes] of all calls with the [Chronicle] of the versions that the nodes hold.
+///
 /// **Files.** Scratch data, removed at the end. A store in which something is wrong is kept.
 ///
-/// **Threads.** One for each client of a load. Each owns the keys below its own prefix.
+/// **Threads.** One for each client of a load, or for each call to a cluster.
 ///
 /// **Invariants.**
 /// - F1. A write is in the ledger before it is sent, and is marked as acknowledged only after the
@@ -31,6 +34,7 @@
 ///   for that is still determined by its key and its write.
 /// - F3. A laboratory that could not do harm is reported as not run, never as passed.
 /// - F4. The latencies include calls that were never answered.
+/// - F5. A cluster passes only if the history of every key has been decided, and is linearizable.
 ///
 /// **Map.** Each type once, by what it is there for.
 /// - One run: Labs, Plan, Trial, Subject, Ours, Findings, Durations, Reason.
@@ -39,6 +43,8 @@
 /// - Harm: Fault, PowerCut, FailingDisk, Strain, FullDisk, Removal, Interrupts.
 /// - Checking answers: ExpectedPairs, Ledger, StampedValue, Tally.
 /// - The check and the demonstration: Check, CheckedClient, Demo, DemoClient, Latencies.
+/// - A cluster: ClusterLab, ClusterDemo, Rack, Ordeal, Mishap, Traffic, Caller, Call, Minutes,
+///   Version, Chronicle, Audit.
 /// - A secure server on a network: SecureLine.
 /// - Rounds with hostile clients: HostileLab, Raid, Siege, Site, Scene, Stock, Party, Guest,
 ///   InTurn, OpenChannel.
