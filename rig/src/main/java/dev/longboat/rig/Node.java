@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// An `lbserver` of a [Cluster]. It can be ended, and started again with the same command. Safe for
 /// concurrent use, if only one thread starts and ends it.
 public final class Node implements Closeable {
-    private static final Duration DESCRIBE_MAX = Duration.ofSeconds(1);
+    private static final Duration DESCRIBE_MAX = Duration.ofSeconds(5);
     private static final Duration CHANGE_MAX = Duration.ofSeconds(20);
 
     /// Where a node runs. Immutable.
