@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /// Decides whether all calls of all clients agree with the versions that a store holds in the end
@@ -38,7 +39,7 @@ final class Audit {
     /// The versions that no call has explained yet, by the numbers of their writes.
     private final Map<Long, Version> unexplained = new HashMap<>();
 
-    private final Map<String, TreeMap<Long, Version>> versions = new HashMap<>();
+    private final Map<String, SortedMap<Long, Version>> versions = new HashMap<>();
     private final Map<String, List<Step>> histories = new HashMap<>();
 
     private Audit(Tally tally) {
@@ -69,7 +70,7 @@ final class Audit {
         versionsOf(version.key()).put(version.revision(), version);
     }
 
-    private TreeMap<Long, Version> versionsOf(String key) {
+    private SortedMap<Long, Version> versionsOf(String key) {
         return versions.computeIfAbsent(key, _ -> new TreeMap<>(Map.of(0L, Version.none(key))));
     }
 

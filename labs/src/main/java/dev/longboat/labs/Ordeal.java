@@ -18,7 +18,6 @@ final class Ordeal {
     private static final int CALM_MILLIS_MAX = 200;
     private static final int FAULT_MILLIS_MAX = 2_500;
     private static final int LINGER_MILLIS = 250;
-    private static final Predicate<String> ANYBODY = _ -> true;
 
     private final Rack rack;
     private final Cluster cluster;
@@ -40,7 +39,7 @@ final class Ordeal {
     /// Does a fault, and waits until the cluster has recovered.
     ///
     /// @return what has happened, for a reader
-    /// @throws IOException when the cluster does not serve while it should, or a node ends by itself
+    /// @throws IOException when the cluster does not serve in time, or a node ends by itself
     String endure(Mishap mishap) throws IOException, InterruptedException {
         Thread.sleep(random.nextInt(CALM_MILLIS_MAX));
         leader = cluster.awaitWhole();
@@ -137,7 +136,7 @@ final class Ordeal {
     private Duration hold() throws IOException, InterruptedException {
         long struck = System.nanoTime();
         long millis = random.nextInt(FAULT_MILLIS_MAX);
-        Duration took = Duration.ofNanos(traffic.awaitWrite(ANYBODY) - struck);
+        Duration took = Duration.ofNanos(traffic.awaitWrite(_ -> true) - struck);
         Thread.sleep(Math.max(LINGER_MILLIS, millis - took.toMillis()));
         return took;
     }
@@ -171,7 +170,7 @@ final class Ordeal {
             slot(node).disk().remount();
             node.start();
         }
-        Duration took = Duration.ofNanos(traffic.awaitWrite(ANYBODY) - back);
+        Duration took = Duration.ofNanos(traffic.awaitWrite(_ -> true) - back);
         findings.time("return of the power to the next acknowledged write", took);
         return "all lost their power" + nextWrite(took);
     }
@@ -188,7 +187,7 @@ final class Ordeal {
         findings.time("planned hand-over to the next acknowledged write", took);
         String story = title(leader) + " handed over to " + next;
         traffic.awaitAllServed();
-        expectNoErrors(story, ANYBODY);
+        expectNoErrors(story, _ -> true);
         return story + nextWrite(took);
     }
 

@@ -63,7 +63,8 @@ public final class Node implements Closeable {
 
     /// Starts the node, and does not wait for it.
     public void start() throws IOException {
-        child = new Child(name, command, seat.settings().environment(), seat.settings().log());
+        child = new Child(
+                name, command, seat.settings().environment(), seat.settings().log());
     }
 
     /// Returns the process of the last start.
