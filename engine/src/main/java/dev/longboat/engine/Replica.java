@@ -1,7 +1,7 @@
 package dev.longboat.engine;
 
 import dev.longboat.backup.Image;
-import dev.longboat.rows.Draft;
+import dev.longboat.journal.JournalStatistics;
 import dev.longboat.rows.EntryCodec;
 import dev.longboat.rows.Stored;
 import java.io.IOException;
@@ -144,22 +144,31 @@ public final class Replica implements AutoCloseable {
         return append(term, payload, List.of());
     }
 
-    /// Appends an entry of another replica, all of whose parts have come.
-    public ReplicaEntry append(long term, ByteBuffer payload, ReplicaEntry.Parts ahead) throws IOException {
-        if (ahead.draft().sheets().isEmpty()) {
-            return append(term, payload, ahead.uploads());
+    /// Prepares for an entry of another replica, all of whose parts have come. If it adopts a
+    /// draft, the values that it brings back are looked up here.
+    ///
+    /// @param previous the index of the entry before it, which this log must have
+    /// @return false when they cannot be read, so that the entry cannot be appended
+    public boolean prepare(long previous, ReplicaEntry.Parts ahead) throws IOException {
+        if (!ahead.hasSheets()) {
+            return true;
         }
-        commit(log.lastIndex()); // The draft names versions that these entries may have put.
-        TableSet set = parts.state().hold();
+        commit(previous); // The draft names versions that these entries may have put.
         try {
-            Draft theirs = ahead.draft();
-            Draft ours = new DraftWriter(parts.values(), parts.extentBytes(), Long.MAX_VALUE).translated(theirs, set);
-            log.append(ours.adopted(theirs.id(), theirs.sheets().size()));
-            log.sync();
-            return append(term, payload);
-        } finally {
-            set.release();
+            ahead.translate(parts);
+            return true;
+        } catch (UnreadableException _) {
+            return false;
         }
+    }
+
+    /// Appends an entry of another replica for which this one is prepared.
+    public ReplicaEntry append(long term, ByteBuffer payload, ReplicaEntry.Parts ahead) throws IOException {
+        if (ahead.hasSheets()) {
+            log.append(ahead.translated());
+            log.sync();
+        }
+        return append(term, payload, ahead.uploads());
     }
 
     private ReplicaEntry append(long term, ByteBuffer payload, List<Stored.Uploaded> uploads) throws IOException {
@@ -190,6 +199,8 @@ public final class Replica implements AutoCloseable {
     /// @throws StoreFailedException when the store has failed
     public boolean tend() throws IOException {
         log.sync();
+        JournalStatistics written = log.journal().statistics();
+        parts.space().foresee(written.payloadBytes() + written.paddingBytes());
         boolean more = writer.tend(log.journal().durable());
         parts.health().check();
         return more;
@@ -224,9 +235,17 @@ public final class Replica implements AutoCloseable {
 
     /// Returns the files of the store with its whole log. Another replica can be opened from a
     /// copy.
+    ///
+    /// @throws StoreException when the journal cannot be read. The memtable is flushed, so that
+    ///     a later image does without that part
     public Image openImage() throws IOException {
         log.sync();
-        return StoreImage.take(parts, segmentBytes);
+        try {
+            return StoreImage.take(parts, segmentBytes);
+        } catch (IOException e) {
+            writer.proposeOwn(Proposal.Seal.endingDraft(new CompletableFuture<>()));
+            throw Failures.ofRead(e);
+        }
     }
 
     /// Refuses everything that waits, and closes the store.

@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -133,13 +134,16 @@ public final class ReplicaEntry implements AutoCloseable {
     /// The parts of another replica's entry or request that have come so far. Confined to the
     /// store-journal thread.
     ///
-    /// Lifetime: keeps the segments with the pieces until it is closed.
+    /// Lifetime: keeps the segments with the pieces, and with the values that a draft brings back,
+    /// until it is closed.
     public static final class Parts implements AutoCloseable {
         private final EntryLog log;
         private final SegmentPins.Range pinned;
         private final Map<Long, List<Piece>> uploads = new LinkedHashMap<>();
         private final List<Sheet> sheets = new ArrayList<>();
         private long draft;
+        private @Nullable Draft translated;
+        private Runnable releaseTables = () -> {};
 
         Parts(EntryLog log) {
             this.log = log;
@@ -179,13 +183,29 @@ public final class ReplicaEntry implements AutoCloseable {
             return values;
         }
 
-        Draft draft() {
-            return new Draft(draft, sheets);
+        boolean hasSheets() {
+            return !sheets.isEmpty();
+        }
+
+        /// Looks up where the values of the draft are on this node. To be called once.
+        ///
+        /// @throws UnreadableException when they cannot be read
+        void translate(OpenStore store) throws IOException {
+            TableSet set = store.state().hold();
+            releaseTables = () -> store.state().release(set);
+            DraftWriter writer = new DraftWriter(store.values(), store.extentBytes(), Long.MAX_VALUE);
+            translated = UnreadableException.unlessDamaged(() -> writer.translated(new Draft(draft, sheets), set))
+                    .adopted(draft, sheets.size());
+        }
+
+        Draft translated() {
+            return Objects.requireNonNull(translated, "the draft has not been translated");
         }
 
         @Override
         public void close() {
             pinned.close();
+            releaseTables.run();
         }
     }
 }

@@ -67,6 +67,9 @@ final class SpaceGuard {
     private volatile Reserve reserve;
     private volatile Runnable wake = () -> {};
 
+    /// How much the journal had written when [#foresee] last looked. Only store-journal uses it.
+    private long foreseenAtBytes;
+
     /// The state of the ballast.
     private sealed interface Reserve {
         /// The ballast is there, or the store is configured without one.
@@ -181,6 +184,22 @@ final class SpaceGuard {
             reserve = new Reserve.Spent(String.valueOf(met.getMessage()), -1, clock.monotonicNanos());
         }
         return released;
+    }
+
+    /// Gives up the ballast when less than half its size is free. This is for a replica, which
+    /// can neither refuse nor repeat an entry that has met a full disk. The free space is looked at
+    /// only now and then.
+    ///
+    /// @param journalBytes how much the journal has written so far
+    void foresee(long journalBytes) throws IOException {
+        if (reserve instanceof Reserve.Spent || journalBytes - foreseenAtBytes <= ballast.bytes() / EDITS_SHARE) {
+            return;
+        }
+        foreseenAtBytes = journalBytes;
+        long free = ballast.bytes() > 0 ? freeBytes() : -1;
+        if (free >= 0 && free < ballast.bytes() / 2) {
+            full(new DiskFullException("only " + free + " bytes are free"));
+        }
     }
 
     /// One piece of housekeeping.

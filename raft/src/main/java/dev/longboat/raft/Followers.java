@@ -2,6 +2,7 @@ package dev.longboat.raft;
 
 import dev.longboat.engine.ReplicaEntry;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -59,10 +60,12 @@ final class Followers {
             if (entries.size() == Raft.ENTRIES_MAX || bytes >= messageBytes) {
                 break;
             }
-            entries.add(new Message.Entry(Math.toIntExact(entry.term()), entry.partCount(), entry.payload()));
-            bytes += entry.partCount() > 0
-                    ? messageBytes
-                    : entries.getLast().payload().remaining();
+            Optional<ByteBuffer> payload = log.read(entry, ReplicaEntry::payload);
+            if (payload.isEmpty()) {
+                break;
+            }
+            entries.add(new Message.Entry(Math.toIntExact(entry.term()), entry.partCount(), payload.get()));
+            bytes += entry.partCount() > 0 ? messageBytes : payload.get().remaining();
         }
         return new Message.Append(term, echo, log.id(reached), false, committed, entries);
     }
@@ -115,6 +118,12 @@ final class Followers {
         return progress != null
                 && answers(node)
                 && progress.index() >= Math.max(log.base().index(), log.last().index() - Raft.ENTRIES_MAX);
+    }
+
+    /// Whether a node has confirmed all that is applied here.
+    boolean hasAllApplied(NodeId node) {
+        Progress progress = known.get(node);
+        return progress != null && progress.index() >= log.applied().index();
     }
 
     /// The voter that would take over the lead soonest; empty when none has caught up.

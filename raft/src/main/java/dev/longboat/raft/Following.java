@@ -1,5 +1,6 @@
 package dev.longboat.raft;
 
+import dev.longboat.disk.Disk;
 import dev.longboat.engine.Replica;
 import dev.longboat.engine.ReplicaEntry;
 import java.io.Closeable;
@@ -12,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// - If they do not follow its log, it answers with what it has applied, and the leader goes on
 ///   from there.
-/// - If the leader no longer has those entries, it begins a [Copy].
+/// - If the leader no longer has those entries, it begins a [Copy]. So it does if an entry brings
+///   back values that it cannot read.
 /// - If an entry has parts, it asks for one after the other before it takes the entry. So no
 ///   message is longer than a frame, and the node goes on to answer meanwhile.
 final class Following implements Closeable {
@@ -23,6 +25,9 @@ final class Following implements Closeable {
     private final NodeDirectory directory;
     private @Nullable Arrival arrival;
     private @Nullable Copy copy;
+
+    /// Whether the copy is made because the next entry cannot be taken.
+    private boolean isStuck;
 
     /// An entry whose parts are on their way.
     private static final class Arrival {
@@ -55,19 +60,23 @@ final class Following implements Closeable {
         List<Message.Entry> entries = append.entries();
         if (append.term() < raft.term()) {
             raft.handle(leader, append.with(append.previous(), List.of()));
-        } else if (!log.holds(append.previous())) {
+        } else if (isStuck || !log.holds(append.previous())) {
             raft.handle(leader, append.with(log.applied(), List.of()));
-            if (append.isOldest() && copy == null) {
-                copy = Copy.begin(
-                        post,
-                        leader,
-                        directory.beginNext(post.cluster(), post.ports().clock()));
+            if (append.isOldest()) {
+                copyFrom(leader);
             }
         } else if (entries.isEmpty() || entries.getLast().partCount() == 0 || log.holds(append.last())) {
             deliver(leader, append, Optional.empty());
         } else {
             deliver(leader, append.with(append.previous(), entries.subList(0, entries.size() - 1)), Optional.empty());
             await(leader, append.lastAlone());
+        }
+    }
+
+    private void copyFrom(NodeId leader) throws IOException {
+        if (copy == null) {
+            Disk next = directory.beginNext(post.cluster(), post.ports().clock());
+            copy = Copy.begin(post, leader, next);
         }
     }
 
@@ -103,8 +112,18 @@ final class Following implements Closeable {
         if (++awaited.count < awaited.append.entries().getFirst().partCount()) {
             ask(leader, awaited);
         } else {
-            deliver(leader, awaited.append, Optional.of(awaited.parts));
+            deliverWhole(leader, awaited.append, awaited.parts);
             endArrival();
+        }
+    }
+
+    private void deliverWhole(NodeId leader, Message.Append append, ReplicaEntry.Parts parts) throws IOException {
+        boolean isNext = log.holds(append.previous()) && !log.holds(append.last());
+        if (isNext && !replica.prepare(append.previous().index(), parts)) {
+            isStuck = true;
+            copyFrom(leader);
+        } else {
+            deliver(leader, append, Optional.of(parts));
         }
     }
 
@@ -140,12 +159,14 @@ final class Following implements Closeable {
         if (copy != null) {
             copy.close();
             copy = null;
+            isStuck = false;
             directory.discardNext();
         }
     }
 
     @Override
     public void close() throws IOException {
+        endArrival();
         if (copy != null) {
             copy.close();
         }

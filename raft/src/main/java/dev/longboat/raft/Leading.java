@@ -56,6 +56,14 @@ final class Leading {
         return successor.isPresent();
     }
 
+    /// Hands over because this node cannot read what another one needs.
+    ///
+    /// @return whether this node leads, and there is a voter that has those bytes too
+    boolean giveWay() {
+        Followers followers = raft.followers();
+        return isOn() && followers.successor().filter(followers::hasAllApplied).isPresent() && handOver();
+    }
+
     void add(Call.Motion motion) {
         if (isOn()) {
             motions.addLast(motion);
@@ -166,7 +174,8 @@ final class Leading {
     void send(NodeId to, Message.WantPart wanted) throws IOException {
         Optional<ReplicaEntry> entry = log.find(wanted.index());
         if (raft.leadsIn(wanted.term()) && entry.isPresent()) {
-            post.send(to, new Message.Part(wanted, entry.get().part(wanted.number())));
+            log.read(entry.get(), it -> it.part(wanted.number()))
+                    .ifPresent(part -> post.send(to, new Message.Part(wanted, part)));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.longboat.raft;
 
+import dev.longboat.api.CorruptionException;
 import dev.longboat.backup.Image;
 import dev.longboat.backup.ImageFile;
 import dev.longboat.disk.DamagedFileException;
@@ -33,6 +34,8 @@ final class Loans implements AutoCloseable {
         this.rangeBytes = rangeBytes;
     }
 
+    /// @throws CorruptionException when the range cannot be read
+    /// @throws dev.longboat.api.ResourceExhaustedException when no more files can be opened
     void send(NodeId borrower, Message.WantRange wanted) throws IOException {
         Loan loan = loans.get(borrower);
         if (wanted.image() == 0) {
@@ -56,11 +59,12 @@ final class Loans implements AutoCloseable {
         return loan;
     }
 
-    private void send(NodeId borrower, Loan loan, int place, long offset) throws IOException {
+    private void send(NodeId borrower, Loan loan, int place, long offset) {
         ImageFile file = loan.files().get(place);
         ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(rangeBytes, file.bytes() - offset));
         if (loan.image().read(file, offset, bytes).isPresent()) {
-            throw new DamagedFileException(file.name(), offset, "it cannot be read for a copy");
+            throw new CorruptionException(
+                    "no copy can be made", new DamagedFileException(file.name(), offset, "it cannot be read"));
         }
         Message.WantRange wanted = new Message.WantRange(loan.number(), place, offset);
         post.send(borrower, new Message.Range(wanted, loan.files().size(), file.name(), file.bytes(), bytes.flip()));

@@ -3,6 +3,7 @@ package dev.longboat.raft;
 import dev.longboat.engine.Replica;
 import dev.longboat.engine.ReplicaEntry;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -26,6 +27,14 @@ final class Log {
     private EntryId base;
 
     private long weight;
+
+    /// The index of the last applied entry that could not be read; 0 if there was none.
+    private long unreadableIndex;
+
+    /// Reads bytes of an entry.
+    interface Reading {
+        ByteBuffer from(ReplicaEntry entry) throws IOException;
+    }
 
     Log(Replica replica, Cluster cluster) {
         this.replica = replica;
@@ -64,6 +73,33 @@ final class Log {
     /// Returns the entries above an index.
     Collection<ReplicaEntry> after(long index) {
         return entries.tailMap(index, false).values();
+    }
+
+    /// Reads bytes of an entry for another node.
+    ///
+    /// @return empty when the entry is applied and cannot be read. This node can do without it
+    Optional<ByteBuffer> read(ReplicaEntry entry, Reading reading) throws IOException {
+        try {
+            return Optional.of(reading.from(entry));
+        } catch (IOException e) {
+            if (entry.index() > replica.appliedIndex()) {
+                throw e;
+            }
+            unreadableIndex = Math.max(unreadableIndex, entry.index());
+            return Optional.empty();
+        }
+    }
+
+    /// Whether the backlog has an entry that could not be read.
+    boolean hasUnreadable() {
+        return unreadableIndex > base.index();
+    }
+
+    /// Lets go of the entries up to the last one that could not be read.
+    void dropUnreadable() {
+        while (hasUnreadable()) {
+            dropFirst();
+        }
     }
 
     /// Whether this log has an entry of the present leader. Every leader has what is applied here.

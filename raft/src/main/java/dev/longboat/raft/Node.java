@@ -1,5 +1,7 @@
 package dev.longboat.raft;
 
+import dev.longboat.api.CorruptionException;
+import dev.longboat.api.StoreFormatException;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.Randomness;
 import dev.longboat.engine.Replica;
@@ -30,6 +32,8 @@ import java.util.concurrent.CompletableFuture;
 /// The futures of this class complete on the store-journal thread. What depends on them must not
 /// block.
 public final class Node implements AutoCloseable {
+    private static final System.Logger LOGGER = System.getLogger("dev.longboat.raft");
+
     private final Post post;
     private final NodeOptions options;
     private final NodeDirectory directory;
@@ -213,21 +217,37 @@ public final class Node implements AutoCloseable {
 
     /// Goes on with a copy of another node's store. If its log is at least as recent as this
     /// node's, it has every entry that may have been committed with this node's help. Otherwise it
-    /// is discarded, as is one from a term of which this node has not heard.
+    /// is discarded, as is one that cannot be opened, or is from a term of which this node has not
+    /// heard.
     private void exchange(Disk copy) throws IOException {
         Peer old = peer;
         EntryId own = old.last();
         old.close();
-        Peer next = openPeer(copy);
-        if (next.last().isBefore(own) || next.last().term() > directory.file().term()) {
-            next.close();
+        Optional<Peer> next = openCopy(copy, own);
+        if (next.isPresent()) {
+            peer = next.get();
+            directory.switchToNext();
+        } else {
             directory.discardNext();
             peer = openPeer(directory.store());
-        } else {
-            peer = next;
-            directory.switchToNext();
         }
         old.exchanged().complete(null);
+    }
+
+    /// @return empty when the copy is of no use
+    private Optional<Peer> openCopy(Disk copy, EntryId own) throws IOException {
+        Peer next;
+        try {
+            next = openPeer(copy);
+        } catch (CorruptionException | StoreFormatException e) {
+            LOGGER.log(System.Logger.Level.WARNING, "a copy is damaged, and is made again: " + e.getMessage());
+            return Optional.empty();
+        }
+        if (next.last().isBefore(own) || next.last().term() > directory.file().term()) {
+            next.close();
+            return Optional.empty();
+        }
+        return Optional.of(next);
     }
 
     /// Ends the node, and waits for this unless it is called on the store-journal thread. Changes

@@ -1,5 +1,7 @@
 package dev.longboat.raft;
 
+import dev.longboat.api.CorruptionException;
+import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.disk.Disk;
 import dev.longboat.engine.Replica;
 import dev.longboat.engine.Store;
@@ -91,6 +93,9 @@ final class Peer implements Closeable {
         raft.dispatch();
         following.step();
         loans.step();
+        if (log.hasUnreadable() && !leading.giveWay()) {
+            log.dropUnreadable(); // Whoever lacks these entries must make a copy.
+        }
         log.shorten(backlogBytes, raft.followers().slowestIndex());
         more |= replica.tend();
         return more ? 0 : raft.millisToNext();
@@ -106,12 +111,22 @@ final class Peer implements Closeable {
             case Message.Part part -> following.take(from, part);
             case Message.WantIndex wanted -> leading.confirm(wanted, index -> post.send(from, index));
             case Message.Index index -> barriers.take(index);
-            case Message.WantRange wanted -> loans.send(from, wanted);
+            case Message.WantRange wanted -> lend(from, wanted);
             case Message.Range range -> following.take(from, range);
             case Message.WantDesk wanted -> desks.open(from, wanted);
             case Message.DeskOpened opened -> forwarding.take(opened);
             case Message.Items items -> desks.take(from, items);
             case Message.Answers answers -> forwarding.take(answers);
+        }
+    }
+
+    /// Sends a range of an image. If it cannot be read, the borrower asks again, and in the end
+    /// turns to whoever leads by then.
+    private void lend(NodeId borrower, Message.WantRange wanted) throws IOException {
+        try {
+            loans.send(borrower, wanted);
+        } catch (CorruptionException | ResourceExhaustedException _) {
+            leading.giveWay();
         }
     }
 

@@ -1,0 +1,165 @@
+package dev.longboat.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.ResourceExhaustedException;
+import dev.longboat.engine.StoreOptions;
+import dev.longboat.testkit.AtRest;
+import dev.longboat.testkit.CallKind;
+import dev.longboat.testkit.Fault;
+import dev.longboat.testkit.FaultEffect;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Shows that no node ends for a byte that has rotted, or for a caller who fills the disks.
+final class DiskTroubleTest {
+    private static final String MARK = "this will rot";
+    private static final StoreOptions OPTIONS = StoreOptions.tiny().toBuilder()
+            .zeroAheadBytes(0)
+            .ballastBytes(256 << 10)
+            .build();
+
+    @ParameterizedTest
+    @ValueSource(ints = {100, 10_000})
+    void leaderWithRotInItsBacklog_givesWayToANodeWithGoodBytes(int padding) throws IOException {
+        try (Trio trio = new Trio(NodeOptions.of(OPTIONS))) {
+            NodeId leader = trio.leader();
+            NodeId lagging = trio.followers().getFirst();
+            trio.cutOnly(lagging);
+            String value = MARK + ".".repeat(padding);
+            trio.store(leader).put("key", value);
+            rot(trio, leader, "journal");
+
+            trio.cutOnly();
+            trio.catchUp(lagging, leader);
+
+            assertThat(trio.store(lagging).get("key").orElseThrow().value().bytes())
+                    .asString(StandardCharsets.UTF_8)
+                    .isEqualTo(value);
+        }
+    }
+
+    @Test
+    void leaderWithRotInItsJournal_andNoSuccessor_lendsItsStore() throws IOException {
+        try (Trio trio = new Trio(NodeOptions.of(OPTIONS))) {
+            NodeId leader = trio.leader();
+            List<NodeId> others = trio.followers();
+            trio.cutOnly(others.getFirst());
+            trio.store(leader).put("key", MARK);
+            fill(trio, leader, 2 * Raft.ENTRIES_MAX);
+            trio.store(leader).put("last", MARK);
+            rot(trio, leader, "journal");
+
+            trio.cutOnly(others.getLast());
+            trio.catchUp(others.getFirst(), leader);
+
+            assertThat(trio.store(others.getFirst())
+                            .get("last")
+                            .orElseThrow()
+                            .value()
+                            .bytes())
+                    .asString(StandardCharsets.UTF_8)
+                    .isEqualTo(MARK);
+        }
+    }
+
+    @Test
+    void leaderThatCannotReadATable_leavesTheCopyToAnother() throws IOException {
+        try (Trio trio = new Trio(new NodeOptions(OPTIONS, 0, 1 << 20))) {
+            NodeId leader = trio.leader();
+            NodeId lagging = trio.followers().getFirst();
+            trio.cutOnly(lagging);
+            fill(trio, leader, 30);
+            trio.disk(leader)
+                    .plan(Fault.nth(CallKind.READ, 1, new FaultEffect.InputOutput(false))
+                            .under("store-1/tables")
+                            .forGood());
+
+            trio.cutOnly();
+            trio.catchUp(lagging, leader);
+
+            assertThat(trio.store(lagging).get("key/0")).isPresent();
+        }
+    }
+
+    @Test
+    void copyThatCannotBeOpened_isMadeAgain() throws IOException {
+        try (Trio trio = new Trio(new NodeOptions(OPTIONS, 0, 1 << 20))) {
+            NodeId leader = trio.leader();
+            NodeId lagging = trio.followers().getFirst();
+            trio.cutOnly(lagging);
+            trio.store(leader).put("key", MARK);
+
+            trio.cutOnly();
+            trio.runUntil(() -> trio.node(lagging).status().copiedBytes() > 0);
+            rot(trio, lagging, "store-2/journal");
+            trio.catchUp(lagging, leader);
+
+            assertThat(trio.store(lagging).get("key")).isPresent();
+        }
+    }
+
+    @Test
+    void followerWithRotInATableThatARevertNeeds_copiesTheStore() throws IOException {
+        try (Trio trio = new Trio(NodeOptions.of(OPTIONS))) {
+            NodeId leader = trio.leader();
+            NodeId follower = trio.followers().getFirst();
+            long revision = trio.store(leader).put("old", MARK).revision();
+            trio.store(leader).put("old", "another");
+            fill(trio, leader, 30);
+            rot(trio, follower, "tables");
+
+            trio.store(leader).revert(KeyRange.prefix("old"), revision);
+            trio.catchUp(follower, leader);
+
+            assertThat(trio.store(follower).get("old").orElseThrow().value().bytes())
+                    .asString(StandardCharsets.UTF_8)
+                    .isEqualTo(MARK);
+        }
+    }
+
+    @Test
+    void callerWhoFillsAllDisks_isRefused_andMayDelete() throws IOException {
+        try (Trio trio = new Trio(NodeOptions.of(OPTIONS))) {
+            NodeId leader = trio.leader();
+            fill(trio, leader, 30);
+            trio.followers().forEach(id -> trio.disk(id).capacityBytes(1 << 20));
+            trio.disk(leader).capacityBytes(1 << 20);
+
+            assertThatThrownBy(() -> IntStream.range(0, 1000)
+                            .forEach(i -> trio.store(leader).put(Key.of("more/" + i), Values.of(i + "x3000"))))
+                    .isInstanceOf(ResourceExhaustedException.class);
+
+            trio.store(leader).delete("key/0");
+            assertThat(trio.store(trio.followers().getFirst()).get("key/0")).isEmpty();
+        }
+    }
+
+    private static void fill(Trio trio, NodeId node, int count) {
+        for (int i = 0; i < count; i++) {
+            trio.store(node).put("key/" + i, "value");
+        }
+    }
+
+    /// Flips a bit wherever the files in a folder of a node's store have the mark.
+    private static void rot(Trio trio, NodeId node, String folder) {
+        AtRest disk = trio.disk(node).atRest();
+        int count = 0;
+        for (String name : disk.files()) {
+            int at = new String(disk.bytes(name), StandardCharsets.ISO_8859_1).indexOf(MARK);
+            if (at >= 0 && name.contains(folder)) {
+                disk.flipBit(name, (long) Byte.SIZE * at);
+                count++;
+            }
+        }
+        assertThat(count).isPositive();
+    }
+}

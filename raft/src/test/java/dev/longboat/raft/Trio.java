@@ -1,0 +1,139 @@
+package dev.longboat.raft;
+
+import dev.longboat.disk.Randomness;
+import dev.longboat.engine.Store;
+import dev.longboat.testkit.SimClock;
+import dev.longboat.testkit.SimDisk;
+import dev.longboat.testkit.SimRandomness;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+
+/// Three nodes in one thread, for tests that tell a story of their own. Nothing goes wrong unless
+/// the test sees to it, and no node may end. Confined to the test's thread.
+final class Trio implements Runner, AutoCloseable {
+    private static final int MILLIS_MAX = 60_000;
+    private static final int STEP_MILLIS = 10;
+
+    private final SimClock clock = new SimClock();
+    private final Map<NodeId, SimDisk> disks = new TreeMap<>();
+    private final Map<NodeId, Node> nodes = new TreeMap<>();
+    private final Set<NodeId> cut = new HashSet<>();
+    private boolean isInStep;
+
+    /// Founds a cluster, and waits for its leader.
+    Trio(NodeOptions options) throws IOException {
+        Randomness randomness = new SimRandomness(3);
+        for (int i = 0; i < 3; i++) {
+            SimDisk disk = new SimDisk();
+            disks.put(Node.prepare(disk, randomness), disk);
+        }
+        Cluster cluster = new Cluster(new UUID(3, 0), List.copyOf(disks.keySet()));
+        for (NodeId id : disks.keySet()) {
+            NodePorts ports = new NodePorts(disk(id), clock, randomness, (to, letter) -> carry(id, to, letter));
+            nodes.put(id, Node.open(cluster, ports, options, this));
+        }
+        runUntil(() -> nodes.keySet().stream().anyMatch(this::leads));
+    }
+
+    private void carry(NodeId from, NodeId to, byte[] letter) {
+        if (!cut.contains(from) && !cut.contains(to)) {
+            node(to).receive(letter);
+        }
+    }
+
+    Node node(NodeId id) {
+        return Objects.requireNonNull(nodes.get(id));
+    }
+
+    Store store(NodeId id) {
+        return node(id).store();
+    }
+
+    SimDisk disk(NodeId id) {
+        return Objects.requireNonNull(disks.get(id));
+    }
+
+    boolean leads(NodeId id) {
+        return node(id).status().role() == NodeStatus.Role.LEADING;
+    }
+
+    NodeId leader() {
+        return nodes.keySet().stream().filter(this::leads).findFirst().orElseThrow();
+    }
+
+    List<NodeId> followers() {
+        return nodes.keySet().stream().filter(id -> !leads(id)).toList();
+    }
+
+    /// Cuts these nodes off, and connects the others.
+    void cutOnly(NodeId... ids) {
+        cut.clear();
+        cut.addAll(List.of(ids));
+    }
+
+    /// Lets time pass until a node has applied what another one has now.
+    void catchUp(NodeId id, NodeId ahead) {
+        long index = node(ahead).status().appliedIndex();
+        runUntil(() -> node(id).status().appliedIndex() >= index);
+    }
+
+    void runUntil(BooleanSupplier isSo) {
+        for (int millis = 0; !isSo.getAsBoolean(); millis += STEP_MILLIS) {
+            if (millis > MILLIS_MAX) {
+                throw new AssertionError("waited in vain");
+            }
+            clock.advance(Duration.ofMillis(STEP_MILLIS));
+            nodes.values().forEach(this::step);
+        }
+    }
+
+    private void step(Node node) {
+        isInStep = true;
+        boolean hasEnded = node.step().isEmpty();
+        isInStep = false;
+        if (hasEnded) {
+            throw new AssertionError(node.id() + " has ended", node.ended().exceptionNow());
+        }
+    }
+
+    @Override
+    public boolean hasThreads() {
+        return false;
+    }
+
+    @Override
+    public void wake() {}
+
+    @Override
+    public boolean isRunningHere() {
+        return isInStep;
+    }
+
+    @Override
+    public void runApart(Runnable work) {
+        throw new UnsupportedOperationException("ask the leader for this");
+    }
+
+    @Override
+    public void await(CompletableFuture<?> future) {
+        runUntil(future::isDone);
+    }
+
+    @Override
+    public void close() {
+        isInStep = true;
+        for (Node node : nodes.values()) {
+            node.close();
+            node.step();
+        }
+    }
+}
