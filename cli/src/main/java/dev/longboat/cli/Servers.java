@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// The address of a server, or those of the nodes of a cluster, written as `HOST[:PORT],HOST[:PORT]`.
-/// Immutable.
+/// The address of a server, or those of the nodes of a cluster, written as
+/// `HOST[:PORT],HOST[:PORT]`. Immutable.
 ///
 /// @param all at least one address
 record Servers(List<Endpoint> all) {
@@ -37,8 +37,8 @@ record Servers(List<Endpoint> all) {
     }
 
     /// If this is the usual port of this machine, returns it together with the next ports at which
-    /// something listens. Nodes take these ports when they are started on one machine. So do servers
-    /// of other stores, which is why only the user may decide to go there.
+    /// something listens. Nodes take these ports when they are started on one machine. So do
+    /// servers of other stores, which is why only the user may decide to go there.
     Optional<Servers> withNeighbours() {
         Endpoint only = all.getFirst();
         if (all.size() > 1 || only.port() != Endpoint.PORT_DEFAULT || !areLoopback()) {

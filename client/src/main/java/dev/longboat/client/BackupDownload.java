@@ -17,8 +17,8 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /// Streams a backup from the server to a sink, as fast as the sink takes it. The client never
-/// resumes a backup that has begun: if it breaks off, the caller asks for a new one and names the files
-/// that it already has. Confined to the caller's thread.
+/// resumes a backup that has begun: if it breaks off, the caller asks for a new one and names the
+/// files that it already has. Confined to the caller's thread.
 final class BackupDownload {
     /// The shortest time without data after which a backup is given up. The server checks a whole
     /// file against its checksums before it sends any of it, so long silences are normal.

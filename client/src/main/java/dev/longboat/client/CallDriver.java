@@ -167,8 +167,8 @@ final class CallDriver {
         return future;
     }
 
-    /// Makes later calls use a new connection. Calls under way stay on the present one. In a cluster
-    /// this does nothing, because the scout replaces a connection that has gone silent.
+    /// Makes later calls use a new connection. Calls under way stay on the present one. In a
+    /// cluster this does nothing, because the scout replaces a connection that has gone silent.
     void leaveConnection() {
         channel.enterIdle();
     }

@@ -68,14 +68,14 @@ public final class LongboatClient implements AutoCloseable {
         this.async = new AsyncLongboatClient(calls);
     }
 
-    /// Returns a client of one server, such as `localhost:50051`, or of the nodes of a cluster, such
-    /// as `a:50051,b:50051,c:50051`. It connects when the first call is made.
+    /// Returns a client of one server, such as `localhost:50051`, or of the nodes of a cluster,
+    /// such as `a:50051,b:50051,c:50051`. It connects when the first call is made.
     public static LongboatClient connect(String endpoints) {
         return connect(endpoints, ClientOptions.DEFAULTS);
     }
 
-    /// Returns a client with these options for one server, or for the nodes of a cluster with commas
-    /// between them. It connects when the first call is made.
+    /// Returns a client with these options for one server, or for the nodes of a cluster with
+    /// commas between them. It connects when the first call is made.
     public static LongboatClient connect(String endpoints, ClientOptions options) {
         return connect(Endpoint.parseAll(endpoints), options);
     }

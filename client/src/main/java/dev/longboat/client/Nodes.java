@@ -18,9 +18,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// The nodes of a cluster as one channel. Each call goes to the chosen node: the leader, or else any
-/// node that is ready. While there is none, calls wait here, where they certainly change nothing
-/// (K12). Safe for concurrent use; only the scout's thread runs [#step].
+/// The nodes of a cluster as one channel. Each call goes to the chosen node: the leader, or else
+/// any node that is ready. While there is none, calls wait here, where they certainly change
+/// nothing (K12). Safe for concurrent use; only the scout's thread runs [#step].
 ///
 /// This channel never sends a call twice. That is decided above it, as for a single server.
 final class Nodes extends ManagedChannel {
@@ -48,7 +48,8 @@ final class Nodes extends ManagedChannel {
                 .map(endpoint -> new NodeLink(endpoint, channels.apply(endpoint)::build, scout::wake))
                 .toList();
         this.authority = endpoints.stream().map(Endpoint::toString).collect(Collectors.joining(","));
-        // The wait ends just before a stream would be given up, so that its reader learns the reason.
+        // The wait ends just before a stream would be given up, so that its reader learns the
+        // reason.
         Duration still = options.idleDeadline().minus(options.idleDeadline().dividedBy(50));
         this.patience = options.deadline().compareTo(still) < 0 ? options.deadline() : still;
     }

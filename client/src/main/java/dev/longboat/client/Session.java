@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 /// }
 /// ```
 ///
-/// With a single server, a session ends when its connection breaks. Then everything in flight fails,
-/// writes with [LongboatException.OutcomeUnknown], and every later operation fails with
+/// With a single server, a session ends when its connection breaks. Then everything in flight
+/// fails, writes with [LongboatException.OutcomeUnknown], and every later operation fails with
 /// [LongboatException.Unavailable]. The caller must open another session.
 ///
 /// With several endpoints, the session goes on at another node. Reads, and writes that were not

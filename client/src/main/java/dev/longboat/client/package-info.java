@@ -18,8 +18,8 @@
 /// draw random numbers.
 ///
 /// **Invariants.**
-/// - K1. A write is sent again only if it certainly changed nothing. Only the lease of a [KeptLease]
-///   may be granted or revoked twice, which does no harm.
+/// - K1. A write is sent again only if it certainly changed nothing. Only the lease of a
+///   [KeptLease] may be granted or revoked twice, which does no harm.
 /// - K2. A write that may have been applied, but was not answered, fails as
 ///   [LongboatException.OutcomeUnknown].
 /// - K3. A range that is resumed after a broken connection continues at the revision at which it
