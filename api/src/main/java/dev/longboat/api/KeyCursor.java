@@ -23,6 +23,14 @@ public interface KeyCursor extends AutoCloseable {
     /// @throws IllegalStateException unless the last [#next()] returned true
     KeyValue current();
 
+    /// Returns the bytes of the values that the cursor has read ahead, and holds in memory.
+    default int bytesAhead() {
+        return 0;
+    }
+
+    /// Releases the values that [#bytesAhead()] counts. They are read again when they are needed.
+    default void release() {}
+
     @Override
     void close();
 }

@@ -49,6 +49,18 @@ final class CounterSnapshot implements ReplySource {
     }
 
     @Override
+    public int heldBytes() {
+        return cursor == null ? 0 : cursor.bytesAhead();
+    }
+
+    @Override
+    public void release() {
+        if (cursor != null) {
+            cursor.release();
+        }
+    }
+
+    @Override
     public void close() {
         try (GuardedSnapshot _ = moment;
                 KeyCursor _ = cursor) {

@@ -89,6 +89,18 @@ final class TimestampRange implements ReplySource {
     }
 
     @Override
+    public int heldBytes() {
+        return withinBound == null ? 0 : withinBound.cursor.bytesAhead();
+    }
+
+    @Override
+    public void release() {
+        if (withinBound != null) {
+            withinBound.cursor.release();
+        }
+    }
+
+    @Override
     public void close() {
         for (AutoCloseable resource : opened) {
             switch (resource) {

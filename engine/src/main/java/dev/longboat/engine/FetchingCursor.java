@@ -21,17 +21,33 @@ final class FetchingCursor implements KeyCursor {
     private static final int AHEAD_MAX = 256;
     private static final int AHEAD_BYTES_MAX = 1 << 20;
 
+    /// Keys cannot be released like values, so fewer bytes of them are read ahead.
+    private static final int AHEAD_KEY_BYTES_MAX = 64 << 10;
+
     /// The longest value that is loaded ahead. Longer ones are read when they are asked for.
     private static final int VALUE_BYTES_MAX = 128 << 10;
 
     private final KeyCursor keys;
     private final ValueReader values;
-    private final Deque<KeyValue> ahead = new ArrayDeque<>();
+    private final Deque<Fetched> ahead = new ArrayDeque<>();
+    private int bytesAhead;
     private int aheadMax = AHEAD_MIN;
     private @Nullable KeyValue current;
 
     /// Why there is no way past the keys that are ahead. The reader is told when he gets there.
     private @Nullable StoreException failure;
+
+    /// A pair that is ahead. Confined to the cursor.
+    private static final class Fetched {
+        private final KeyValue pair;
+
+        /// The stored bytes of the value, while they are in memory.
+        private byte @Nullable [] bytes;
+
+        Fetched(KeyValue pair) {
+            this.pair = pair;
+        }
+    }
 
     FetchingCursor(KeyCursor keys, ValueReader values) {
         this.keys = keys;
@@ -43,11 +59,20 @@ final class FetchingCursor implements KeyCursor {
         if (ahead.isEmpty()) {
             fetch();
         }
-        current = ahead.pollFirst();
+        current = ahead.isEmpty() ? null : take(ahead.removeFirst());
         if (current == null && failure != null) {
             throw failure;
         }
         return current != null;
+    }
+
+    private KeyValue take(Fetched next) {
+        byte[] bytes = next.bytes;
+        if (bytes == null) {
+            return next.pair;
+        }
+        bytesAhead -= bytes.length;
+        return new KeyValue(next.pair.version(), StoredValue.of(next.pair).loaded(bytes));
     }
 
     @Override
@@ -59,34 +84,45 @@ final class FetchingCursor implements KeyCursor {
     }
 
     @Override
+    public int bytesAhead() {
+        return bytesAhead;
+    }
+
+    @Override
+    public void release() {
+        if (bytesAhead > 0) {
+            ahead.forEach(each -> each.bytes = null);
+            bytesAhead = 0;
+            aheadMax = AHEAD_MIN;
+        }
+    }
+
+    @Override
     public void close() {
         keys.close();
     }
 
     private void fetch() {
-        List<KeyValue> found = new ArrayList<>(aheadMax);
-        List<Integer> places = new ArrayList<>();
+        List<Fetched> small = new ArrayList<>();
         List<Pointer> pointers = new ArrayList<>();
         long bytes = 0;
-        while (found.size() < aheadMax && bytes < AHEAD_BYTES_MAX && advance()) {
-            KeyValue pair = keys.current();
-            bytes += pair.key().size();
-            Optional<Pointer> pointer = StoredValue.of(pair).smallRead(VALUE_BYTES_MAX);
+        long keyBytes = 0;
+        while (ahead.size() < aheadMax && bytes < AHEAD_BYTES_MAX && keyBytes < AHEAD_KEY_BYTES_MAX && advance()) {
+            Fetched next = new Fetched(keys.current());
+            keyBytes += next.pair.key().size();
+            Optional<Pointer> pointer = StoredValue.of(next.pair).smallRead(VALUE_BYTES_MAX);
             if (pointer.isPresent()) {
-                places.add(found.size());
+                small.add(next);
                 pointers.add(pointer.get());
                 bytes += pointer.get().length();
             }
-            found.add(pair);
+            ahead.add(next);
         }
         List<byte[]> read = readIfWhole(pointers);
         for (int i = 0; i < read.size(); i++) {
-            KeyValue pair = found.get(places.get(i));
-            found.set(
-                    places.get(i),
-                    new KeyValue(pair.version(), StoredValue.of(pair).loaded(read.get(i))));
+            small.get(i).bytes = read.get(i);
+            bytesAhead += read.get(i).length;
         }
-        ahead.addAll(found);
         aheadMax = Math.min(AHEAD_MAX, 2 * aheadMax);
     }
 

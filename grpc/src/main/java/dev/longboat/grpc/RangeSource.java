@@ -144,12 +144,15 @@ final class RangeSource implements ReplySource {
 
     @Override
     public int heldBytes() {
-        return rest.map(ValueBytes::heldBytes).orElse(0);
+        return rest.map(ValueBytes::heldBytes).orElse(0) + (cursor == null ? 0 : cursor.bytesAhead());
     }
 
     @Override
     public void release() {
         rest.ifPresent(ValueBytes::release);
+        if (cursor != null) {
+            cursor.release();
+        }
     }
 
     private static Reply.Part revision(GuardedSnapshot pinned) {

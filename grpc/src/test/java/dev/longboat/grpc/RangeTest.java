@@ -29,6 +29,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -49,6 +50,26 @@ final class RangeTest {
     @AfterEach
     void close() {
         door.close();
+    }
+
+    /// G3.
+    @Test
+    void valuesThatAreReadAhead_areCountedAndCanBeReleased() {
+        for (int i = 0; i < 8; i++) {
+            door.set("k" + i, pattern(100_000, i));
+        }
+        RangeQuery all =
+                RangeQuery.of(RangeRequest.newBuilder().setPrefix(bytes("k")).build());
+        try (RangeSource range = new RangeSource(door.access.withoutCredentials(), all, () -> {}, () -> {})) {
+            int bytes = range.next().orElseThrow().bytes();
+            assertThat(range.heldBytes()).as("the third value, and the fourth").isEqualTo(200_000);
+            range.release();
+            assertThat(range.heldBytes()).isZero();
+            for (Optional<Reply> next = range.next(); next.isPresent(); next = range.next()) {
+                bytes += next.get().bytes();
+            }
+            assertThat(bytes).isBetween(800_000, 801_000);
+        }
     }
 
     @Test
