@@ -24,7 +24,20 @@ final class ReservedResponder implements Responder {
         held.addAndGet(bytes);
     }
 
-    private void letGo() {
+    /// Takes what is missing of this much room.
+    ///
+    /// @return false when the account has no such room
+    boolean tryExtendTo(long bytes) {
+        long missing = Math.max(0, bytes - held.get());
+        if (!account().tryTake(missing)) {
+            return false;
+        }
+        held.addAndGet(missing);
+        return true;
+    }
+
+    /// Gives the room back, so that the answer can take it.
+    void letGo() {
         account().give(held.getAndSet(0));
     }
 

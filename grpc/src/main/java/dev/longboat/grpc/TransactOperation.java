@@ -1,6 +1,8 @@
 package dev.longboat.grpc;
 
 import dev.longboat.api.Commit;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.OperationResult;
 import dev.longboat.proto.v1.Operation;
 import dev.longboat.proto.v1.RangeRequest;
 import dev.longboat.proto.v1.Transaction;
@@ -42,12 +44,43 @@ final class TransactOperation {
                 },
                 commit -> {
                     resources.statistics().transactions().increment();
-                    if (TransactionReply.needsDisk(transaction, commit)) {
-                        resources.readers().execute(responder.account(), () -> answer(transaction, commit, reserved));
-                    } else {
-                        answer(transaction, commit, reserved);
-                    }
+                    answer(transaction, commit, reserved);
                 });
+    }
+
+    /// Answers a transaction now, or when a reader is free. Its results may be far more than was
+    /// reserved, so they wait only if there is room for them.
+    private void answer(Transaction transaction, Commit commit, ReservedResponder responder) {
+        if (!TransactionReply.needsDisk(transaction, commit)) {
+            tell(transaction, commit, responder);
+        } else if (responder.tryExtendTo(bytesHeld(commit.results()))) {
+            resources.readers().execute(responder.account(), () -> tell(transaction, commit, responder));
+        } else if (commit.changed()) {
+            responder.done(TransactionReply.of(transaction, commit, 0));
+        } else {
+            responder.fail(responder.account().refusal().notApplied());
+        }
+    }
+
+    /// Returns about how much heap the pairs of ranges take. Other keys are those of the request.
+    private static long bytesHeld(List<OperationResult> results) {
+        return results.stream()
+                .mapToLong(result -> switch (result) {
+                    case OperationResult.Range read -> bytesOf(read.pairs());
+                    case OperationResult.Delete deleted -> bytesOf(deleted.previous());
+                    case OperationResult.Nested nested -> bytesHeld(nested.results());
+                    case OperationResult.Put _,
+                            OperationResult.Get _,
+                            OperationResult.Count _,
+                            OperationResult.Removed _,
+                            OperationResult.Grant _,
+                            OperationResult.Revoke _ -> 0;
+                })
+                .sum();
+    }
+
+    private static long bytesOf(List<KeyValue> pairs) {
+        return pairs.stream().mapToLong(pair -> PAIR_BYTES + pair.key().size()).sum();
     }
 
     /// Returns how much heap the steps and the longer branch take, because only one branch is
@@ -77,7 +110,8 @@ final class TransactOperation {
 
     /// Answers a transaction. If it changed something, the answer is never refused, and values that
     /// do not fit are left out.
-    private static void answer(Transaction transaction, Commit commit, Responder responder) {
+    private static void tell(Transaction transaction, Commit commit, ReservedResponder responder) {
+        responder.letGo();
         try {
             if (commit.changed()) {
                 responder.done(TransactionReply.of(

@@ -9,6 +9,7 @@ import dev.longboat.proto.v1.Condition;
 import dev.longboat.proto.v1.DeleteRequest;
 import dev.longboat.proto.v1.DeleteResponse;
 import dev.longboat.proto.v1.ErrorReason;
+import dev.longboat.proto.v1.GetRequest;
 import dev.longboat.proto.v1.LongboatGrpc;
 import dev.longboat.proto.v1.Operation;
 import dev.longboat.proto.v1.RangeRequest;
@@ -25,6 +26,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -170,6 +172,40 @@ final class OutcomesTest {
                 List.of(Reply.of(SetResponse.getDefaultInstance())).iterator(), () -> {}));
         await().untilAsserted(() -> assertThat(call.events)
                 .containsExactly("sending", "sent", "RESOURCE_EXHAUSTED OVERLOADED {limit=bytes}"));
+    }
+
+    /// Returns a transaction that gathers far more than was reserved for it, with a value that is
+    /// on the disk.
+    private Transaction.Builder gatheringLongKeys() {
+        door.store.put("l".repeat(60_000), "value");
+        return Transaction.newBuilder()
+                .addThen(Operation.newBuilder().setGet(GetRequest.newBuilder().setKey(bytes("k"))))
+                .addThen(Operation.newBuilder()
+                        .setRange(
+                                RangeRequest.newBuilder().setPrefix(bytes("l")).setLimit(1)));
+    }
+
+    /// G3. No reader is free, so the results would have to wait in memory.
+    @Test
+    void transactionsWhoseResultsHaveNoRoom_areAnsweredWithoutWaiting() {
+        Transaction reading = gatheringLongKeys().build();
+        Transaction writing = reading.toBuilder()
+                .addThen(Operation.newBuilder().setSet(SetRequest.newBuilder().setKey(bytes("new"))))
+                .build();
+        CompletableFuture<Boolean> answered = new CompletableFuture<>();
+        door.readers.execute(answered::join);
+        door.readers.execute(answered::join);
+        try {
+            LongboatGrpc.LongboatBlockingStub stub = door.stub().withDeadlineAfter(30, TimeUnit.SECONDS);
+            assertThat(OpenDoor.refused(() -> stub.transact(reading)))
+                    .startsWith("RESOURCE_EXHAUSTED OVERLOADED {applied=no");
+            TransactResponse done = stub.transact(writing);
+            assertThat(done.getResults(0).getGet().getValueOmitted()).isTrue();
+            assertThat(done.getResults(1).getRange().getMore()).isTrue();
+            assertThat(done.getResults(2).getSet().getWritten().getVersion()).isEqualTo(1);
+        } finally {
+            answered.complete(true);
+        }
     }
 
     /// A range with a limit never takes more room than a range without one.
