@@ -25,8 +25,8 @@ final class JsonText {
     /// Writes a piece.
     ///
     /// @param last whether this is the last piece
-    void write(byte[] piece, boolean last, StringBuilder out) {
-        ByteBuffer in = ByteBuffer.allocate(cut.length + piece.length)
+    void write(ByteBuffer piece, boolean last, StringBuilder out) {
+        ByteBuffer in = ByteBuffer.allocate(cut.length + piece.remaining())
                 .put(cut)
                 .put(piece)
                 .flip();

@@ -375,7 +375,7 @@ final class TextConnection extends ChannelInboundHandlerAdapter {
         }
         if (account.tryTake(DUMP_BYTES)) {
             resources.statistics().ranges().increment();
-            dump = new TextDump(store);
+            dump = new TextDump(store, account);
             dumpMoves = true;
             var _ = store.barrier().whenCompleteAsync((_, thrown) -> dumpConfirmed(thrown), ctx.executor());
         } else {

@@ -6,54 +6,97 @@ import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.Order;
+import dev.longboat.grpc.Account;
+import dev.longboat.grpc.ValueBytes;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.Collections;
-import java.util.Iterator;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Makes one JSON object of all pairs at one moment, chunk by chunk. Of each value, only one piece
-/// is in memory. Confined to one thread at a time.
+/// is in memory. What is kept between chunks is counted, or released if there is no room for it.
+/// Confined to one thread at a time.
 final class TextDump implements AutoCloseable {
     private static final int CHUNK_CHARS = 64 << 10;
-    private static final byte[] NOTHING = {};
+
+    /// The most bytes that are written at a time. Each may become six characters.
+    private static final int SLICE_BYTES = 16 << 10;
 
     private final GuardedStore store;
+    private final Account account;
     private final JsonText text = new JsonText();
     private @Nullable GuardedSnapshot moment;
     private @Nullable KeyCursor cursor;
-    /// The rest of the value that is being written.
-    private Iterator<byte[]> pieces = Collections.emptyIterator();
 
-    private boolean inValue;
+    /// The rest of the key that is being written.
+    private ByteBuffer key = ByteBuffer.allocate(0);
+
+    /// The rest of its value; null between pairs.
+    private @Nullable ValueBytes value;
+
+    /// The bytes taken from the account for what has been read and not written.
+    private int heldBytes;
+
     private boolean first = true;
     private boolean ended;
 
     /// @param store passes a barrier before the first chunk is asked for
-    TextDump(GuardedStore store) {
+    TextDump(GuardedStore store, Account account) {
         this.store = store;
+        this.account = account;
     }
 
     /// Returns the next chunk, or nothing at the end. May wait for the disk.
     Optional<byte[]> next() {
+        giveBack();
         StringBuilder out = new StringBuilder();
         while (!ended && out.length() < CHUNK_CHARS) {
-            if (inValue) {
-                writePiece(out);
+            if (key.hasRemaining()) {
+                writeKey(out);
+            } else if (value != null) {
+                writeValue(value, out);
             } else {
                 writeNext(out);
             }
         }
+        rest();
         return out.isEmpty() ? Optional.empty() : Optional.of(out.toString().getBytes(StandardCharsets.US_ASCII));
     }
 
-    private void writePiece(StringBuilder out) {
-        if (pieces.hasNext()) {
-            text.write(pieces.next(), false, out);
-        } else {
-            text.write(NOTHING, true, out);
+    private void rest() {
+        int bytes = (value == null ? 0 : value.heldBytes()) + cursor().bytesAhead();
+        if (account.tryTake(bytes)) {
+            heldBytes = bytes;
+            return;
+        }
+        cursor().release();
+        if (value != null) {
+            value.release();
+        }
+    }
+
+    private void giveBack() {
+        account.give(heldBytes);
+        heldBytes = 0;
+    }
+
+    private void writeKey(StringBuilder out) {
+        ByteBuffer slice = key.slice(key.position(), Math.min(SLICE_BYTES, key.remaining()));
+        key.position(key.position() + slice.remaining());
+        text.write(slice, !key.hasRemaining(), out);
+        if (!key.hasRemaining()) {
+            out.append("\": \"");
+        }
+    }
+
+    private void writeValue(ValueBytes rest, StringBuilder out) {
+        if (!rest.isEmpty()) {
+            ByteBuffer slice = rest.take(SLICE_BYTES);
+            text.write(slice, rest.isEmpty(), out);
+        }
+        if (rest.isEmpty()) {
             out.append('"');
-            inValue = false;
+            value = null;
         }
     }
 
@@ -69,10 +112,8 @@ final class TextDump implements AutoCloseable {
         }
         KeyValue pair = pairs.current();
         out.append(first ? "\"" : ", \"");
-        text.write(pair.key().bytes(), true, out);
-        out.append("\": \"");
-        pieces = pair.value().pieces().iterator();
-        inValue = true;
+        key = ByteBuffer.wrap(pair.key().bytes());
+        value = new ValueBytes(pair.value());
         first = false;
     }
 
@@ -92,7 +133,7 @@ final class TextDump implements AutoCloseable {
         ended = true;
         try (GuardedSnapshot _ = moment;
                 KeyCursor _ = cursor) {
-            pieces = Collections.emptyIterator();
+            giveBack();
         }
     }
 }

@@ -1,13 +1,14 @@
 package dev.longboat.grpc;
 
 import dev.longboat.api.Value;
+import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.Iterator;
 
 /// The bytes of one value on their way into messages. One piece of them, up to 1 MiB, is in memory.
 /// It can be released at any time, and is read again when more of it is needed. Confined to one
 /// thread at a time.
-final class ValueBytes {
+public final class ValueBytes {
     private static final byte[] NOTHING = {};
 
     private final Value value;
@@ -20,24 +21,30 @@ final class ValueBytes {
     private int pieceNumber;
     private int pieceOffset;
 
-    ValueBytes(Value value) {
+    public ValueBytes(Value value) {
         this.value = value;
         this.bytesLeft = value.size();
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return bytesLeft == 0;
     }
 
     /// Takes the next bytes, as a field of a message.
+    Reply.Bytes take(int field, int bytesMax) {
+        ByteBuffer taken = take(bytesMax);
+        return new Reply.Bytes(field, taken.array(), taken.arrayOffset() + taken.position(), taken.remaining());
+    }
+
+    /// Takes the next bytes, which must not be changed.
     ///
     /// @param bytesMax the most to take; fewer are taken where a piece ends
-    Reply.Bytes take(int field, int bytesMax) {
+    public ByteBuffer take(int bytesMax) {
         if (piece.length == 0) {
             piece = nextPiece();
         }
         int length = Math.min(bytesMax, piece.length - pieceOffset);
-        Reply.Bytes taken = new Reply.Bytes(field, piece, pieceOffset, length);
+        ByteBuffer taken = ByteBuffer.wrap(piece, pieceOffset, length);
         bytesLeft -= length;
         pieceOffset += length;
         if (pieceOffset == piece.length) {
@@ -56,11 +63,12 @@ final class ValueBytes {
     }
 
     /// Returns how many bytes of memory the piece takes.
-    int heldBytes() {
+    public int heldBytes() {
         return piece.length;
     }
 
-    void release() {
+    /// Lets go of the piece.
+    public void release() {
         piece = NOTHING;
         pieces = Collections.emptyIterator();
     }
