@@ -94,7 +94,10 @@ public final class CounterDoor implements BindableService {
                 .method(
                         KVSGrpc.getSnapshotMethod(),
                         received(Versao.parser()),
-                        new StreamedMethod<>(resources, this::snapshot, CounterReplies::valueInPlaceOf))
+                        new StreamedMethod<>(
+                                resources,
+                                (request, store, _, _) -> snapshot(request, store),
+                                CounterReplies::valueInPlaceOf))
                 .build();
     }
 

@@ -7,7 +7,7 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
-import dev.longboat.engine.Caller;
+import dev.longboat.grpc.Account;
 import dev.longboat.grpc.Failure;
 import dev.longboat.grpc.RefusedException;
 import dev.longboat.proto.v1.ErrorReason;
@@ -28,7 +28,8 @@ import java.util.function.Supplier;
 ///
 /// @param store returns the store as the caller may use it by now
 /// @param steps runs what may wait for the disk
-record Removals(Supplier<GuardedStore> store, Executor steps) {
+/// @param account that of the connection, which must have room for the answers
+record Removals(Supplier<GuardedStore> store, Executor steps, Account account) {
     /// How often a removal is tried while other writers change its keys.
     private static final int ATTEMPTS_MAX = 100;
 
@@ -61,43 +62,39 @@ record Removals(Supplier<GuardedStore> store, Executor steps) {
     }
 
     /// Removes versions like [#removeNow], but does not wait.
-    ///
-    /// @param caller for whom the transaction is committed
-    CompletableFuture<Removed> remove(Collection<Key> keys, Function<Key, Operation> operation, Caller caller) {
+    CompletableFuture<Removed> remove(Collection<Key> keys, Function<Key, Operation> operation) {
         CompletableFuture<Removed> done = new CompletableFuture<>();
-        steps.execute(() -> attempt(keys, operation, caller, 1, done));
+        steps.execute(() -> attempt(keys, operation, 1, done));
         return done;
     }
 
     private void attempt(
-            Collection<Key> keys,
-            Function<Key, Operation> operation,
-            Caller caller,
-            int attempts,
-            CompletableFuture<Removed> done) {
+            Collection<Key> keys, Function<Key, Operation> operation, int attempts, CompletableFuture<Removed> done) {
         try {
             Attempt attempt = prepare(keys, operation);
             if (attempt.removed().found().isEmpty()) {
                 done.complete(attempt.removed());
                 return;
             }
-            var _ = store.get().commitAsync(attempt.transaction(), caller).whenComplete((commit, thrown) -> {
-                if (thrown == null && commit.succeeded()) {
-                    done.complete(attempt.removed());
-                    return;
-                }
-                attempt.removed().close();
-                try {
-                    if (thrown != null) {
-                        done.completeExceptionally(thrown);
-                    } else {
-                        refuseAfter(attempts);
-                        steps.execute(() -> attempt(keys, operation, caller, attempts + 1, done));
-                    }
-                } catch (RuntimeException e) {
-                    done.completeExceptionally(e);
-                }
-            });
+            var _ = store.get()
+                    .commitAsync(attempt.transaction(), account.caller())
+                    .whenComplete((commit, thrown) -> {
+                        if (thrown == null && commit.succeeded()) {
+                            done.complete(attempt.removed());
+                            return;
+                        }
+                        attempt.removed().close();
+                        try {
+                            if (thrown != null) {
+                                done.completeExceptionally(thrown);
+                            } else {
+                                refuseAfter(attempts);
+                                steps.execute(() -> attempt(keys, operation, attempts + 1, done));
+                            }
+                        } catch (RuntimeException e) {
+                            done.completeExceptionally(e);
+                        }
+                    });
         } catch (RuntimeException e) {
             done.completeExceptionally(e);
         }
@@ -118,7 +115,8 @@ record Removals(Supplier<GuardedStore> store, Executor steps) {
                     operations.add(operation.apply(key));
                 });
             }
-            return new Attempt(new Removed(before, found), new Transaction(conditions, operations, List.of()));
+            Transaction removal = new Transaction(conditions, operations, List.of());
+            return new Attempt(Removed.reserving(before, found, account), removal);
         } catch (RuntimeException e) {
             before.close();
             throw e;

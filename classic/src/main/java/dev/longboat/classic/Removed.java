@@ -3,6 +3,8 @@ package dev.longboat.classic;
 import dev.longboat.access.GuardedSnapshot;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyValue;
+import dev.longboat.grpc.Account;
+import dev.longboat.grpc.RefusedException;
 import java.util.Map;
 import java.util.Optional;
 
@@ -11,7 +13,27 @@ import java.util.Optional;
 ///
 /// @param before the snapshot that keeps the values readable
 /// @param found the pairs of the keys that existed, in the order in which the keys were named
-record Removed(GuardedSnapshot before, Map<Key, KeyValue> found) implements AutoCloseable {
+/// @param bytes what is taken from the account until this is closed
+record Removed(GuardedSnapshot before, Map<Key, KeyValue> found, Account account, long bytes) implements AutoCloseable {
+    /// The bytes that a pair takes on the heap, without its key and value.
+    private static final int PAIR_BYTES = 256;
+
+    /// Takes room for the pairs, and for the longest answer with one of them.
+    ///
+    /// @throws RefusedException when the account has no such room
+    static Removed reserving(GuardedSnapshot before, Map<Key, KeyValue> found, Account account) {
+        long pairBytes = 0;
+        long valueBytesMax = 0;
+        for (KeyValue pair : found.values()) {
+            pairBytes += PAIR_BYTES + pair.key().size();
+            valueBytesMax = Math.max(valueBytesMax, pair.value().size());
+        }
+        if (!account.tryTake(pairBytes + valueBytesMax)) {
+            throw new RefusedException(account.refusal().notApplied());
+        }
+        return new Removed(before, found, account, pairBytes + valueBytesMax);
+    }
+
     /// Returns the newest version of a key, if the key existed.
     Optional<KeyValue> of(Key key) {
         return Optional.ofNullable(found.get(key));
@@ -19,6 +41,7 @@ record Removed(GuardedSnapshot before, Map<Key, KeyValue> found) implements Auto
 
     @Override
     public void close() {
+        account.give(bytes);
         before.close();
     }
 }

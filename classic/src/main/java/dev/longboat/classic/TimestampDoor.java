@@ -41,7 +41,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -78,8 +77,13 @@ public final class TimestampDoor {
                             method,
                             received(KeyValueRequest.parser()),
                             new UnaryMethod<>(resources, this::put, TimestampReplies::inPlaceOfPut));
-                case "GetRange" -> service.method(method, ranges(), streamed(this::range));
-                case "DelRange" -> service.method(method, ranges(), streamed(this::deleteRange));
+                case "GetRange" ->
+                    service.method(method, ranges(), streamed((request, store, _, _) -> range(request, store)));
+                case "DelRange" ->
+                    service.method(
+                            method,
+                            ranges(),
+                            streamed((request, store, account, _) -> deleteRange(request, store, account)));
                 case "GetAll" ->
                     service.method(
                             method,
@@ -170,14 +174,11 @@ public final class TimestampDoor {
         Writing.commit(responder, put::get, commit -> {
             statistics.sets().increment();
             OperationResult.Put done = (OperationResult.Put) commit.results().getFirst();
+            Runnable answer = () -> responder.done(TimestampReplies.put(done, responder.account()));
             if (done.previous().map(previous -> previous.value().isLoaded()).orElse(true)) {
-                responder.done(TimestampReplies.put(done));
+                answer.run();
             } else {
-                resources
-                        .readers()
-                        .execute(
-                                responder.account(),
-                                () -> Writing.tell(responder, () -> responder.done(TimestampReplies.put(done))));
+                resources.readers().execute(responder.account(), () -> Writing.tell(responder, answer));
             }
         });
     }
@@ -193,18 +194,19 @@ public final class TimestampDoor {
         return InOrder.source(
                 requests,
                 request -> put(request)
-                        .map(put -> store.commitAsync(put, account.caller()).handle(this::answerToPut))
+                        .map(put -> store.commitAsync(put, account.caller())
+                                .handle((commit, thrown) -> answerToPut(commit, thrown, account)))
                         .orElseGet(() -> CompletableFuture.completedFuture(
                                 () -> TimestampReplies.refusedPut(request.getKey()))));
     }
 
-    private Supplier<Reply> answerToPut(Commit commit, Throwable thrown) {
+    private Supplier<Reply> answerToPut(Commit commit, Throwable thrown, Account account) {
         if (thrown != null) {
             return InOrder.instead(Failures.ofWrite(thrown), TimestampReplies::inPlaceOfPut);
         }
         statistics.sets().increment();
         OperationResult.Put done = (OperationResult.Put) commit.results().getFirst();
-        return () -> TimestampReplies.put(done);
+        return () -> TimestampReplies.put(done, account);
     }
 
     private void delete(KeyRequest request, Responder responder) {
@@ -223,11 +225,8 @@ public final class TimestampDoor {
         }
         Writing.start(
                 responder,
-                () -> new Removals(responder::store, resources.readers().steps(responder))
-                        .remove(
-                                List.of(key.get()),
-                                operation,
-                                responder.account().caller()),
+                () -> new Removals(responder::store, resources.readers().steps(responder), responder.account())
+                        .remove(List.of(key.get()), operation),
                 removed -> {
                     statistics.deletes().increment();
                     resources
@@ -247,17 +246,17 @@ public final class TimestampDoor {
         return new Operation.Purge(KeyRange.only(key));
     }
 
-    private ReplySource deleteRange(dev.longboat.proto.project.KeyRange request, GuardedStore store) {
-        Removals removals = new Removals(() -> store, Runnable::run);
+    private ReplySource deleteRange(dev.longboat.proto.project.KeyRange request, GuardedStore store, Account account) {
+        Removals removals = new Removals(() -> store, Runnable::run, account);
         return new PurgedRange(store, removals, from(request), to(request), statistics.deletes()::increment);
     }
 
     private CompletableFuture<ReplySource> deleteAll(List<KeyRequest> requests, GuardedStore store, Account account) {
         Set<Key> keys = new LinkedHashSet<>();
         requests.forEach(request -> Texts.key(request.getKeyBytes()).ifPresent(keys::add));
-        Removals removals = new Removals(() -> store, resources.readers().steps(account));
+        Removals removals = new Removals(() -> store, resources.readers().steps(account), account);
         CompletableFuture<Removed> removal =
-                store.barrier().thenCompose(_ -> removals.remove(keys, TimestampDoor::purge, account.caller()));
+                store.barrier().thenCompose(_ -> removals.remove(keys, TimestampDoor::purge));
         return removal.thenApply(removed -> {
             statistics.deletes().add(removed.found().size());
             Set<Key> answered = new LinkedHashSet<>();
@@ -294,7 +293,7 @@ public final class TimestampDoor {
         return new UnaryMethod<>(resources, handler, TimestampReplies::inPlaceOf);
     }
 
-    private <Q> StreamedMethod<Q> streamed(BiFunction<Q, GuardedStore, ReplySource> opener) {
+    private <Q> StreamedMethod<Q> streamed(StreamedMethod.Opener<Q> opener) {
         return new StreamedMethod<>(resources, opener, TimestampReplies::inPlaceOf);
     }
 

@@ -4,8 +4,10 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.api.OperationResult;
+import dev.longboat.grpc.Account;
 import dev.longboat.grpc.Failure;
 import dev.longboat.grpc.Failures;
+import dev.longboat.grpc.Limits;
 import dev.longboat.grpc.RefusedException;
 import dev.longboat.grpc.Reply;
 import dev.longboat.proto.project.KeyValueVersionReply;
@@ -61,15 +63,16 @@ final class TimestampReplies {
 
     /// Makes the answer to a put that is done. May wait for the disk.
     ///
-    /// @throws RefusedException when the previous value cannot be answered
-    static Reply put(OperationResult.Put put) {
+    /// @throws RefusedException when the previous value cannot be answered, or the account has no
+    ///     room for it
+    static Reply put(OperationResult.Put put, Account account) {
         KeyVersion written = put.written();
         PutReply.Builder head = PutReply.newBuilder().setVer(written.stampMs());
         Reply.Part key = new Reply.Bytes(PutReply.KEY_FIELD_NUMBER, Texts.bytes(written.key()));
         return put.previous()
                 .map(previous -> Reply.of(
                         key,
-                        new Reply.Bytes(PutReply.OLD_VAL_FIELD_NUMBER, oldValue(previous, written)),
+                        new Reply.Bytes(PutReply.OLD_VAL_FIELD_NUMBER, oldValue(previous, written, account)),
                         new Reply.Fields(
                                 head.setOldVer(previous.version().stampMs()).build())))
                 .orElseGet(() -> Reply.of(key, new Reply.Fields(head.build())));
@@ -80,8 +83,13 @@ final class TimestampReplies {
         return Reply.of(PutReply.newBuilder().setKey(key).build());
     }
 
-    private static byte[] oldValue(KeyValue previous, KeyVersion written) {
+    private static byte[] oldValue(KeyValue previous, KeyVersion written, Account account) {
         try {
+            long bytes = previous.value().size();
+            if (bytes <= BasicDoor.COMMON_ANSWER_BYTES_MAX && bytes > Math.max(Limits.OUTCOME_BYTES, account.room())) {
+                throw new RefusedException(
+                        Failure.of(ErrorReason.OVERLOADED, "the connection has no room for " + bytes + " bytes"));
+            }
             return Texts.bytes(previous);
         } catch (RuntimeException e) {
             Failure failure = Failures.ofRead(e);

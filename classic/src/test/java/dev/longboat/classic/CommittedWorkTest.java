@@ -102,7 +102,8 @@ final class CommittedWorkTest {
     void removedValueThatCannotBeReadAnyMore_isToldAsRemoved() {
         server.store.put("key", "v".repeat(1_000)); // A shorter value would stay in memory.
         GuardedStore store = server.resources.access().withoutCredentials();
-        Removals removals = new Removals(() -> store, Runnable::run);
+        Removals removals = new Removals(
+                () -> store, Runnable::run, server.resources.budget().open());
         try (PurgedRange range =
                 new PurgedRange(store, removals, "key".getBytes(UTF_8), "kez".getBytes(UTF_8), server.store::close)) {
             assertToldAsDone(range::next);

@@ -28,14 +28,15 @@ final class RemovalsTest {
             Account account = server.resources.budget().open();
             Removals removals = new Removals(
                     server.resources.access()::withoutCredentials,
-                    server.resources.readers().steps(account));
+                    server.resources.readers().steps(account),
+                    account);
             server.store.put(KEY, "old".getBytes(UTF_8));
             try (Removed removed = removals.removeNow(List.of(KEY), afterAnotherWrite(server, "newer"))) {
                 assertThat(text(removed)).isEqualTo("newer");
             }
             assertThat(server.store.get(KEY)).isEmpty();
             server.store.put(KEY, "old".getBytes(UTF_8));
-            try (Removed removed = removals.remove(List.of(KEY), afterAnotherWrite(server, "newest"), account.caller())
+            try (Removed removed = removals.remove(List.of(KEY), afterAnotherWrite(server, "newest"))
                     .join()) {
                 assertThat(text(removed)).isEqualTo("newest");
             }

@@ -17,6 +17,9 @@ public final class Limits {
     /// The length of the chunks that the server sends.
     static final int CHUNK_BYTES = 256 << 10;
 
+    /// The room that an answer to work that is done may take even if its connection has none.
+    public static final int OUTCOME_BYTES = 4 << 10;
+
     /// The length of the messages that a watch sends. The next constant limits the values in them.
     static final int WATCH_BYTES = 64 << 10;
 

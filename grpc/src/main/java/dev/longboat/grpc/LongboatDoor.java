@@ -118,11 +118,11 @@ public final class LongboatDoor implements BindableService {
                 .method(
                         LongboatGrpc.getRangeMethod(),
                         received(RangeRequest.parser()),
-                        new StreamedMethod<>(resources, this::range))
+                        new StreamedMethod<>(resources, (request, store, _, signal) -> range(request, store, signal)))
                 .method(
                         LongboatGrpc.getWatchMethod(),
                         received(WatchRequest.parser()),
-                        new StreamedMethod<>(resources, this::watch))
+                        new StreamedMethod<>(resources, (request, store, _, signal) -> watch(request, store, signal)))
                 .method(
                         LongboatGrpc.getGetStreamMethod(),
                         received(GetRequest.parser()),

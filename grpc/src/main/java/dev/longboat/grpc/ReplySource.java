@@ -17,9 +17,10 @@ public interface ReplySource extends AutoCloseable {
     }
 
     /// The bytes that the source takes from its connection's account while it does not wait. This
-    /// is about the length of one message.
+    /// is about the length of one message. A source that reports done work gets them even if there
+    /// is no room, so it asks for few.
     default int reservedBytes() {
-        return Limits.CHUNK_BYTES;
+        return reportsDoneWork() ? Limits.OUTCOME_BYTES : Limits.CHUNK_BYTES;
     }
 
     /// Bytes that the source has read and not sent yet. They are counted while it waits for its
@@ -41,7 +42,7 @@ public interface ReplySource extends AutoCloseable {
     default void noteRoom(long bytes) {}
 
     /// Returns whether the source reports work that is done. It is then never refused for lack of
-    /// room (G7).
+    /// room (G7), so it must see to it that its long messages have room.
     default boolean reportsDoneWork() {
         return false;
     }

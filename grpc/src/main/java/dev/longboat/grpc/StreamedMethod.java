@@ -20,12 +20,13 @@ public final class StreamedMethod<Q> implements ServerCallHandler<Received<Q>, R
     ///
     /// @param <Q> the request
     @FunctionalInterface
-    interface Opener<Q> {
+    public interface Opener<Q> {
         /// Checks the request and opens the source of its answers.
         ///
         /// @param store the store as the caller may use it
+        /// @param account that of the caller's connection
         /// @param signal to be called when a source that waited has something to send; never blocks
-        ReplySource open(Q request, GuardedStore store, Runnable signal);
+        ReplySource open(Q request, GuardedStore store, Account account, Runnable signal);
     }
 
     private final DoorResources resources;
@@ -35,24 +36,21 @@ public final class StreamedMethod<Q> implements ServerCallHandler<Received<Q>, R
     /// @param opener checks a request and makes the source of its answers; must not wait for the
     ///     disk
     public StreamedMethod(DoorResources resources, BiFunction<Q, GuardedStore, ReplySource> opener) {
-        this(resources, opener, FailureReply.NONE);
+        this(resources, (request, store, _, _) -> opener.apply(request, store), FailureReply.NONE);
     }
 
     /// @param opener checks a request and makes the source of its answers, which may wait and
     ///     signal
     StreamedMethod(DoorResources resources, Opener<Q> opener) {
-        this.resources = resources;
-        this.opener = opener;
-        this.failures = FailureReply.NONE;
+        this(resources, opener, FailureReply.NONE);
     }
 
     /// @param opener checks a request and makes the source of its answers; must not wait for the
     ///     disk
     /// @param failures chooses a last message to send instead of an error
-    public StreamedMethod(
-            DoorResources resources, BiFunction<Q, GuardedStore, ReplySource> opener, FailureReply failures) {
+    public StreamedMethod(DoorResources resources, Opener<Q> opener, FailureReply failures) {
         this.resources = resources;
-        this.opener = (request, store, _) -> opener.apply(request, store);
+        this.opener = opener;
         this.failures = failures;
     }
 
@@ -137,7 +135,7 @@ public final class StreamedMethod<Q> implements ServerCallHandler<Received<Q>, R
         private void open(Q message, SlowCalls.Course course) {
             GuardedStore store = admission.store();
             var _ = store.barrier()
-                    .thenApply(_ -> store.locally(() -> opener.open(message, store, pump::signal)))
+                    .thenApply(_ -> store.locally(() -> opener.open(message, store, account, pump::signal)))
                     .thenAccept(source -> start(new MeasuredSource(source, store, course)))
                     .whenComplete((_, thrown) -> {
                         if (thrown != null) {
