@@ -30,16 +30,20 @@ record NodeDoors(RunningServer server, ServerConfig config, CompletableFuture<Vo
             return open(config, version, member);
         }
         int first = config.ports().getFirst() + config.node().orElseThrow().placeOnMachine();
-        for (int port = first; ; port++) {
+        for (int port = first; port < first + PORTS_TRIED; port++) {
             ServerConfig tried = with(config, Map.of(Setting.PORT, String.valueOf(port)));
+            Listening listening = Listening.of(tried);
             try {
-                return open(tried, version, member);
+                if (isFree(listening)) {
+                    return open(tried, version, member);
+                }
             } catch (IOException e) {
-                if (port == first + PORTS_TRIED || isFree(Listening.of(tried))) {
+                if (isFree(listening)) { // Otherwise another process was quicker.
                     throw e;
                 }
             }
         }
+        return open(config, version, member); // This fails with the reason.
     }
 
     private static boolean isFree(Listening listening) {
