@@ -107,6 +107,20 @@ final class NodeTest {
     }
 
     @Test
+    void letter_inTheNameOfAnotherNode_isDropped() throws IOException {
+        Node node = open(cluster.founders().getFirst());
+        NodeId sender = cluster.founders().get(1);
+        Function<Integer, byte[]> canvass = term -> LetterCodec.encode(
+                new Letter(cluster.id(), sender, node.id(), new Message.Canvass(term, EntryId.NONE, false, true)));
+
+        node.receive(cluster.founders().get(2), canvass.apply(9));
+        node.receive(sender, canvass.apply(5));
+
+        Awaitility.await().until(() -> node.status().term() > 0);
+        assertThat(node.status().term()).isEqualTo(5);
+    }
+
+    @Test
     void reform_thatWouldLoseTheMajorityOrTheLeader_isRefused() throws IOException {
         NodeId one = open(cluster.founders().get(0)).id();
         NodeId other = open(cluster.founders().get(1)).id();
