@@ -1,0 +1,273 @@
+package dev.longboat.server;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.longboat.client.ClientOptions;
+import dev.longboat.client.LongboatClient;
+import dev.longboat.client.LongboatException;
+import dev.longboat.proto.kvs.ChaveValor;
+import dev.longboat.proto.kvs.KVSGrpc;
+import dev.longboat.proto.v1.ClusterChange;
+import dev.longboat.proto.v1.NodeState;
+import io.grpc.Grpc;
+import io.grpc.InsecureChannelCredentials;
+import io.grpc.ManagedChannel;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Runs the nodes of a cluster in this process, with real sockets, and calls them as clients do.
+final class RunningNodeTest {
+    /// An address of the loopback that only this process uses.
+    private static final String HOST = host(ProcessHandle.current().pid());
+
+    private static final String LIST = "n1=%1$s:17101,n2=%1$s:17102,n3=%1$s:17103".formatted(HOST);
+
+    private final List<RunningNode> started = new CopyOnWriteArrayList<>();
+    private final CompletableFuture<Void> stop = new CompletableFuture<>();
+
+    @TempDir
+    Path folder;
+
+    private static String host(long process) {
+        return "127." + (1 + (process >> 16)) + "." + (process >> 8 & 0xff) + "." + (process & 0xff);
+    }
+
+    @AfterEach
+    void stop() {
+        stop.complete(null);
+        started.forEach(RunningNode::close);
+    }
+
+    private static ServerConfig config(Map<Setting, String> settings) throws ConfigException {
+        Map<Setting, Given> given = new EnumMap<>(Setting.class);
+        settings.forEach((setting, text) -> given.put(setting, new Given(text, setting.option())));
+        return ConfigReading.config(new Settings(given, List.of(), List.of()), Machine.here());
+    }
+
+    private CompletableFuture<Optional<RunningNode>> begin(String directory, Map<Setting, String> settings) {
+        Map<Setting, String> all = new EnumMap<>(Map.of(
+                Setting.DATA, folder.resolve(directory).toString(),
+                Setting.LISTEN, HOST,
+                Setting.HTTP_PORT, "0",
+                Setting.TEXT_PORT, "0",
+                Setting.MEMORY, "32MiB",
+                Setting.BALLAST, "0",
+                Setting.DRAIN_SECONDS, "5"));
+        all.putAll(settings);
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        Optional<RunningNode> node = RunningNode.start(config(all), "test", stop);
+                        node.ifPresent(started::add);
+                        return node;
+                    } catch (ConfigException | IOException e) {
+                        throw new IllegalStateException(e);
+                    }
+                },
+                work -> Thread.ofPlatform().start(work));
+    }
+
+    /// The quota keeps the backlog short, so that a new node must copy the store.
+    private CompletableFuture<Optional<RunningNode>> listed(String directory, String name) {
+        return begin(
+                directory,
+                Map.of(Setting.NODE, name, Setting.CLUSTER, LIST, Setting.QUOTA, "64MiB", Setting.LEASES, "77"));
+    }
+
+    private List<RunningNode> three() {
+        List<RunningNode> three = new ArrayList<>();
+        List.of(listed("n1", "n1"), listed("n2", "n2"), listed("n3", "n3"))
+                .forEach(node -> three.add(node.join().orElseThrow()));
+        awaitHealth(three);
+        return three;
+    }
+
+    private static void await(Callable<Boolean> condition) {
+        Awaitility.await().atMost(Duration.ofMinutes(1)).until(condition);
+    }
+
+    private static void awaitHealth(List<RunningNode> nodes) {
+        for (RunningNode node : nodes) {
+            await(() -> node.member().status().join().getVerdict().equals("Healthy. One more node may fail."));
+        }
+    }
+
+    private static String endpoint(RunningNode node) {
+        return node.member().here().getClientAddress();
+    }
+
+    private static String say(int port, String request) throws IOException {
+        try (Socket socket = new Socket(HOST, port)) {
+            socket.setSoTimeout(60_000);
+            socket.getOutputStream().write(request.getBytes(UTF_8));
+            if (!request.contains("HTTP/1.1")) {
+                socket.shutdownOutput();
+            }
+            return new String(socket.getInputStream().readAllBytes(), UTF_8);
+        }
+    }
+
+    private static String visit(RunningNode node, String path) throws IOException {
+        return say(
+                node.server().web().orElseThrow().listening().port(),
+                "GET " + path + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n");
+    }
+
+    @Test
+    void follower_servesEveryInterface_andOthersRestartWithoutAnError() throws Exception {
+        List<RunningNode> three = three();
+        RunningNode follower = three.stream()
+                .filter(node -> node.member().here().getRole() == NodeState.Role.FOLLOWER)
+                .findFirst()
+                .orElseThrow();
+        ManagedChannel channel = Grpc.newChannelBuilder(endpoint(follower), InsecureChannelCredentials.create())
+                .build();
+        try (LongboatClient client = LongboatClient.connect(endpoint(follower))) {
+            client.put("own", "first");
+            KVSGrpc.newBlockingStub(channel)
+                    .insere(ChaveValor.newBuilder()
+                            .setChave("classic")
+                            .setValor("second")
+                            .build());
+            assertThat(say(follower.server().text().orElseThrow().listening().port(), "POST text third\nGET own\n"))
+                    .isEqualTo("OK\nfirst\n");
+            assertThat(visit(follower, "/api/v1/value?key=classic")).contains("second");
+            assertThat(visit(follower, "/health/ready")).startsWith("HTTP/1.1 200");
+            assertThat(client.get("text")).isPresent();
+        } finally {
+            channel.shutdownNow();
+        }
+        await(() -> follower.server().store().settings().leasesMax() == 77);
+
+        for (int turn = 0; turn < 3; turn++) {
+            restartUnderLoad(three, turn);
+        }
+    }
+
+    /// Restarts a node while it leads, and writes at another meanwhile.
+    private void restartUnderLoad(List<RunningNode> three, int turn) {
+        String name = "n" + (turn + 1);
+        AtomicInteger written = new AtomicInteger();
+        AtomicBoolean isOver = new AtomicBoolean();
+        try (LongboatClient client = LongboatClient.connect(endpoint(three.get((turn + 1) % 3)))) {
+            CompletableFuture<Void> load = CompletableFuture.runAsync(
+                    () -> {
+                        while (!isOver.get()) {
+                            client.put(name + "/" + written.get(), "value");
+                            written.incrementAndGet();
+                        }
+                    },
+                    work -> Thread.ofPlatform().start(work));
+            three.get(turn)
+                    .member()
+                    .change(ClusterChange.newBuilder().setTransfer(name).build())
+                    .join();
+            await(() -> written.get() > 0 || load.isDone());
+            String before = endpoint(three.get(turn));
+            three.get(turn).close();
+            three.set(turn, listed(name, name).join().orElseThrow());
+            awaitHealth(three);
+            isOver.set(true);
+            load.join();
+            assertThat(endpoint(three.get(turn))).isEqualTo(before);
+        }
+        for (int key = 0; key < written.get(); key++) {
+            assertThat(three.get(turn).server().store().get(name + "/" + key)).isPresent();
+        }
+    }
+
+    @Test
+    void wipedFounder_copiesTheStore_andServesItOnTheSamePorts() throws Exception {
+        List<RunningNode> three = three();
+        String formerId = three.getFirst().member().here().getId();
+        try (LongboatClient client = LongboatClient.connect(endpoint(three.getLast()))) {
+            for (int key = 0; key < 8; key++) {
+                client.put("key" + key, "v".repeat(512 << 10));
+            }
+        }
+        three.getFirst().close();
+        three.set(0, listed("wiped", "n1").join().orElseThrow());
+        String endpoint = endpoint(three.getFirst());
+        int httpPort = three.getFirst().server().web().orElseThrow().listening().port();
+        await(() -> folder.resolve("wiped/store-2").toFile().exists()
+                && !folder.resolve("wiped/store-1").toFile().exists());
+        awaitHealth(three);
+
+        assertThat(three.getLast().member().status().join().getNodesList())
+                .extracting(NodeState::getId)
+                .hasSize(3)
+                .doesNotContain(formerId);
+        assertThat(three.getFirst().server().web().orElseThrow().listening().port())
+                .isEqualTo(httpPort);
+        try (LongboatClient client = LongboatClient.connect(endpoint)) {
+            assertThat(client.get("key0")).isPresent();
+        }
+    }
+
+    @Test
+    void secureCluster_growsByItsPrintedLines_andHasOneRootAndOneAuthority() throws Exception {
+        RunningNode first = begin("n1", Map.of(Setting.NODE, "n1", Setting.CLUSTER, LIST, Setting.SECURE, "true"))
+                .join()
+                .orElseThrow();
+        List<RunningNode> three = new ArrayList<>(List.of(first));
+        for (String line : first.invitations()) {
+            String[] words = line.split(" ", -1);
+            assertThat(words).startsWith("lbserver", "--join", HOST + ":17101", "--ticket");
+            three.add(begin("n" + (three.size() + 1), Map.of(Setting.JOIN, words[2], Setting.TICKET, words[4]))
+                    .join()
+                    .orElseThrow());
+            assertThat(three.getLast().server().protection().password()).isEmpty();
+        }
+        awaitHealth(three);
+
+        ClientOptions options = ClientOptions.DEFAULTS.withTrust(folder.resolve("n1/tls/authority.crt"));
+        String password = first.server().protection().password().orElseThrow();
+        try (LongboatClient client = LongboatClient.connect(endpoint(three.getLast()), options)) {
+            assertThatThrownBy(() -> client.put("key", "value")).isInstanceOf(LongboatException.NotPermitted.class);
+            assertThat(client.access().login("root", password, Duration.ZERO).token())
+                    .isNotEmpty();
+        }
+    }
+
+    @Test
+    void nodeThatWaitsForOthers_canBeStopped() {
+        CompletableFuture<Optional<RunningNode>> waiting = listed("n2", "n2");
+        await(() -> folder.resolve("n2/PEERS").toFile().exists());
+        stop.complete(null);
+        assertThat(waiting.join()).isEmpty();
+    }
+
+    @Test
+    void settingsOfANode_areChecked_andGiveItADirectory() throws ConfigException {
+        assertThat(config(Map.of(Setting.NODE, "n2", Setting.CLUSTER, LIST)).data())
+                .isEqualTo(Path.of("./data/n2"));
+        Map.of(
+                        Map.of(Setting.NODE, "n1"), "node needs --cluster too",
+                        Map.of(Setting.NODE, "n4", Setting.CLUSTER, LIST), "not in the list, which has n1, n2 and n3",
+                        Map.of(Setting.NODE, "n1", Setting.CLUSTER, "n1=db1"), "not a host with a port",
+                        Map.of(Setting.NODE, "n1", Setting.CLUSTER, "n1=a:1,n2=a:1"), "the same address",
+                        Map.of(Setting.NODE, "n1", Setting.JOIN, "a:1"), "goes without --node",
+                        Map.of(Setting.JOIN, "a:1", Setting.TICKET, "lb1_bj"), "not a whole ticket",
+                        Map.of(Setting.PEER_ADDRESS, "a:1"), "needs --node and --cluster")
+                .forEach((settings, fault) ->
+                        assertThatThrownBy(() -> config(settings)).hasMessageContaining(fault));
+    }
+}
