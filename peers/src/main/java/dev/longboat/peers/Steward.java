@@ -64,7 +64,10 @@ final class Steward {
     private Map<NodeId, Long> aheadMillis(Node node) {
         Map<NodeId, Long> ahead = new HashMap<>(Map.of(node.id(), 0L));
         for (NodeId voter : node.status().members().voters()) {
-            neighbours.find(voter).filter(other -> other.greeting().state().getReady()).ifPresent(other -> other.aheadMillis().ifPresent(by -> ahead.put(voter, by)));
+            neighbours
+                    .find(voter)
+                    .filter(other -> other.greeting().state().getReady())
+                    .ifPresent(other -> other.aheadMillis().ifPresent(by -> ahead.put(voter, by)));
         }
         return ahead;
     }

@@ -182,7 +182,10 @@ final class RunningNode implements Running {
             if (!wanted.equals(present)) {
                 store.configure(wanted);
                 server.protection().noteSettings(config);
-                LOGGER.log(System.Logger.Level.INFO, "the settings of the cluster are now: {0}", wanted);
+                LOGGER.log(
+                        System.Logger.Level.INFO,
+                        "the cluster now has the settings {0}",
+                        Protection.settingsGiven(config));
             }
         } catch (NotLeadingException | StoreClosedException _) {
             return false;
