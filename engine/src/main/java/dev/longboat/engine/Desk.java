@@ -40,11 +40,6 @@ public final class Desk implements AutoCloseable {
         return item.get(item.position()) >= Request.TRANSACT;
     }
 
-    /// Returns the answer to a request that has come after the lead has ended.
-    public static CompletableFuture<ByteBuffer> notDone() {
-        return CompletableFuture.completedFuture(NOT_DONE);
-    }
-
     /// Writes a part to the journal. If there is no room for it, its request will be refused.
     public void takePart(ByteBuffer part) throws IOException {
         refusal = refusal.or(store.space()::refusal);

@@ -54,6 +54,38 @@ public final class Errand {
         return cameNanos;
     }
 
+    /// Whose errand it is.
+    public Caller caller() {
+        return caller;
+    }
+
+    /// Whether its answer may be far longer than its request.
+    public boolean isWide() {
+        return switch (asked.request()) {
+            case Request.Transact(var transaction) ->
+                TransactionCodec.operations(transaction).anyMatch(Errand::isWide);
+            case Request.BringBack _, Request.Undo _, Request.ListLeases _ -> true;
+            case Request.Trim _, Request.Configure _, Request.Renew _ -> false;
+        };
+    }
+
+    private static boolean isWide(Operation operation) {
+        return switch (operation) {
+            case Operation.Delete it -> it.keys().single().isEmpty();
+            case Operation.Purge it -> it.keys().single().isEmpty();
+            case Operation.Trim it -> it.keys().single().isEmpty();
+            case Operation.TrimBefore it -> it.keys().single().isEmpty();
+            case Operation.Range it -> it.keys().single().isEmpty();
+            case Operation.Revoke _ -> true;
+            case Operation.Put _,
+                    Operation.Erase _,
+                    Operation.Grant _,
+                    Operation.Get _,
+                    Operation.Count _,
+                    Operation.Nested _ -> false;
+        };
+    }
+
     /// Carries it out on this node, which leads. If the lead ends before it has begun, it waits
     /// again at its old place.
     public void runHere() {

@@ -63,7 +63,7 @@ final class Desks {
         });
     }
 
-    /// Whether no node seems to wait for an answer.
+    /// Whether all answers have been sent, and no node has asked for one again lately.
     boolean areQuiet() {
         return counters.values().stream()
                 .allMatch(counter -> counter.underWay == 0 && counter.silentMillis() >= Post.BEAT_MILLIS);
@@ -87,8 +87,8 @@ final class Desks {
 
         private final List<Message.Answer> kept = new ArrayList<>();
 
-        /// Whether a request was not done. No later one may be done then, because it would overtake
-        /// that one.
+        /// Whether the lead has ended, or a request was not done. No later one may be done then,
+        /// because it would overtake that one.
         private volatile boolean isOver;
 
         private long taken;
@@ -120,23 +120,26 @@ final class Desks {
                     || kept.stream().mapToLong(each -> each.bytes().remaining()).sum() >= windowBytes) {
                 return;
             }
-            while (taken < letter.first() + letter.items().size()) {
+            for (long end = letter.first() + letter.items().size(); taken < end && isOpen(); taken++) {
                 take(taken, letter.items().get((int) (taken - letter.first())));
-                taken++;
             }
         }
 
+        private boolean isOpen() {
+            if (!isOver && !leading.isOnIn(wanted.term())) {
+                isOver = true;
+                owesReceipt = true;
+            }
+            return !isOver;
+        }
+
         private void take(long place, ByteBuffer item) throws IOException {
-            boolean leads = !isOver && leading.isOnIn(wanted.term());
             if (Desk.isRequest(item)) {
                 underWay++;
-                var _ = (leads ? desk.takeRequest(item) : Desk.notDone())
-                        .thenAccept(answer -> add(new Message.Answer(place, answer)));
+                var _ = desk.takeRequest(item).thenAccept(answer -> add(new Message.Answer(place, answer)));
             } else {
                 owesReceipt = true;
-                if (leads) {
-                    desk.takePart(item);
-                }
+                desk.takePart(item);
             }
         }
 
@@ -154,9 +157,10 @@ final class Desks {
                 kept.add(answer);
                 underWay--;
             }
+            boolean isOpen = isOpen();
             if (kept.size() > old || owesReceipt || owesAll || hasGap) {
                 List<Message.Answer> told = kept.subList(owesAll ? 0 : old, kept.size());
-                post.send(sender, new Message.Answers(number, taken, hasGap, replica.appliedIndex(), told));
+                post.send(sender, new Message.Answers(number, taken, !isOpen, hasGap, replica.appliedIndex(), told));
                 owesReceipt = false;
                 owesAll = false;
                 hasGap = false;

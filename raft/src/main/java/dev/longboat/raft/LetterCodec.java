@@ -161,7 +161,11 @@ final class LetterCodec {
     }
 
     private static Packer packAnswers(Message.Answers answers, Packer target) {
-        target.put(answers.desk()).put(answers.taken()).put(answers.hasGap()).put(answers.applied());
+        target.put(answers.desk())
+                .put(answers.taken())
+                .put(answers.isOver())
+                .put(answers.hasGap())
+                .put(answers.applied());
         return target.put(answers.answers(), each -> target.put(each.number()).put(each.bytes()));
     }
 
@@ -169,6 +173,7 @@ final class LetterCodec {
         return new Message.Answers(
                 source.u64(),
                 source.u64(),
+                source.flag(),
                 source.flag(),
                 source.u64(),
                 source.list(() -> new Message.Answer(source.u64(), source.view())));

@@ -32,6 +32,8 @@ final class Line {
     /// The errands whose requests have been sent, by the numbers of those.
     private final SequencedMap<Long, Sent> awaited = new LinkedHashMap<>();
 
+    private final Narrows narrows = new Narrows();
+
     /// The number of the desk; 0 until the leader has told it.
     private long desk;
 
@@ -95,21 +97,36 @@ final class Line {
             untakenBytes -= untaken.removeFirst().remaining();
         }
         for (Message.Answer answer : answers.answers()) {
-            Sent sent = awaited.remove(answer.number());
+            Sent sent = forget(answer.number());
             if (sent != null) {
-                awaitedBytes -= sent.bytes();
                 if (answer.bytes().hasRemaining()) {
                     answered.accept(sent.errand(), answer.bytes());
                 } else {
-                    isOver = true;
                     sent.errand().putBack();
                 }
             }
         }
-        if (answers.hasGap() && post.millis() - repeatedMillis >= Post.BEAT_MILLIS) {
+        if (answers.isOver()) {
+            isOver = true;
+            for (long number = answers.taken(); number < next; number++) {
+                Optional.ofNullable(forget(number))
+                        .ifPresent(sent -> sent.errand().putBack());
+            }
+        } else if (answers.hasGap() && post.millis() - repeatedMillis >= Post.BEAT_MILLIS) {
             repeatedMillis = post.millis();
             send(false, List.copyOf(untaken));
         }
+    }
+
+    private @Nullable Sent forget(long number) {
+        Sent sent = awaited.remove(number);
+        if (sent != null) {
+            awaitedBytes -= sent.bytes();
+            if (sent.errand().isWide()) {
+                narrows.leave();
+            }
+        }
+        return sent;
     }
 
     /// Reminds the leader of what is overdue.
@@ -145,7 +162,7 @@ final class Line {
     void fill(Errands errands) {
         List<ByteBuffer> items = new ArrayList<>();
         while (isOpen() && Math.max(untakenBytes, awaitedBytes) < windowBytes && awaited.size() < AWAITED_MAX) {
-            Errand errand = begun != null ? begun : errands.take().orElse(null);
+            Errand errand = begun != null ? begun : narrows.next(errands).orElse(null);
             if (errand == null) {
                 break;
             }
@@ -162,6 +179,9 @@ final class Line {
         if (Desk.isRequest(item)) {
             awaited.put(next, new Sent(errand, item.remaining()));
             awaitedBytes += item.remaining();
+            if (errand.isWide()) {
+                narrows.enter();
+            }
         } else {
             begun = errand;
             begunItems = place + 1;
@@ -182,6 +202,7 @@ final class Line {
     /// Gives up the errands that have no answer. One whose request has not left may wait for
     /// another line.
     void close() {
+        narrows.leave();
         if (begun != null) {
             begun.putBack();
         }

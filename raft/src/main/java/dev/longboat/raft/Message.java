@@ -108,9 +108,11 @@ sealed interface Message {
     /// Answers [Items].
     ///
     /// @param taken how many items the desk has taken
+    /// @param isOver whether it takes no more, because the lead has ended
     /// @param hasGap whether later ones have come before the next one
     /// @param applied the index that the leader has applied
-    record Answers(long desk, long taken, boolean hasGap, long applied, List<Answer> answers) implements Message {}
+    record Answers(long desk, long taken, boolean isOver, boolean hasGap, long applied, List<Answer> answers)
+            implements Message {}
 
     /// The answer to a request. It has no bytes if the request was not done because the lead has
     /// ended.

@@ -113,6 +113,10 @@ final class Clients {
                         Transaction.when(same).then(put),
                         Optional.of(value));
             }
+            case 3 -> {
+                Operation wide = new Operation.Range(KeyRange.prefix("none"), 1);
+                commit(node, register, new KeyCall.Put(value), Transaction.of(put, wide), Optional.of(value));
+            }
             default -> commit(node, register, new KeyCall.Put(value), Transaction.of(put), Optional.of(value));
         }
     }

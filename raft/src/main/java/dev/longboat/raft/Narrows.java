@@ -1,0 +1,47 @@
+package dev.longboat.raft;
+
+import dev.longboat.engine.Caller;
+import dev.longboat.engine.Errand;
+import dev.longboat.engine.Errands;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// Lets one wide errand be under way at a time, because the leader must keep its answer, which may
+/// be very long. Other wide ones wait here, with the later errands of their callers, and everybody
+/// else passes them. Confined to the store-journal thread.
+final class Narrows {
+    private final List<Errand> waiting = new ArrayList<>();
+    private final Set<Caller> heldUp = new HashSet<>();
+    private boolean isTaken;
+
+    /// Takes the first errand that may go now.
+    Optional<Errand> next(Errands errands) {
+        Optional<Errand> next = errands.take();
+        while (next.filter(this::mustWait).isPresent()) {
+            waiting.add(next.get());
+            heldUp.add(next.get().caller());
+            next = errands.take();
+        }
+        return next;
+    }
+
+    private boolean mustWait(Errand errand) {
+        return isTaken && (errand.isWide() || heldUp.contains(errand.caller()));
+    }
+
+    /// Notes that a wide errand has been sent.
+    void enter() {
+        isTaken = true;
+    }
+
+    /// Notes that it has ended, and puts those that have waited back at their places.
+    void leave() {
+        isTaken = false;
+        waiting.forEach(Errand::putBack);
+        waiting.clear();
+        heldUp.clear();
+    }
+}

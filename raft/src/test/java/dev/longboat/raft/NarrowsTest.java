@@ -1,0 +1,41 @@
+package dev.longboat.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longboat.api.Commit;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.Operation;
+import dev.longboat.api.Transaction;
+import dev.longboat.engine.Caller;
+import dev.longboat.engine.Store;
+import dev.longboat.engine.StoreOptions;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/// Shows that one caller of a follower cannot make the leader keep many long answers.
+final class NarrowsTest {
+    @Test
+    void wideErrands_goOneAtATime_andOthersPassThem() throws IOException {
+        try (Trio trio = new Trio(NodeOptions.of(StoreOptions.tiny()))) {
+            Store follower = trio.store(trio.followers().getFirst());
+            Caller greedy = new Caller();
+            Transaction wide = Transaction.of(new Operation.Range(KeyRange.all(), 0));
+            List<CompletableFuture<Commit>> reads = Stream.generate(() -> follower.commitAsync(wide, greedy))
+                    .limit(20)
+                    .toList();
+            CompletableFuture<Commit> behind =
+                    follower.commitAsync(Transaction.of(Operation.put("behind", "")), greedy);
+
+            follower.put("other", "");
+            assertThat(reads).filteredOn(CompletableFuture::isDone).hasSizeLessThan(3);
+
+            trio.await(behind);
+            assertThat(reads)
+                    .allSatisfy(read -> assertThat(read.join().revision())
+                            .isLessThan(behind.join().revision()));
+        }
+    }
+}
