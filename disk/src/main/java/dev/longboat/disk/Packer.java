@@ -16,6 +16,9 @@ public final class Packer {
     private final List<ByteBuffer> chunks = new ArrayList<>();
     private ByteBuffer open = allocate(CHUNK_BYTES);
 
+    /// Begins an empty message.
+    public Packer() {}
+
     public Packer put(boolean flag) {
         return put((byte) (flag ? 1 : 0));
     }
