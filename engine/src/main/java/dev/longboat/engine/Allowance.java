@@ -8,28 +8,51 @@ import dev.longboat.api.KeyValue;
 /// transaction that exceeds a limit is refused at that moment, and nothing of it is done. Besides
 /// the size of an entry, this is the store's only limit on what a transaction costs other callers.
 ///
-/// A transaction that meets or writes more than [Limit#SHORT] allows is stopped too, and evaluated
-/// again in a step for transactions that take long. Keys that it names one by one do not count as
-/// rows there, because the length of the request pays for them.
+/// A transaction that meets or writes more than the [Limit] of its lane allows is stopped too, and
+/// evaluated again in a lane with a higher one. Keys that it names one by one do not count as rows
+/// there, because the length of the request pays for them.
 ///
 /// Confined to the store-journal thread; begun anew for each transaction of a batch.
 final class Allowance {
     /// Says which limits apply to a transaction.
     enum Limit {
-        /// The lower limits of a transaction that shares a step with the transactions of other
+        /// The lowest limits, for a transaction that shares a step with the transactions of other
         /// callers.
-        SHORT,
+        SHORT(1),
+
+        /// Eight times as much, which is enough to put any one value.
+        MEDIUM(8),
 
         /// The full limits, for transactions that take long and for the store's own work.
-        WHOLE
+        WHOLE(Integer.MAX_VALUE);
+
+        private final long factor;
+
+        Limit(long factor) {
+            this.factor = factor;
+        }
+
+        private boolean allows(long rowsMet, long bytes, long writtenBytes) {
+            return rowsMet <= factor * SHORT_ROWS_MAX
+                    && bytes <= factor * SHORT_BYTES_MAX
+                    && writtenBytes <= factor * SHORT_WRITTEN_BYTES_MAX;
+        }
     }
 
-    /// Thrown when a transaction exceeds the limits of [Limit#SHORT]. Nothing of it has been done.
+    /// Thrown when a transaction exceeds the [Limit] of its lane. Nothing of it has been done.
     static final class TakesLongException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        private TakesLongException() {
+        private final Limit needed;
+
+        private TakesLongException(Limit needed) {
             super("the transaction needs a turn of its own", null, false, false);
+            this.needed = needed;
+        }
+
+        /// The lowest limit that may be enough.
+        Limit needed() {
+            return needed;
         }
     }
 
@@ -107,9 +130,7 @@ final class Allowance {
         int counted = 1 + keyBytes / ROW_KEY_BYTES;
         pass(counted);
         rowsMet += counted;
-        if (limit == Limit.SHORT && rowsMet > SHORT_ROWS_MAX) {
-            throw new TakesLongException();
-        }
+        checkLimit(0);
     }
 
     /// Counts the lookup of a key.
@@ -137,16 +158,19 @@ final class Allowance {
 
     /// Checks how many bytes an evaluated transaction adds to the journal.
     void write(long length) {
-        if (limit == Limit.SHORT && length > SHORT_WRITTEN_BYTES_MAX) {
-            throw new TakesLongException();
+        checkLimit(length);
+    }
+
+    private void checkLimit(long writtenBytes) {
+        if (!limit.allows(rowsMet, bytes, writtenBytes)) {
+            throw new TakesLongException(
+                    Limit.MEDIUM.allows(rowsMet, bytes, writtenBytes) ? Limit.MEDIUM : Limit.WHOLE);
         }
     }
 
     private void take(long more) {
         bytes += more;
-        if (limit == Limit.SHORT && bytes > SHORT_BYTES_MAX) {
-            throw new TakesLongException();
-        }
+        checkLimit(0);
         if (bytes > BYTES_MAX) {
             throw tooLarge("gathers or compares more than " + BYTES_MAX + " bytes of keys and values");
         }

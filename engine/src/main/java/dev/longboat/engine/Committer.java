@@ -263,8 +263,8 @@ final class Committer {
                 case Proposer.Outcome.Deferred _ -> {
                     return false;
                 }
-                case Proposer.Outcome.TakesLong _ -> {
-                    waiting.putOff(lane);
+                case Proposer.Outcome.TakesLong(Allowance.Limit needed) -> {
+                    waiting.putOff(lane, needed);
                     return true;
                 }
                 case Proposer.Outcome.Evaluated(Commit commit) ->

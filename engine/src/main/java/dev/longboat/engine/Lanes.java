@@ -5,17 +5,19 @@ import dev.longboat.disk.Clock;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
-/// Everything that waits for the store-journal thread, in four lanes: the store's own housekeeping,
-/// callers' transactions, long transactions, and pieces of callers' large values. A normal step
-/// takes from all lanes but that of the long transactions, and the first two take turns at being
-/// first. So a merge does not wait until callers have nothing more to write, callers do not wait
-/// for the end of a merge, and a small write does not wait for a large one.
+/// Everything that waits for the store-journal thread, in lanes: the store's own housekeeping,
+/// callers' transactions, pieces of callers' large values, and two slow lanes. A normal step takes
+/// from all but the slow lanes, and the first two take turns at being first. So a merge does not
+/// wait until callers have nothing more to write, callers do not wait for the end of a merge, and a
+/// small write does not wait for a large one.
 ///
-/// A transaction is long when it turns out to cost more than [Allowance.Limit#SHORT] allows. It
-/// then waits for a step that takes only long transactions. After such a step, the other lanes have
-/// the thread for three times as long. So long transactions take a quarter of the time, however
-/// many there are. When nothing else waits, they need not pause.
+/// A transaction that turns out to cost more than [Allowance.Limit#SHORT] allows moves to a slow
+/// lane, and waits for a step that takes only from that lane. After such a step, the lane pauses
+/// for three times as long. So it takes a quarter of the time, however many wait in it. When
+/// nothing waits for a normal step, it need not pause. There are two slow lanes so that a
+/// transaction which is a little too costly does not wait behind all those that cost the most.
 ///
 /// The order between pieces and transactions does not matter, because the transaction that puts a
 /// large value is only proposed when its pieces have been answered.
@@ -24,7 +26,7 @@ import java.util.Map;
 final class Lanes {
     private static final int RESTS = 3;
 
-    /// The longest pause of the long transactions, however long their last step took.
+    /// The longest pause of a slow lane, however long its last step took.
     private static final long REST_NANOS_MAX = 1_000_000_000;
 
     /// A time that is longer than any step takes.
@@ -34,34 +36,45 @@ final class Lanes {
     private final Map<Caller, Lane.Queue> queues = new HashMap<>();
     private final Lane own = new Lane(Allowance.Limit.WHOLE, new HashMap<>());
     private final Lane transactions = new Lane(Allowance.Limit.SHORT, queues);
-    private final Lane longOnes = new Lane(Allowance.Limit.WHOLE, queues);
     private final Lane pieces = new Lane(Allowance.Limit.WHOLE, new HashMap<>());
+    private final SlowLane mediumOnes = new SlowLane(new Lane(Allowance.Limit.MEDIUM, queues));
+    private final SlowLane longOnes = new SlowLane(new Lane(Allowance.Limit.WHOLE, queues));
 
-    private final List<Lane> all = List.of(own, transactions, longOnes, pieces);
+    private final List<Lane> all = List.of(own, transactions, mediumOnes.lane, longOnes.lane, pieces);
     private final List<Lane> ownFirst = List.of(own, transactions, pieces);
     private final List<Lane> ownLater = List.of(transactions, own, pieces);
-    private final List<Lane> longAlone = List.of(longOnes);
 
     private boolean ownTurn;
 
-    /// Whether the current step, or the last one, is for long transactions.
-    private boolean longTurn;
+    /// The slow lane of the current step, or of the last one; null if that is a normal step.
+    private @Nullable SlowLane slowTurn;
 
     private long begunNanos;
 
     /// Whether the current step has taken a proposal.
     private boolean hasServed;
 
-    /// When a step last took a proposal from another lane than that of the long transactions.
+    /// When a normal step last took a proposal.
     private long othersNanos;
-
-    /// The time until which the long transactions pause.
-    private long restNanos;
 
     Lanes(Clock clock) {
         this.clock = clock;
-        this.restNanos = clock.monotonicNanos();
-        this.othersNanos = restNanos - LONG_AGO_NANOS;
+        long now = clock.monotonicNanos();
+        this.othersNanos = now - LONG_AGO_NANOS;
+        mediumOnes.restNanos = now;
+        longOnes.restNanos = now;
+    }
+
+    /// A lane that has steps of its own. Confined to the store-journal thread.
+    private static final class SlowLane {
+        private final Lane lane;
+
+        /// The time until which it pauses.
+        private long restNanos;
+
+        SlowLane(Lane lane) {
+            this.lane = lane;
+        }
     }
 
     /// Adds a caller's proposal.
@@ -75,7 +88,7 @@ final class Lanes {
     }
 
     boolean isEmpty() {
-        return longOnes.isEmpty() && othersAreEmpty();
+        return nextSlow().lane.isEmpty() && othersAreEmpty();
     }
 
     /// Whether a lane is one of these.
@@ -92,10 +105,16 @@ final class Lanes {
         return all.stream().mapToLong(Lane::bytes).sum();
     }
 
-    /// How many milliseconds there is nothing to do, because only long transactions wait and they
+    /// Returns the slow lane with work whose pause ends first, or an empty one if neither has any.
+    private SlowLane nextSlow() {
+        boolean isLongFirst = !longOnes.lane.isEmpty() && longOnes.restNanos - mediumOnes.restNanos < 0;
+        return isLongFirst || mediumOnes.lane.isEmpty() ? longOnes : mediumOnes;
+    }
+
+    /// How many milliseconds there is nothing to do, because only slow lanes have work and they
     /// pause.
     long millisToRest() {
-        return othersAreEmpty() ? Math.max(0, (restNanos - clock.monotonicNanos()) / 1_000_000) : 0;
+        return othersAreEmpty() ? Math.max(0, (nextSlow().restNanos - clock.monotonicNanos()) / 1_000_000) : 0;
     }
 
     /// Begins a step.
@@ -104,21 +123,23 @@ final class Lanes {
     List<Lane> begin() {
         begunNanos = clock.monotonicNanos();
         hasServed = false;
-        boolean isDue = !longTurn && !longOnes.isEmpty() && begunNanos - restNanos >= 0;
-        longTurn = isDue || othersAreEmpty();
-        if (longTurn) {
-            return longAlone;
+        SlowLane next = nextSlow();
+        boolean isDue = slowTurn == null && !next.lane.isEmpty() && begunNanos - next.restNanos >= 0;
+        if (isDue || othersAreEmpty()) {
+            slowTurn = next;
+            return List.of(next.lane);
         }
+        slowTurn = null;
         ownTurn = !ownTurn;
         return ownTurn ? ownFirst : ownLater;
     }
 
-    /// Ends the step, and decides how long the long transactions pause.
+    /// Ends the step. If it was for a slow lane, decides how long that pauses.
     void end() {
         long now = clock.monotonicNanos();
-        if (longTurn) {
+        if (slowTurn != null) {
             long rest = Math.min(RESTS * (now - begunNanos), REST_NANOS_MAX);
-            restNanos = begunNanos - othersNanos < rest ? now + rest : now;
+            slowTurn.restNanos = begunNanos - othersNanos < rest ? now + rest : now;
         } else if (hasServed) {
             othersNanos = now;
         }
@@ -127,12 +148,12 @@ final class Lanes {
     /// Removes the first proposal of a lane of this step. The calling code must see to its answer.
     Proposal remove(Lane lane) {
         hasServed = true;
-        return lane.remove(lane == longOnes ? transactions : lane);
+        return lane.remove(slowTurn == null ? lane : transactions);
     }
 
-    /// Moves the caller of a lane's first transaction to the lane of the long transactions.
-    void putOff(Lane lane) {
-        lane.passTo(longOnes);
+    /// Moves the caller of a lane's first transaction to the slow lane with the limit that it needs.
+    void putOff(Lane lane, Allowance.Limit needed) {
+        lane.passTo(needed == Allowance.Limit.MEDIUM ? mediumOnes.lane : longOnes.lane);
     }
 
     /// Fails every waiting proposal.

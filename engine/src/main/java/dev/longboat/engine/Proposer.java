@@ -57,7 +57,9 @@ final class Proposer {
         record Deferred() implements Outcome {}
 
         /// The transaction takes long, and needs a turn of its own.
-        record TakesLong() implements Outcome {}
+        ///
+        /// @param needed the lowest limit that may be enough for it
+        record TakesLong(Allowance.Limit needed) implements Outcome {}
     }
 
     /// Evaluates a transaction. If it changes something, its effects are added to what is in
@@ -70,8 +72,8 @@ final class Proposer {
         view.allowance().begin(limit);
         try {
             return evaluate(transaction);
-        } catch (Allowance.TakesLongException _) {
-            return new Outcome.TakesLong();
+        } catch (Allowance.TakesLongException e) {
+            return new Outcome.TakesLong(e.needed());
         }
     }
 

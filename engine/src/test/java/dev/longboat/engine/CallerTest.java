@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.api.Commit;
 import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
@@ -13,9 +14,11 @@ import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /// Tests that callers take turns on the one thread that commits for all of them (E22).
@@ -44,7 +47,7 @@ final class CallerTest {
     void transactionThatTakesLong_holdsUpItsOwnCaller() {
         lanes.add(proposal(many));
         lanes.add(proposal(many));
-        lanes.putOff(laneOfCallers());
+        lanes.putOff(laneOfCallers(), Allowance.Limit.WHOLE);
         lanes.end();
         lanes.add(proposal(one));
         lanes.add(proposal(many));
@@ -58,9 +61,7 @@ final class CallerTest {
     void longOnes_leaveTheThreadToOthers_forThreeTimesAsLong() {
         takeQuickOne();
         takeLongOne(100);
-        lanes.add(proposal(many));
-        lanes.putOff(laneOfCallers());
-        lanes.end();
+        putOff(many, Allowance.Limit.WHOLE);
         assertThat(lanes.millisToRest()).isEqualTo(300);
         takeQuickOne();
         clock.advance(Duration.ofMillis(300));
@@ -90,6 +91,60 @@ final class CallerTest {
         }
     }
 
+    @Test
+    void transactionThatIsALittleTooCostly_doesNotWaitForAllThatCostTheMost() throws Exception {
+        SimDisk disk = new SimDisk();
+        try (Store store =
+                Store.open(new StorePorts(disk, Clock.system(), new SimRandomness(7), true), StoreOptions.defaults())) {
+            store.commit(Transaction.of(IntStream.range(0, 1500)
+                    .mapToObj(i -> new Operation.Put(Key.of("stock" + i), NewValue.of(new byte[1])))
+                    .toArray(Operation[]::new)));
+            CountDownLatch allAsked = new CountDownLatch(1);
+            disk.onEveryCall(_ -> allAsked.await());
+            var _ = store.commitAsync(put("first"), new Caller());
+            List<CompletableFuture<Commit>> costliest = IntStream.range(0, 10)
+                    .mapToObj(i -> store.commitAsync(counting(10, "costliest" + i), new Caller()))
+                    .toList();
+            CompletableFuture<Commit> writing = store.commitAsync(
+                    Transaction.of(new Operation.Put(Key.of("much"), NewValue.of(new byte[300_000]))), many);
+            CompletableFuture<Commit> reading = store.commitAsync(counting(1, "reading"), one);
+            allAsked.countDown();
+
+            long last = costliest.getLast().get().revision();
+            assertThat(writing.get().revision()).isLessThan(last);
+            assertThat(reading.get().revision()).isLessThan(last);
+        }
+    }
+
+    @Test
+    void mediumOnes_goOnWhileLongOnesRest_andRestByTheirOwnTime() {
+        takeQuickOne();
+        takeLongOne(100);
+        putOff(many, Allowance.Limit.WHOLE);
+        putOff(one, Allowance.Limit.MEDIUM);
+        assertThat(lanes.millisToRest()).isZero();
+        assertThat(takeSlowOne(50)).isSameAs(one);
+
+        putOff(one, Allowance.Limit.MEDIUM);
+        assertThat(lanes.millisToRest()).isEqualTo(150);
+        clock.advance(Duration.ofMillis(150));
+        assertThat(takeSlowOne(100)).isSameAs(one);
+        assertThat(takeSlowOne(100)).isSameAs(many);
+    }
+
+    @Test
+    void mediumOnes_leaveLongOnesTheirTurns() {
+        Caller other = new Caller();
+        List.of(one, other, many).forEach(caller -> lanes.add(proposal(caller)));
+        Lane lane = laneOfCallers();
+        lanes.putOff(lane, Allowance.Limit.MEDIUM);
+        lanes.putOff(lane, Allowance.Limit.MEDIUM);
+        lanes.putOff(lane, Allowance.Limit.WHOLE);
+        lanes.end();
+
+        assertThat(List.of(takeSlowOne(1), takeSlowOne(1), takeSlowOne(1))).containsExactly(one, many, other);
+    }
+
     /// Being put off does not count as a turn.
     @Test
     void longOnes_needNotRest_whereThereIsNobodyElse() {
@@ -106,9 +161,7 @@ final class CallerTest {
     void longOnes_restNoLongerThanASecond() {
         takeQuickOne();
         takeLongOne(60_000);
-        lanes.add(proposal(many));
-        lanes.putOff(laneOfCallers());
-        lanes.end();
+        putOff(many, Allowance.Limit.WHOLE);
         assertThat(lanes.millisToRest()).isEqualTo(1000);
     }
 
@@ -142,14 +195,29 @@ final class CallerTest {
         assertThat(takeAll(1)).containsExactly(one);
     }
 
+    /// Returns a transaction that counts all keys this many times, and puts one.
+    private static Transaction counting(int times, String key) {
+        List<Operation> operations = new ArrayList<>(Collections.nCopies(times, new Operation.Count(KeyRange.all())));
+        operations.add(new Operation.Put(Key.of(key), NewValue.of(new byte[1])));
+        return Transaction.of(operations.toArray(Operation[]::new));
+    }
+
     private void takeLongOne(long millis) {
-        lanes.add(proposal(many));
-        lanes.putOff(laneOfCallers());
+        putOff(many, Allowance.Limit.WHOLE);
+        assertThat(takeSlowOne(millis)).isSameAs(many);
+    }
+
+    private void putOff(Caller caller, Allowance.Limit needed) {
+        lanes.add(proposal(caller));
+        lanes.putOff(laneOfCallers(), needed);
         lanes.end();
-        Lane lane = lanes.begin().getFirst();
-        lanes.remove(lane);
+    }
+
+    private Caller takeSlowOne(long millis) {
+        Caller caller = lanes.remove(lanes.begin().getFirst()).caller();
         clock.advance(Duration.ofMillis(millis));
         lanes.end();
+        return caller;
     }
 
     private Lane laneOfCallers() {
