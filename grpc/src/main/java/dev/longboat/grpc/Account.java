@@ -32,8 +32,20 @@ public final class Account implements AutoCloseable {
     /// The number of entries in `begun`.
     private int begunCount;
 
+    private volatile Runnable whenRefused = () -> {};
+
     Account(ByteBudget budget) {
         this.budget = budget;
+    }
+
+    /// Sets what runs whenever the connection is refused something for lack of room.
+    void whenRefused(Runnable action) {
+        whenRefused = action;
+    }
+
+    /// Notes that the connection is refused something for lack of room.
+    void refused() {
+        whenRefused.run();
     }
 
     /// The engine's [Caller] for the writes of this connection.
@@ -101,8 +113,9 @@ public final class Account implements AutoCloseable {
         return held.get();
     }
 
-    /// Returns the failure that a caller gets when there is no room.
+    /// Returns the failure that a caller gets when there is no room, and notes the refusal.
     public Failure refusal() {
+        refused();
         return Failure.overloaded(
                 "bytes under way for this connection", budget.bytesMax() / (ByteBudget.FREE_SHARES + 1));
     }

@@ -132,6 +132,7 @@ final class CallMeter extends ServerStreamTracer implements UnderWay {
 
     /// Returns the attributes of a connection with its account added, so that its calls find it.
     static Attributes connected(Attributes transport, Account account, StreamControl streams) {
+        account.whenRefused(streams::slowDown);
         return transport.toBuilder()
                 .set(CONNECTION, new Connection(account, streams))
                 .build();

@@ -48,6 +48,7 @@ public final class ReaderPool {
     /// Runs new work of a connection and returns true, unless too much of it is waiting already.
     public boolean tryExecute(Account account, Runnable work) {
         if (!hasRoom(account)) {
+            account.refused();
             return false;
         }
         execute(account, work);
@@ -94,6 +95,7 @@ public final class ReaderPool {
     /// @throws RefusedException when too much of the connection is waiting already
     public Executor steps(Account account) {
         if (!hasRoom(account)) {
+            account.refused();
             throw new RefusedException(refusal());
         }
         return step -> execute(account, step);

@@ -21,6 +21,9 @@ public interface StreamControl {
 
         @Override
         public void drop(int stream) {}
+
+        @Override
+        public void slowDown() {}
     };
 
     /// Returns the stream whose call is just beginning. Called on the connection's event loop.
@@ -38,4 +41,8 @@ public interface StreamControl {
 
     /// Ends a stream and discards what waits in it. Called on any thread.
     void drop(int stream);
+
+    /// Notes that something was refused for lack of room, so that the connection is read more
+    /// slowly. Called on any thread.
+    void slowDown();
 }

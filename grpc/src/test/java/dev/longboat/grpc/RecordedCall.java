@@ -23,7 +23,11 @@ final class RecordedCall<Q> extends ServerCall<Received<Q>, Reply> {
     private final Attributes attributes;
 
     RecordedCall(Account account) {
-        this.attributes = CallMeter.connected(Attributes.EMPTY, account, StreamControl.NONE);
+        this(account, StreamControl.NONE);
+    }
+
+    RecordedCall(Account account, StreamControl streams) {
+        this.attributes = CallMeter.connected(Attributes.EMPTY, account, streams);
     }
 
     @Override

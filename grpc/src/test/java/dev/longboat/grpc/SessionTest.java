@@ -32,6 +32,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -81,6 +83,43 @@ final class SessionTest {
         session.onMessage(item(1));
         assertThat(call.events)
                 .containsExactly("sending", "sent", "INVALID_ARGUMENT SESSION_ID_INVALID {applied=unknown, id=0}");
+    }
+
+    @Test
+    void requestForWhichThereIsNoRoom_slowsItsConnectionDown() {
+        AtomicInteger slowed = new AtomicInteger();
+        StreamControl streams = new StreamControl() {
+            @Override
+            public int beginning() {
+                return 0;
+            }
+
+            @Override
+            public void admit(int stream) {}
+
+            @Override
+            public void tellBytesLeft(int stream, LongConsumer told) {}
+
+            @Override
+            public void drop(int stream) {}
+
+            @Override
+            public void slowDown() {
+                slowed.incrementAndGet();
+            }
+        };
+        Account account = door.resources.budget().open();
+        ServerCall.Listener<Received<SessionItem>> session = new SessionMethod(
+                        door.resources, NativeOperations.of(door.resources))
+                .startCall(new RecordedCall<>(account, streams), new Metadata());
+        session.onMessage(item(1));
+        assertThat(slowed).hasValue(0);
+
+        long all = account.room();
+        account.take(all);
+        session.onMessage(item(2));
+        account.give(all);
+        assertThat(slowed).hasValue(1);
     }
 
     private static Received<SessionItem> item(long id) {

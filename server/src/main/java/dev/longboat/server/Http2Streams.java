@@ -39,6 +39,7 @@ final class Http2Streams implements StreamControl {
     private final Grants grants;
     private final FrameCopies copies;
     private final Backlogs backlogs;
+    private final Brake brake = new Brake();
 
     /// The bytes that waited for the socket at the last count. Confined to the event loop.
     private long unsentCounted;
@@ -155,6 +156,7 @@ final class Http2Streams implements StreamControl {
         Http2Streams streams = new Http2Streams(context, (Http2ConnectionHandler) context.handler(), backlogs);
         streams.handler.decoder().frameListener(streams.new Arrivals());
         connection.pipeline().addBefore(context.name(), null, streams.new Departures());
+        connection.pipeline().addBefore(context.name(), null, streams.brake);
         var _ = connection.closeFuture().addListener(_ -> backlogs.note(streams, 0));
         streams.handler.connection().addListener(streams.new Answered());
         return streams;
@@ -193,6 +195,11 @@ final class Http2Streams implements StreamControl {
     @Override
     public void drop(int stream) {
         reset(stream, Http2Error.CANCEL);
+    }
+
+    @Override
+    public void slowDown() {
+        brake.refused();
     }
 
     private void reset(int stream, Http2Error why) {
