@@ -86,8 +86,8 @@ public record Authority(KeyedCertificate own) {
         return new Authority(new KeyedCertificate(pair.getPrivate(), List.of(certificate)));
     }
 
-    /// Returns the authority that is kept in a directory. It exists once its certificate does. A key
-    /// without one is from an attempt that was cut off.
+    /// Returns the authority that is kept in a directory. It exists once its certificate does. A
+    /// key without one is from an attempt that was cut off.
     ///
     /// @throws CertificateFileException when its files cannot be used
     public static Optional<Authority> find(Path directory) throws CertificateFileException {

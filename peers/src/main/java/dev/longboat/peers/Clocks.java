@@ -13,8 +13,8 @@ final class Clocks {
     private Clocks() {}
 
     /// Returns the voter with the median clock, if the leader's is more than a second from that.
-    /// Of two in the middle, the one that is nearer to the leader's counts. So the successor finds no
-    /// reason to hand over again.
+    /// Of two in the middle, the one that is nearer to the leader's counts. So the successor finds
+    /// no reason to hand over again.
     ///
     /// @param aheadMillis how far the clock of each voter is ahead of the leader's, with 0 for the
     ///     leader itself

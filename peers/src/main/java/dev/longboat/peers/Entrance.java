@@ -13,8 +13,8 @@ public sealed interface Entrance {
     /// Whether the nodes speak TLS with each other.
     boolean isSecure();
 
-    /// The node is in the list with which the cluster begins. With TLS, the first of the list founds
-    /// the cluster alone, and the others need tickets.
+    /// The node is in the list with which the cluster begins. With TLS, the first of the list
+    /// founds the cluster alone, and the others need tickets.
     record Listed(String name, Plan plan, boolean isSecure) implements Entrance {
         public Listed {
             if (!plan.names().contains(name)) {

@@ -16,8 +16,8 @@ import java.util.Optional;
 
 /// The directory of a member, with the clock and the randomness of its machine. Immutable.
 ///
-/// Lifetime: holds a lock until it is closed. The node's own lock is not enough, because it is taken
-/// only when there is a cluster.
+/// Lifetime: holds a lock until it is closed. The node's own lock is not enough, because it is
+/// taken only when there is a cluster.
 record Home(LinuxDisk disk, NodeId id, Closeable lock, Clock clock, Randomness randomness) implements Closeable {
     private static final String LOCK = RosterFile.NAME + ".lock";
 

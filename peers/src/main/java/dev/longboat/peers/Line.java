@@ -79,8 +79,8 @@ final class Line extends ChannelInboundHandlerAdapter implements AutoCloseable {
         }
     }
 
-    /// Sends a frame without blocking. When too much waits, a letter is dropped, and any other frame
-    /// ends the line.
+    /// Sends a frame without blocking. When too much waits, a letter is dropped, and any other
+    /// frame ends the line.
     void send(Frame frame) {
         if (outbox.offer(frame)) {
             writeSoon();

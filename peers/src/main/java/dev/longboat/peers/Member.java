@@ -24,7 +24,8 @@ import java.util.function.BooleanSupplier;
 /// for concurrent use.
 ///
 /// ```java
-/// Entrance entrance = new Entrance.Listed("n1", Plan.parse("n1=a:7001,n2=b:7001,n3=c:7001"), true);
+/// Plan plan = Plan.parse("n1=localhost:7001,n2=localhost:7002,n3=localhost:7003");
+/// Entrance entrance = new Entrance.Listed("n1", plan, false);
 /// try (Member member = Member.open(directory, new MemberOptions(entrance, …))) {
 ///     Node node = member.node().join();
 ///     node.store().put("greeting", "hello");

@@ -15,7 +15,8 @@ final class Neighbours implements Network {
 
     /// A node with its last greeting. Immutable.
     ///
-    /// @param aheadMillis how far its wall clock is ahead; empty if its answer took too long to tell
+    /// @param aheadMillis how far its wall clock is ahead; empty if its answer took too long to
+    ///     tell
     record Neighbour(Greeting greeting, Outgoing outgoing, OptionalLong aheadMillis) {}
 
     void meet(Neighbour neighbour) {

@@ -53,8 +53,8 @@ record PeerTls(Optional<Authority> authority, SslContext client, Optional<SslCon
                 .build();
     }
 
-    /// Returns this, or a TLS with a new certificate if the present one is a month old, or the clock
-    /// has been set back.
+    /// Returns this, or a TLS with a new certificate if the present one is a month old, or the
+    /// clock has been set back.
     PeerTls renewed(String name, Clock clock) throws SSLException {
         long ageMillis = clock.wallMillis() - madeMillis;
         boolean isGood = ageMillis >= 0 && ageMillis < RENEWAL.toMillis();

@@ -43,8 +43,8 @@ final class PeersDriver implements Executor, AutoCloseable {
         return Epoll.isAvailable() ? new EpollServerSocketChannel() : new NioServerSocketChannel();
     }
 
-    /// Runs an errand on a thread of its own. This works after the driver is closed, too; the errand
-    /// then finds that it cannot pause.
+    /// Runs an errand on a thread of its own. This works after the driver is closed, too; the
+    /// errand then finds that it cannot pause.
     @Override
     public void execute(Runnable errand) {
         errands.execute(errand);
