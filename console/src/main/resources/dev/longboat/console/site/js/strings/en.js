@@ -127,7 +127,7 @@ export default {
     held: ({ keys: count, estimated, revision }) =>
       `The store held ${keys(count, estimated)} at revision ${number(revision)}.`,
     pastHint: 'Rates, latency and nodes are only known for the present.',
-    running: (version, started) => `Longboat ${version}, a single server, started ${started}`,
+    running: (version, started) => `Longboat ${version}, started ${started}`,
     empty: 'Nothing is stored yet',
     emptyHint: 'Write the first key from a terminal. It appears here at once.',
     reads: 'Reads',

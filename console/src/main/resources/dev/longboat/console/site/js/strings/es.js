@@ -132,7 +132,7 @@ export default {
     held: ({ keys: count, estimated, revision }) =>
       `El almacén tenía ${keys(count, estimated)} en la revisión ${number(revision)}.`,
     pastHint: 'El ritmo, la latencia y los nodos solo se conocen para el presente.',
-    running: (version, started) => `Longboat ${version}, un solo servidor, en marcha desde ${started}`,
+    running: (version, started) => `Longboat ${version}, en marcha desde ${started}`,
     empty: 'Todavía no hay nada guardado',
     emptyHint: 'Escriba la primera clave desde una terminal. Aparece aquí al instante.',
     reads: 'Lecturas',

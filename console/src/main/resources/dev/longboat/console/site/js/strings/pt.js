@@ -132,7 +132,7 @@ export default {
     held: ({ keys: count, estimated, revision }) =>
       `O armazenamento tinha ${keys(count, estimated)} na revisão ${number(revision)}.`,
     pastHint: 'O ritmo, a latência e os nós só são conhecidos para o presente.',
-    running: (version, started) => `Longboat ${version}, um só servidor, iniciado ${started}`,
+    running: (version, started) => `Longboat ${version}, iniciado ${started}`,
     empty: 'Ainda não há nada gravado',
     emptyHint: 'Grave a primeira chave em um terminal. Ela aparece aqui na hora.',
     reads: 'Leituras',
