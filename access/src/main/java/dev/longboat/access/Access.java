@@ -108,8 +108,8 @@ public final class Access implements Reception, AutoCloseable {
         }
     }
 
-    /// Returns why this node admits nobody, in a sentence; empty when it admits callers, as a single
-    /// server always does. Never blocks.
+    /// Returns why this node admits nobody, in a sentence; empty when it admits callers, as a
+    /// single server always does. Never blocks.
     public Optional<String> trouble() {
         return register.freshness().trouble();
     }

@@ -220,7 +220,8 @@ public final class GuardedStore {
         }
     }
 
-    /// See [Store#barrier]. It tells nothing, so it needs no right. Failures come through the future.
+    /// See [Store#barrier]. It tells nothing, so it needs no right. Failures come through the
+    /// future.
     public CompletableFuture<?> barrier() {
         try {
             return store.isReplica() ? store.barrier().thenAccept(_ -> {}) : CompletableFuture.completedFuture(true);

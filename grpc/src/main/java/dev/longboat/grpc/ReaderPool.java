@@ -60,7 +60,7 @@ public final class ReaderPool {
     /// uses the rights that they have by then.
     ///
     /// At a node of a cluster, the read first passes a barrier, for which it needs no thread. It
-    /// then waits for no other node, however often it looks at the store (G10).
+    /// then waits for no other node, however often it looks at the store.
     public void read(Responder responder, Runnable read) {
         Reading.when(responder.store().barrier(), responder, _ -> readConfirmed(responder, read));
     }

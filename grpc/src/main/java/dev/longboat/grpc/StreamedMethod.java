@@ -131,7 +131,7 @@ public final class StreamedMethod<Q> implements ServerCallHandler<Received<Q>, R
         }
 
         /// Opens the source and starts it, as soon as this node has everything that was
-        /// acknowledged before the request (G10).
+        /// acknowledged before the request.
         private void open(Q message, SlowCalls.Course course) {
             GuardedStore store = admission.store();
             var _ = store.barrier()

@@ -15,7 +15,8 @@
 /// **Threads.** None of its own. Handlers run on Netty's event loops and never block. Reads from
 /// memory are answered there, writes are queued with the store and answered on its threads, and
 /// work that may touch the disk runs on the [ReaderPool]. All of them note what they do in the
-/// [Pulse] and in [SlowCalls], which have no thread either.
+/// [Pulse] and in [SlowCalls], which have no thread either. At a node of a cluster, a read first
+/// passes a barrier, for which no thread waits. So it sees every write that was answered before it.
 ///
 /// **Invariants.**
 /// - G1. A write is answered as done only after its commit is durable.
@@ -32,8 +33,6 @@
 ///   caller that has nothing to send or read is not.
 /// - G9. Each call works with the store as its caller may use it. A call that lasts ends soon after
 ///   its caller has lost the rights with which it began, or its node has ceased to admit callers.
-/// - G10. A read at any node of a cluster sees every write that was answered before it. It waits
-///   for the leader without a thread.
 @NullMarked
 package dev.longboat.grpc;
 

@@ -14,7 +14,6 @@ import dev.longboat.access.Role;
 import dev.longboat.api.KeyRange;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.LinuxDisk;
-import dev.longboat.disk.Randomness;
 import dev.longboat.proto.keyvalue.GetPrefixRequest;
 import dev.longboat.proto.keyvalue.KeyValueGrpc;
 import dev.longboat.proto.kvs.ChaveValor;
@@ -48,6 +47,7 @@ import dev.longboat.proto.v1.WatchRequest;
 import dev.longboat.raft.Cluster;
 import dev.longboat.raft.Node;
 import dev.longboat.raft.NodeId;
+import dev.longboat.testkit.SimRandomness;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthGrpc;
 import java.io.IOException;
@@ -93,11 +93,12 @@ final class ReplicaDoorsTest {
         for (int i = 0; i < 3; i++) {
             LinuxDisk disk = LinuxDisk.at(root.resolve("node-" + i));
             disk.createRoot();
-            disks.put(Node.prepare(disk, Randomness.system()), disk);
+            disks.put(Node.prepare(disk, new SimRandomness(i)), disk);
         }
         Cluster cluster = new Cluster(new UUID(2, 0), List.copyOf(disks.keySet()));
         for (Map.Entry<NodeId, Disk> each : disks.entrySet()) {
-            ServedNode node = new ServedNode(cluster, each.getValue(), ReplicaDoorsTest::deliver);
+            ServedNode node = new ServedNode(
+                    cluster, each.getValue(), new SimRandomness(10 + NODES.size()), ReplicaDoorsTest::deliver);
             if (NODES.isEmpty()) {
                 AT_THE_START.put(
                         "get",
@@ -154,7 +155,6 @@ final class ReplicaDoorsTest {
                 .containsEntry("ready", "503 not ready: this node has not caught up with a leader since it started\n");
     }
 
-    /// G10.
     @Test
     void readsAtAFollowerThatLags_waitWithoutAThread_andSeeTheNewestWrite() throws Exception {
         leader.store().put("lagging", "stale");
@@ -408,8 +408,8 @@ final class ReplicaDoorsTest {
                 .contains("NO_LEADER", "\"applied\": \"unknown\"");
     }
 
-    /// Returns what the follower answers to a write that makes or removes a key, if it hears nothing
-    /// more after it has passed the write on.
+    /// Returns what the follower answers to a write that makes or removes a key, if it hears
+    /// nothing more after it has passed the write on.
     private String lost(String key, Function<String, CompletableFuture<String>> write) {
         boolean existed = leader.store().get(key).isPresent();
         follower.holdAfter(key);

@@ -55,13 +55,12 @@ final class ServedNode implements Clock, Membership {
     private boolean isHolding;
     private volatile Optional<String> lastWords = Optional.empty();
 
-    ServedNode(Cluster cluster, Disk disk, Network network) throws IOException, ConfigException {
+    ServedNode(Cluster cluster, Disk disk, Randomness randomness, Network network) throws IOException, ConfigException {
         StoreOptions options = StoreOptions.defaults().toBuilder()
                 .memoryBytes(32 * MIB)
                 .callbacksBlock(false)
                 .build();
-        node = Node.open(
-                cluster, new NodePorts(disk, this, Randomness.system(), overheard(network)), NodeOptions.of(options));
+        node = Node.open(cluster, new NodePorts(disk, this, randomness, overheard(network)), NodeOptions.of(options));
         access = Access.open(store(), this);
         resources = new DoorResources(
                 access,
