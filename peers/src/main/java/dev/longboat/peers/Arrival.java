@@ -12,11 +12,14 @@ import java.util.List;
 import java.util.Optional;
 
 /// The first steps of a start: it checks the entrance against what the directory remembers, and
-/// takes the address. With TLS it also founds the cluster. Confined to the thread that opens the
-/// member.
+/// takes the address. If the node is to found its cluster alone, that is done here too. Confined to
+/// the thread that opens the member.
 final class Arrival {
     private static final int USUAL_PORT = 7001;
     private static final int PORTS_TRIED = 100;
+
+    /// Within this time, every node that runs and misses this one tries its address.
+    private static final long LISTENING_MILLIS = 1500;
 
     private final Home home;
     private final MemberOptions options;
@@ -114,11 +117,14 @@ final class Arrival {
         Roster roster = settled.map(known -> known.with(known.self().at(address), plan()))
                 .orElseGet(() -> Roster.of(
                         new Contact(home.id(), entrance.name(), address, 1, false), entrance.isSecure(), plan()));
-        if (settled.isEmpty() && entrance.isSecure() && plan().isPresent()) {
+        if (settled.isEmpty() && plan().isPresent() && (entrance.isSecure() || others.isEmpty())) {
             for (Plan.Seat other : others) {
                 checkAbsent(other, switchboard);
             }
-            home.keep(switchboard.tls().flatMap(PeerTls::authority).orElseThrow());
+            checkNotMissed(switchboard);
+            if (entrance.isSecure()) {
+                home.keep(switchboard.tls().flatMap(PeerTls::authority).orElseThrow());
+            }
             roster = Founding.found(roster, List.of(), home.randomness());
         }
         return AddressBook.open(home.disk(), roster);
@@ -132,10 +138,21 @@ final class Arrival {
         } catch (IOException _) {
             return;
         }
-        throw new EntranceException(
-                "something listens at " + other.address() + " already, so no new cluster is founded."
-                        + " If it is " + other.name() + ", bring " + entrance.name()
-                        + " back with the line from: lbclient cluster add " + entrance.name());
+        throw notTheBeginning("something listens at " + other.address() + " already", other.name());
+    }
+
+    /// Nodes that have joined later are in no list. But they keep calling the founder's address.
+    private void checkNotMissed(Switchboard switchboard) throws EntranceException {
+        Optional<String> caller = switchboard.awaitCaller(LISTENING_MILLIS);
+        if (caller.isPresent()) {
+            throw notTheBeginning(
+                    "something at " + caller.get() + " calls this node already", "a node of its former cluster");
+        }
+    }
+
+    private EntranceException notTheBeginning(String sign, String suspect) {
+        return new EntranceException(sign + ", so no new cluster is founded. If it is " + suspect + ", bring "
+                + entrance.name() + " back with the line from: lbclient cluster add " + entrance.name());
     }
 
     private Address listen(Switchboard switchboard) throws IOException {

@@ -17,6 +17,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// Makes and takes the connections of a node. They end with its driver. Safe for concurrent use.
@@ -30,6 +31,7 @@ final class Switchboard {
 
     private final PeersDriver driver;
     private final boolean insecure;
+    private final CompletableFuture<String> firstCaller = new CompletableFuture<>();
     private volatile Optional<PeerTls> tls;
     private volatile Incoming.@Nullable Desk desk;
 
@@ -86,12 +88,23 @@ final class Switchboard {
         }
     }
 
+    /// Returns the host of the first caller; empty if nobody has called when this time is up.
+    Optional<String> awaitCaller(long millis) {
+        return firstCaller
+                .thenApply(Optional::of)
+                .completeOnTimeout(Optional.empty(), millis, TimeUnit.MILLISECONDS)
+                .join();
+    }
+
     /// Brings what comes in to this desk from now on.
     void serve(Incoming.Desk next) {
         desk = next;
     }
 
     private void accept(Channel channel) {
+        if (channel.remoteAddress() instanceof InetSocketAddress caller) {
+            firstCaller.complete(caller.getHostString());
+        }
         Incoming.Desk known = desk;
         Optional<PeerTls> secured = tls;
         if (known == null || secured.filter(it -> it.server().isEmpty()).isPresent()) {

@@ -20,8 +20,8 @@
 /// wait: one is the steward, one runs each link, and the others answer questions.
 ///
 /// **Invariants.**
-/// - PE1. Without TLS, a cluster is founded only by the first node of the plan, and only when all
-///   others have said that they have none.
+/// - PE1. A cluster is founded only by the first node of the plan. Without TLS, all others must
+///   have said that they have none. A node that founds alone must hear of no other node.
 /// - PE2. A node that was removed never becomes a member again, and no node ousts a member that
 ///   answers.
 /// - PE3. Letters are taken only from nodes whose hello was accepted, and only in their own name.

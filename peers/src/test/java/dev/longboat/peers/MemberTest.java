@@ -28,6 +28,8 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Runs members with real sockets and directories, and does to them what operators do.
 final class MemberTest {
@@ -191,6 +193,22 @@ final class MemberTest {
         String late = change(founder, asking().setAdd("n5")).getJoinCommand();
         ahead.put("n1", Tickets.LIFE);
         assertThatThrownBy(() -> invited("n5", late).node().join()).hasMessageContaining("has expired");
+    }
+
+    /// PE1.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void wipedFounder_foundsNoSecondCluster_besideNodesThatAreNotInItsList(boolean isSecure) throws IOException {
+        Entrance alone = new Entrance.Listed("n1", new Plan(plan.seats().subList(0, 1)), isSecure);
+        Member founder = open("n1", alone, Optional.empty());
+        founder.node().join();
+        Member second = invited("n2", change(founder, asking().setAdd("n2")).getJoinCommand());
+        second.node().join();
+        founder.close();
+
+        assertThatThrownBy(() -> open("wiped", alone, Optional.empty()))
+                .isInstanceOf(EntranceException.class)
+                .hasMessageContaining("no new cluster is founded");
     }
 
     @Test
