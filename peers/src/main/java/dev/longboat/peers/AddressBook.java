@@ -39,10 +39,13 @@ final class AddressBook implements Closeable {
         }
     }
 
-    /// Writes a roster, and keeps it from now on.
+    /// Keeps a roster from now on. It is written only if it is new, so a full disk stops no restart
+    /// here.
     static AddressBook open(Disk disk, Roster roster) throws IOException {
         AddressBook book = new AddressBook(disk, roster);
-        book.write(roster);
+        if (!read(disk).equals(Optional.of(roster))) {
+            book.write(roster);
+        }
         return book;
     }
 

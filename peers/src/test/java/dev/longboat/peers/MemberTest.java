@@ -212,6 +212,19 @@ final class MemberTest {
     }
 
     @Test
+    void restart_needsNoRoomForItsRoster() throws IOException {
+        listed("n1", "n1", false);
+        listed("n3", "n3", false);
+        Member n2 = listed("n2", "n2", false);
+        n2.node().join();
+        n2.close();
+        Files.createDirectories(folder.resolve("n2/PEERS.new/in the way"));
+
+        assertThat(listed("n2", "n2", false).node().join().id().toString())
+                .isEqualTo(n2.here().getId());
+    }
+
+    @Test
     void startsThatDoNotSuitTheDirectory_areExplained() throws IOException {
         Member founder = listed("n1", "n1", true);
         founder.node().join();
