@@ -59,13 +59,13 @@ public final class Errand {
         return caller;
     }
 
-    /// Whether its answer may be far longer than its request.
+    /// Whether its answer may be very long. That of a revert or an undo names only a few keys.
     public boolean isWide() {
         return switch (asked.request()) {
             case Request.Transact(var transaction) ->
                 TransactionCodec.operations(transaction).anyMatch(Errand::isWide);
-            case Request.BringBack _, Request.Undo _, Request.ListLeases _ -> true;
-            case Request.Trim _, Request.Configure _, Request.Renew _ -> false;
+            case Request.ListLeases it -> it.limit() > 1;
+            case Request.BringBack _, Request.Undo _, Request.Trim _, Request.Configure _, Request.Renew _ -> false;
         };
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.longboat.api.Commit;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Operation;
+import dev.longboat.api.Reverted;
 import dev.longboat.api.Transaction;
 import dev.longboat.engine.Caller;
 import dev.longboat.engine.Store;
@@ -36,6 +37,23 @@ final class NarrowsTest {
             assertThat(reads)
                     .allSatisfy(read -> assertThat(read.join().revision())
                             .isLessThan(behind.join().revision()));
+        }
+    }
+
+    @Test
+    void longRevert_holdsUpNoWideErrand() throws IOException {
+        try (Trio trio = new Trio(NodeOptions.of(StoreOptions.tiny()))) {
+            Store follower = trio.store(trio.followers().getFirst());
+            follower.put("key", "old");
+            long revision = follower.revision();
+            follower.put("key", "new");
+            Transaction wide = Transaction.of(new Operation.Range(KeyRange.all(), 0));
+            CompletableFuture<Commit> read = new CompletableFuture<>();
+            trio.duringLongWork(() -> read.complete(follower.commit(wide)));
+
+            Reverted reverted = follower.revert(KeyRange.all(), revision);
+
+            assertThat(read).isCompletedWithValueMatching(commit -> commit.revision() < reverted.revision());
         }
     }
 }

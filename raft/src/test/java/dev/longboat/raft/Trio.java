@@ -7,10 +7,13 @@ import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -27,6 +30,8 @@ final class Trio implements Runner, AutoCloseable {
     private final Map<NodeId, SimDisk> disks = new TreeMap<>();
     private final Map<NodeId, Node> nodes = new TreeMap<>();
     private final Set<NodeId> cut = new HashSet<>();
+    private final Queue<Runnable> apart = new ArrayDeque<>();
+    private Runnable meanwhile = () -> {};
     private boolean isInStep;
 
     /// Founds a cluster, and waits for its leader.
@@ -80,6 +85,11 @@ final class Trio implements Runner, AutoCloseable {
         cut.addAll(List.of(ids));
     }
 
+    /// Makes work that needs a thread of its own, such as a revert, last until this has been done.
+    void duringLongWork(Runnable action) {
+        meanwhile = action;
+    }
+
     /// Lets time pass until a node has applied what another one has now.
     void catchUp(NodeId id, NodeId ahead) {
         long index = node(ahead).status().appliedIndex();
@@ -93,6 +103,7 @@ final class Trio implements Runner, AutoCloseable {
             }
             clock.advance(Duration.ofMillis(STEP_MILLIS));
             nodes.values().forEach(this::step);
+            Optional.ofNullable(apart.poll()).ifPresent(Runnable::run);
         }
     }
 
@@ -120,7 +131,10 @@ final class Trio implements Runner, AutoCloseable {
 
     @Override
     public void runApart(Runnable work) {
-        throw new UnsupportedOperationException("ask the leader for this");
+        apart.add(() -> {
+            meanwhile.run();
+            work.run();
+        });
     }
 
     @Override
