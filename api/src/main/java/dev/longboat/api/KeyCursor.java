@@ -28,8 +28,8 @@ public interface KeyCursor extends AutoCloseable {
         return 0;
     }
 
-    /// Releases the values that [#bytesAhead()] counts. They are read again when they are needed.
-    default void release() {}
+    /// Drops the values that [#bytesAhead()] counts. They are read again when they are needed.
+    default void dropAhead() {}
 
     @Override
     void close();

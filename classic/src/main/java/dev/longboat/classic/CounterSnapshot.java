@@ -56,7 +56,7 @@ final class CounterSnapshot implements ReplySource {
     @Override
     public void release() {
         if (cursor != null) {
-            cursor.release();
+            cursor.dropAhead();
         }
     }
 

@@ -69,7 +69,7 @@ final class TextDump implements AutoCloseable {
             heldBytes = bytes;
             return;
         }
-        cursor().release();
+        cursor().dropAhead();
         if (value != null) {
             value.release();
         }

@@ -96,7 +96,7 @@ final class TimestampRange implements ReplySource {
     @Override
     public void release() {
         if (withinBound != null) {
-            withinBound.cursor.release();
+            withinBound.cursor.dropAhead();
         }
     }
 

@@ -21,7 +21,7 @@ final class FetchingCursor implements KeyCursor {
     private static final int AHEAD_MAX = 256;
     private static final int AHEAD_BYTES_MAX = 1 << 20;
 
-    /// Keys cannot be released like values, so fewer bytes of them are read ahead.
+    /// Keys cannot be dropped like values, so fewer bytes of them are read ahead.
     private static final int AHEAD_KEY_BYTES_MAX = 64 << 10;
 
     /// The longest value that is loaded ahead. Longer ones are read when they are asked for.
@@ -89,7 +89,7 @@ final class FetchingCursor implements KeyCursor {
     }
 
     @Override
-    public void release() {
+    public void dropAhead() {
         if (bytesAhead > 0) {
             ahead.forEach(each -> each.bytes = null);
             bytesAhead = 0;

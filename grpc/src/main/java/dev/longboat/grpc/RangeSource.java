@@ -151,7 +151,7 @@ final class RangeSource implements ReplySource {
     public void release() {
         rest.ifPresent(ValueBytes::release);
         if (cursor != null) {
-            cursor.release();
+            cursor.dropAhead();
         }
     }
 
