@@ -58,8 +58,8 @@ public final class Desk implements AutoCloseable {
 
     /// Begins to carry out a request.
     ///
-    /// @return the answer for [Errand#settle], on any thread. It has no bytes if the request was not
-    ///     done because the lead has ended
+    /// @return the answer for [Errand#settle], on any thread. It has no bytes if the request was
+    ///     not done because the lead has ended
     public CompletableFuture<ByteBuffer> takeRequest(ByteBuffer item) {
         Optional<ReplicaEntry.Parts> parts = Optional.ofNullable(ahead);
         Optional<StoreException> refused = refusal;

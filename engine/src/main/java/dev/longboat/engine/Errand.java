@@ -60,16 +60,16 @@ public final class Errand {
     }
 
     /// Whether its answer may be very long. That of a revert or an undo names only a few keys.
-    public boolean isWide() {
+    public boolean mayAnswerLong() {
         return switch (asked.request()) {
             case Request.Transact(var transaction) ->
-                TransactionCodec.operations(transaction).anyMatch(Errand::isWide);
+                TransactionCodec.operations(transaction).anyMatch(Errand::mayAnswerLong);
             case Request.ListLeases it -> it.limit() > 1;
-            case Request.BringBack _, Request.Undo _, Request.Trim _, Request.Configure _, Request.Renew _ -> false;
+            case Request.RevertRange _, Request.Undo _, Request.Trim _, Request.Configure _, Request.Renew _ -> false;
         };
     }
 
-    private static boolean isWide(Operation operation) {
+    private static boolean mayAnswerLong(Operation operation) {
         return switch (operation) {
             case Operation.Delete it -> it.keys().single().isEmpty();
             case Operation.Purge it -> it.keys().single().isEmpty();
@@ -164,7 +164,7 @@ public final class Errand {
     /// Tells the caller that the outcome is unknown.
     public void giveUp() {
         fail(
-                asked.request() instanceof Request.Question
+                asked.request() instanceof Request.FromMemory
                         ? NotLeadingException.before()
                         : NotLeadingException.meanwhile());
     }

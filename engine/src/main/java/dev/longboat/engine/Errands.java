@@ -122,12 +122,12 @@ public final class Errands {
     <T> CompletableFuture<T> carryOut(Request<T> request, Caller caller) {
         Store here = Objects.requireNonNull(store);
         return switch (request) {
-            case Request.Change<T> change -> {
+            case Request.Batched<T> change -> {
                 CompletableFuture<T> done = new CompletableFuture<>();
                 writer.proposeHere(change.proposal(caller, done));
                 yield done;
             }
-            case Request.Question<T> question -> writer.confirmLead().thenApply(_ -> question.answer(here.parts));
+            case Request.FromMemory<T> question -> writer.confirmLead().thenApply(_ -> question.answer(here.parts));
             case Request.Work<T> work -> writer.confirmLead().thenApplyAsync(_ -> work.run(here), host::runApart);
         };
     }

@@ -227,8 +227,8 @@ public final class Replica implements AutoCloseable {
         writer.answerBatch();
     }
 
-    /// Makes no more changes. Errands that have not begun wait again. If the last batch has an entry
-    /// and no answer, its callers are told that the outcome is unknown.
+    /// Makes no more changes. Errands that have not begun wait again. If the last batch has an
+    /// entry and no answer, its callers are told that the outcome is unknown.
     public void follow() {
         writer.follow();
     }

@@ -351,7 +351,7 @@ final class ReplicaWriter implements Writer, Replicator {
     }
 
     @Override
-    public <T> CompletableFuture<T> ask(Request.Question<T> question, OpenStore here) {
+    public <T> CompletableFuture<T> ask(Request.FromMemory<T> question, OpenStore here) {
         return errands.ask(question, new Caller(), new CompletableFuture<>());
     }
 

@@ -41,8 +41,8 @@ interface Replicator {
     boolean isCurrent();
 
     /// Returns a future that completes when everything that any node acknowledged before this call
-    /// is applied here. It fails with a [dev.longboat.api.NotLeadingException] when this node cannot
-    /// tell.
+    /// is applied here. It fails with a [dev.longboat.api.NotLeadingException] when this node
+    /// cannot tell.
     default CompletableFuture<?> barrier() {
         return CompletableFuture.completedFuture(true);
     }
@@ -63,7 +63,7 @@ interface Replicator {
     default void awaitRevision(long revision) {}
 
     /// Has the leader answer a question.
-    default <T> CompletableFuture<T> ask(Request.Question<T> question, OpenStore here) {
+    default <T> CompletableFuture<T> ask(Request.FromMemory<T> question, OpenStore here) {
         return CompletableFuture.completedFuture(question.answer(here));
     }
 

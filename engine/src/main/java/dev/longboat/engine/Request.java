@@ -30,7 +30,7 @@ sealed interface Request<T> {
 
     byte TRIM = 17;
     byte CONFIGURE = 18;
-    byte BRING_BACK = 19;
+    byte REVERT = 19;
     byte UNDO = 20;
     byte RENEW = 21;
     byte LIST_LEASES = 22;
@@ -53,8 +53,8 @@ sealed interface Request<T> {
             case TRANSACT -> new Transact(TransactionCodec.unpack(source, uploads));
             case TRIM -> new Trim(source.u64());
             case CONFIGURE -> new Configure(SettingsCodec.decode(source.view()));
-            case BRING_BACK ->
-                new BringBack(
+            case REVERT ->
+                new RevertRange(
                         new Revert(TransactionCodec.range(source), source.u64(), source.flag(), source.u64()),
                         source.text());
             case UNDO -> new Undo(source.u64(), source.text());
@@ -65,7 +65,7 @@ sealed interface Request<T> {
     }
 
     /// A request that takes its turn in a batch.
-    sealed interface Change<T> extends Request<T> {
+    sealed interface Batched<T> extends Request<T> {
         Proposal proposal(Caller caller, CompletableFuture<T> done);
     }
 
@@ -75,12 +75,12 @@ sealed interface Request<T> {
     }
 
     /// A request that is answered from memory, when the lead has been confirmed.
-    sealed interface Question<T> extends Request<T> {
+    sealed interface FromMemory<T> extends Request<T> {
         T answer(OpenStore store);
     }
 
     /// Commits a transaction.
-    record Transact(Transaction transaction) implements Change<Commit> {
+    record Transact(Transaction transaction) implements Batched<Commit> {
         @Override
         public Proposal proposal(Caller caller, CompletableFuture<Commit> done) {
             return new Proposal.Transact(transaction, caller, 0, done);
@@ -107,7 +107,7 @@ sealed interface Request<T> {
     }
 
     /// Makes a revision the oldest readable one.
-    record Trim(long revision) implements Change<Void> {
+    record Trim(long revision) implements Batched<Void> {
         @Override
         public Proposal proposal(Caller caller, CompletableFuture<Void> done) {
             return new Proposal.Trim(revision, caller, 0, done);
@@ -153,7 +153,7 @@ sealed interface Request<T> {
     }
 
     /// Brings the keys of a range back to what they were.
-    record BringBack(Revert revert, String author) implements Work<Reverted> {
+    record RevertRange(Revert revert, String author) implements Work<Reverted> {
         @Override
         public Reverted run(Store store) {
             return store.reverts.revert(revert, author);
@@ -161,7 +161,7 @@ sealed interface Request<T> {
 
         @Override
         public void pack(Packer target) {
-            TransactionCodec.pack(revert.keys(), target.put(BRING_BACK));
+            TransactionCodec.pack(revert.keys(), target.put(REVERT));
             target.put(revert.revision())
                     .put(revert.keepsNewer())
                     .put(revert.unchangedSince())
@@ -224,7 +224,7 @@ sealed interface Request<T> {
     }
 
     /// Gives a lease its whole time again, if the caller may use it.
-    record Renew(long lease, LeaseRights rights) implements Question<Optional<Duration>> {
+    record Renew(long lease, LeaseRights rights) implements FromMemory<Optional<Duration>> {
         @Override
         public Optional<Duration> answer(OpenStore store) {
             return store.renew(lease, rights);
@@ -248,7 +248,7 @@ sealed interface Request<T> {
     }
 
     /// Lists leases with the times that they have left.
-    record ListLeases(long after, int limit) implements Question<List<LeaseStatus>> {
+    record ListLeases(long after, int limit) implements FromMemory<List<LeaseStatus>> {
         @Override
         public List<LeaseStatus> answer(OpenStore store) {
             return store.leases(after, limit);

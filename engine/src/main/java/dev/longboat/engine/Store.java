@@ -246,7 +246,7 @@ public final class Store implements AutoCloseable {
         return ask(new Request.Renew(lease, rights));
     }
 
-    private <T> CompletableFuture<T> ask(Request.Question<T> question) {
+    private <T> CompletableFuture<T> ask(Request.FromMemory<T> question) {
         checkOpen();
         return parts.callers().given(parts.replicator().ask(question, parts));
     }
@@ -333,7 +333,7 @@ public final class Store implements AutoCloseable {
     ///     was done, or when there is no room on the disk
     /// @throws RevisionException when one of the revisions cannot be read
     public Reverted revert(Revert revert, String author) {
-        return parts.replicator().perform(new Request.BringBack(revert, afterOwn(author)), this);
+        return parts.replicator().perform(new Request.RevertRange(revert, afterOwn(author)), this);
     }
 
     /// Returns what [#revert(KeyRange, long)] would do now. May block on disk.

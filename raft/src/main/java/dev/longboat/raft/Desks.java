@@ -20,7 +20,7 @@ final class Desks {
     private final Replica replica;
     private final Leading leading;
     private final long windowBytes;
-    private final Map<NodeId, Counter> counters = new TreeMap<>();
+    private final Map<NodeId, OpenDesk> desks = new TreeMap<>();
 
     /// @param windowBytes a desk takes no items while it keeps this many bytes of answers
     Desks(Post post, Replica replica, Leading leading, long windowBytes) {
@@ -35,29 +35,29 @@ final class Desks {
         if (!leading.isOnIn(wanted.term())) {
             return;
         }
-        Counter counter = counters.get(sender);
-        if (counter == null || counter.wanted.question() != wanted.question()) {
-            Optional.ofNullable(counter).ifPresent(last -> last.desk.close());
-            counter = new Counter(sender, wanted);
-            counters.put(sender, counter);
+        OpenDesk open = desks.get(sender);
+        if (open == null || open.wanted.question() != wanted.question()) {
+            Optional.ofNullable(open).ifPresent(last -> last.desk.close());
+            open = new OpenDesk(sender, wanted);
+            desks.put(sender, open);
         }
-        post.send(sender, new Message.DeskOpened(wanted.question(), counter.number));
+        post.send(sender, new Message.DeskOpened(wanted.question(), open.number));
     }
 
     void take(NodeId sender, Message.Items items) throws IOException {
-        Counter counter = counters.get(sender);
-        if (counter != null && counter.number == items.desk()) {
-            counter.take(items);
+        OpenDesk open = desks.get(sender);
+        if (open != null && open.number == items.desk()) {
+            open.take(items);
         }
     }
 
     /// Sends the answers that are new, and closes the desks that nobody uses any more.
     void step() {
-        counters.values().forEach(Counter::answer);
-        counters.values().removeIf(counter -> {
-            boolean isLeft = counter.silentMillis() >= 2 * Post.PATIENCE_MILLIS;
+        desks.values().forEach(OpenDesk::answer);
+        desks.values().removeIf(open -> {
+            boolean isLeft = open.silentMillis() >= 2 * Post.PATIENCE_MILLIS;
             if (isLeft) {
-                counter.desk.close();
+                open.desk.close();
             }
             return isLeft;
         });
@@ -65,18 +65,17 @@ final class Desks {
 
     /// Whether all answers have been sent, and no node has asked for one again lately.
     boolean areQuiet() {
-        return counters.values().stream()
-                .allMatch(counter -> counter.underWay == 0 && counter.silentMillis() >= Post.BEAT_MILLIS);
+        return desks.values().stream().allMatch(open -> open.underWay == 0 && open.silentMillis() >= Post.BEAT_MILLIS);
     }
 
     /// Sends the last answers, and closes all desks.
     void end() {
-        counters.values().forEach(Counter::answer);
-        counters.values().forEach(counter -> counter.desk.close());
+        desks.values().forEach(OpenDesk::answer);
+        desks.values().forEach(open -> open.desk.close());
     }
 
     /// Counts the items of a desk, and keeps each answer until its node has it.
-    private final class Counter {
+    private final class OpenDesk {
         private final NodeId sender;
         private final Message.WantDesk wanted;
         private final long number = post.draw();
@@ -101,7 +100,7 @@ final class Desks {
         private boolean owesAll;
         private boolean hasGap;
 
-        Counter(NodeId sender, Message.WantDesk wanted) {
+        OpenDesk(NodeId sender, Message.WantDesk wanted) {
             this.sender = sender;
             this.wanted = wanted;
         }

@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Brings the errands of this node's callers to the leader, in their order. If that is this node,
-/// they are run here. Otherwise they go over a [Line]. Those that an old leader has not done wait
+/// they are run here. Otherwise a [Courier] takes them. Those that an old leader has not done wait
 /// for the next one, and none goes to the next before the fate of all earlier ones is settled.
 /// Confined to the store-journal thread.
 final class Forwarding {
@@ -22,7 +22,7 @@ final class Forwarding {
     /// The answers that wait until this node has applied what they tell of.
     private final Deque<Answered> answered = new ArrayDeque<>();
 
-    private @Nullable Line line;
+    private @Nullable Courier courier;
 
     /// When a leader last took errands, or none waited.
     private long servedMillis;
@@ -40,14 +40,14 @@ final class Forwarding {
     }
 
     void take(Message.DeskOpened opened) {
-        if (line != null) {
-            line.take(opened);
+        if (courier != null) {
+            courier.take(opened);
         }
     }
 
     void take(Message.Answers answers) {
-        if (line != null) {
-            line.take(
+        if (courier != null) {
+            courier.take(
                     answers,
                     (errand, answer) ->
                             answered.addLast(new Answered(errand, answer, answers.applied(), post.millis())));
@@ -57,30 +57,30 @@ final class Forwarding {
     /// Gives the answers that are due, and passes on the errands that wait.
     void step(Optional<Lead> lead) {
         settle(post.millis() - Post.SILENCE_MILLIS);
-        if (line != null && !line.tend(lead)) {
-            line.close();
-            line = null;
+        if (courier != null && !courier.tend(lead)) {
+            courier.close();
+            courier = null;
         }
         if (errands.isEmpty() || passOn(lead)) {
             servedMillis = post.millis();
         } else if (post.millis() - servedMillis >= Post.SILENCE_MILLIS) {
             errands.refuseAfter(Post.PATIENCE_MILLIS);
         }
-        if (line != null) {
-            line.fill(errands);
+        if (courier != null) {
+            courier.fill(errands);
         }
     }
 
     /// @return whether a leader takes errands now
     private boolean passOn(Optional<Lead> lead) {
-        if (line != null) {
-            return line.isOpen();
+        if (courier != null) {
+            return courier.isOpen();
         }
         if (lead.isPresent() && lead.get().node().equals(post.self())) {
             errands.takeAll().forEach(Errand::runHere);
             return true;
         }
-        line = lead.map(it -> new Line(post, it, windowBytes)).orElse(null);
+        courier = lead.map(it -> new Courier(post, it, windowBytes)).orElse(null);
         return false;
     }
 
@@ -98,9 +98,9 @@ final class Forwarding {
     /// Ends all errands that have left the store's queue.
     void end() {
         settle(Long.MAX_VALUE);
-        if (line != null) {
-            line.close();
-            line = null;
+        if (courier != null) {
+            courier.close();
+            courier = null;
         }
     }
 }

@@ -6,8 +6,9 @@
 /// which a [Note] begins each term and says who the members are. [Raft] is MicroRaft, with its
 /// [Agenda], [Storage] and [Dialect]; no other type knows the library. [Followers] says what each
 /// node is sent. Reads wait at [Barriers]. A node that lags too far makes a [Copy] of an image from
-/// the leader's [Loans]. [Forwarding] brings what callers ask for to the [Lead], over a [Line] to
-/// one of its [Desks], and through the [Narrows] if the answer may be long. A [Retirement] prepares a planned end.
+/// the leader's [Loans]. [Forwarding] brings what callers ask for to the [Lead], by a [Courier] to
+/// one of its [Desks], and through the [LongAnswerGate] if the answer may be long. A [Retirement]
+/// prepares a planned end.
 ///
 /// **Files.** `NODE`, and the data directory `store-N` that it names. They are described in
 /// `docs/formats/node.md`, with notes and letters.

@@ -114,8 +114,8 @@ final class Clients {
                         Optional.of(value));
             }
             case 3 -> {
-                Operation wide = new Operation.Range(KeyRange.prefix("none"), 1);
-                commit(node, register, new KeyCall.Put(value), Transaction.of(put, wide), Optional.of(value));
+                Operation range = new Operation.Range(KeyRange.prefix("none"), 1);
+                commit(node, register, new KeyCall.Put(value), Transaction.of(put, range), Optional.of(value));
             }
             default -> commit(node, register, new KeyCall.Put(value), Transaction.of(put), Optional.of(value));
         }

@@ -32,9 +32,9 @@ enum ClusterBug implements Runnable {
     UNKNOWN_OUTCOME_IS_TOLD_AS_NOT_DONE(Mutation.dropped("engine.ReplicaWriter", "follow", "Optional.isPresent")),
 
     // Errands
-    ERRAND_OF_UNKNOWN_OUTCOME_IS_SENT_AGAIN(Mutation.replaced("raft.Line", "close", "Errand.giveUp")),
-    ALL_DESKS_HAVE_ONE_NUMBER(Mutation.replaced("raft.Desks$Counter", "<init>", "Post.draw")),
-    LOST_ITEMS_ARE_NOT_SENT_AGAIN(Mutation.dropped("raft.Line", "take", "Message$Answers.hasGap")),
+    ERRAND_OF_UNKNOWN_OUTCOME_IS_SENT_AGAIN(Mutation.replaced("raft.Courier", "close", "Errand.giveUp")),
+    ALL_DESKS_HAVE_ONE_NUMBER(Mutation.replaced("raft.Desks$OpenDesk", "<init>", "Post.draw")),
+    LOST_ITEMS_ARE_NOT_SENT_AGAIN(Mutation.dropped("raft.Courier", "take", "Message$Answers.hasGap")),
     ERRANDS_ARE_RUN_IN_ANY_ORDER(Mutation.replaced("raft.Forwarding", "passOn", "Errands.takeAll")),
     LEADER_RETIRES_WITHOUT_A_SUCCESSOR(Mutation.dropped("raft.Retirement", "isNeeded", "Leading.handOver")),
 

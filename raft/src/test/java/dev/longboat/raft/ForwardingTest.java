@@ -22,6 +22,7 @@ import dev.longboat.engine.Caller;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.engine.StoreRestore;
+import dev.longboat.testkit.SimRandomness;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,6 +49,7 @@ final class ForwardingTest {
     private static final KeyRange ALL = KeyRange.prefix("key/");
 
     private final Map<NodeId, Node> nodes = new ConcurrentHashMap<>();
+    private final Randomness randomness = new SimRandomness(21);
     private final Path root;
     private final Store follower;
 
@@ -57,15 +59,13 @@ final class ForwardingTest {
         for (int i = 0; i < 3; i++) {
             LinuxDisk disk = LinuxDisk.at(root.resolve("node-" + i));
             disk.createRoot();
-            disks.put(Node.prepare(disk, Randomness.system()), disk);
+            disks.put(Node.prepare(disk, randomness), disk);
         }
         Cluster cluster = new Cluster(new UUID(2, 1), List.copyOf(disks.keySet()));
         Network network = (to, letter) -> Optional.ofNullable(nodes.get(to)).ifPresent(node -> node.receive(letter));
         for (Disk disk : disks.values()) {
             Node node = Node.open(
-                    cluster,
-                    new NodePorts(disk, Clock.system(), Randomness.system(), network),
-                    NodeOptions.of(OPTIONS));
+                    cluster, new NodePorts(disk, Clock.system(), randomness, network), NodeOptions.of(OPTIONS));
             nodes.put(node.id(), node);
         }
         Node any = nodes.values().iterator().next();

@@ -224,7 +224,8 @@ final class Simulation {
         world.runUntil("all members have caught up", () -> members().allMatch(this::hasCaughtUp));
     }
 
-    /// Lets the leader retire and stop, while the other members are called. No call may fail (RA10).
+    /// Lets the leader retire and stop, while the other members are called. No call may fail
+    /// (RA10).
     private void stopLeaderInOrder() {
         hasRushes = false;
         world.pass(Post.PATIENCE_MILLIS); // Letters of the last storm may still be on their way.

@@ -17,14 +17,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// Shows that one caller of a follower cannot make the leader keep many long answers.
-final class NarrowsTest {
+final class LongAnswerGateTest {
     @Test
-    void wideErrands_goOneAtATime_andOthersPassThem() throws IOException {
+    void errandsWithLongAnswers_goOneAtATime_andOthersPassThem() throws IOException {
         try (Trio trio = new Trio(NodeOptions.of(StoreOptions.tiny()))) {
             Store follower = trio.store(trio.followers().getFirst());
             Caller greedy = new Caller();
-            Transaction wide = Transaction.of(new Operation.Range(KeyRange.all(), 0));
-            List<CompletableFuture<Commit>> reads = Stream.generate(() -> follower.commitAsync(wide, greedy))
+            Transaction range = Transaction.of(new Operation.Range(KeyRange.all(), 0));
+            List<CompletableFuture<Commit>> reads = Stream.generate(() -> follower.commitAsync(range, greedy))
                     .limit(20)
                     .toList();
             CompletableFuture<Commit> behind =
@@ -41,15 +41,15 @@ final class NarrowsTest {
     }
 
     @Test
-    void longRevert_holdsUpNoWideErrand() throws IOException {
+    void longRevert_holdsUpNoRange() throws IOException {
         try (Trio trio = new Trio(NodeOptions.of(StoreOptions.tiny()))) {
             Store follower = trio.store(trio.followers().getFirst());
             follower.put("key", "old");
             long revision = follower.revision();
             follower.put("key", "new");
-            Transaction wide = Transaction.of(new Operation.Range(KeyRange.all(), 0));
+            Transaction range = Transaction.of(new Operation.Range(KeyRange.all(), 0));
             CompletableFuture<Commit> read = new CompletableFuture<>();
-            trio.duringLongWork(() -> read.complete(follower.commit(wide)));
+            trio.duringLongWork(() -> read.complete(follower.commit(range)));
 
             Reverted reverted = follower.revert(KeyRange.all(), revision);
 

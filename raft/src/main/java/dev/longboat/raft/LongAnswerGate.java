@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Lets one wide errand be under way at a time, because the leader must keep its answer, which may
-/// be very long. Other wide ones wait here, with the later errands of their callers, and everybody
-/// else passes them. Confined to the store-journal thread.
-final class Narrows {
+/// Lets only one errand with a possibly long answer be under way at a time, because the leader must
+/// keep that answer. Others of the kind wait here, with the later errands of their callers, and
+/// everybody else passes them. Confined to the store-journal thread.
+final class LongAnswerGate {
     private final List<Errand> waiting = new ArrayList<>();
     private final Set<Caller> heldUp = new HashSet<>();
     private boolean isTaken;
@@ -29,10 +29,10 @@ final class Narrows {
     }
 
     private boolean mustWait(Errand errand) {
-        return isTaken && (errand.isWide() || heldUp.contains(errand.caller()));
+        return isTaken && (errand.mayAnswerLong() || heldUp.contains(errand.caller()));
     }
 
-    /// Notes that a wide errand has been sent.
+    /// Notes that such an errand has been sent.
     void enter() {
         isTaken = true;
     }

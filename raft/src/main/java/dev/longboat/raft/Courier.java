@@ -14,10 +14,15 @@ import java.util.SequencedMap;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// The way from this node to a desk of one leader. Items are numbered, and sent again if some were
-/// lost. The desk takes each of them once and in order, so an errand is never done twice. Confined
-/// to the store-journal thread.
-final class Line {
+/// Carries errands from this node to a desk of one leader. Items are numbered, and sent again if
+/// some were lost. The desk takes each of them once and in order, so an errand is never done twice.
+/// Confined to the store-journal thread.
+///
+/// A courier is in one of three states, in this order:
+/// - It *asks* for a desk, and has sent no item.
+/// - It is *open*, and sends items.
+/// - It is *over*, because the lead has ended, and only waits for the last answers.
+final class Courier {
     /// The most requests that may lack their answers.
     private static final int AWAITED_MAX = 4096;
 
@@ -32,7 +37,7 @@ final class Line {
     /// The errands whose requests have been sent, by the numbers of those.
     private final SequencedMap<Long, Sent> awaited = new LinkedHashMap<>();
 
-    private final Narrows narrows = new Narrows();
+    private final LongAnswerGate gate = new LongAnswerGate();
 
     /// The number of the desk; 0 until the leader has told it.
     private long desk;
@@ -59,7 +64,7 @@ final class Line {
     private record Sent(Errand errand, int bytes) {}
 
     /// Asks for a desk.
-    Line(Post post, Lead lead, long windowBytes) {
+    Courier(Post post, Lead lead, long windowBytes) {
         this.post = post;
         this.lead = lead;
         this.windowBytes = windowBytes;
@@ -70,8 +75,8 @@ final class Line {
         post.send(lead.node(), new Message.WantDesk(lead.term(), question));
     }
 
-    /// Whether errands may be sent. None is sent to a desk that has gone silent, because its outcome
-    /// would most likely become unknown.
+    /// Whether errands may be sent. None is sent to a desk that has gone silent, because its
+    /// outcome would most likely become unknown.
     boolean isOpen() {
         return desk != 0 && !isOver && silentMillis() < 2 * Post.BEAT_MILLIS;
     }
@@ -122,8 +127,8 @@ final class Line {
         Sent sent = awaited.remove(number);
         if (sent != null) {
             awaitedBytes -= sent.bytes();
-            if (sent.errand().isWide()) {
-                narrows.leave();
+            if (sent.errand().mayAnswerLong()) {
+                gate.leave();
             }
         }
         return sent;
@@ -132,7 +137,7 @@ final class Line {
     /// Reminds the leader of what is overdue.
     ///
     /// @param now who leads now
-    /// @return whether the line is still needed, and there is hope for it
+    /// @return whether the courier is still needed, and there is hope for it
     boolean tend(Optional<Lead> now) {
         isOver |= !now.equals(Optional.of(lead));
         if (post.millis() - remindedMillis >= Post.BEAT_MILLIS) {
@@ -162,25 +167,25 @@ final class Line {
     void fill(Errands errands) {
         List<ByteBuffer> items = new ArrayList<>();
         while (isOpen() && Math.max(untakenBytes, awaitedBytes) < windowBytes && awaited.size() < AWAITED_MAX) {
-            Errand errand = begun != null ? begun : narrows.next(errands).orElse(null);
+            Errand errand = begun != null ? begun : gate.next(errands).orElse(null);
             if (errand == null) {
                 break;
             }
             int place = begun != null ? begunItems : 0;
             begun = null;
-            errand.item(place).ifPresent(item -> items.add(count(errand, place, item)));
+            errand.item(place).ifPresent(item -> items.add(register(errand, place, item)));
         }
         if (!items.isEmpty()) {
             send(false, items);
         }
     }
 
-    private ByteBuffer count(Errand errand, int place, ByteBuffer item) {
+    private ByteBuffer register(Errand errand, int place, ByteBuffer item) {
         if (Desk.isRequest(item)) {
             awaited.put(next, new Sent(errand, item.remaining()));
             awaitedBytes += item.remaining();
-            if (errand.isWide()) {
-                narrows.enter();
+            if (errand.mayAnswerLong()) {
+                gate.enter();
             }
         } else {
             begun = errand;
@@ -192,7 +197,7 @@ final class Line {
         return item;
     }
 
-    /// @param items the last ones that have been counted
+    /// @param items the last ones that have been registered
     private void send(boolean isReminder, List<ByteBuffer> items) {
         post.send(
                 lead.node(),
@@ -200,9 +205,9 @@ final class Line {
     }
 
     /// Gives up the errands that have no answer. One whose request has not left may wait for
-    /// another line.
+    /// another courier.
     void close() {
-        narrows.leave();
+        gate.leave();
         if (begun != null) {
             begun.putBack();
         }
