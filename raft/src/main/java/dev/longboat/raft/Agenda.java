@@ -1,6 +1,7 @@
 package dev.longboat.raft;
 
 import io.microraft.executor.RaftNodeExecutor;
+import io.microraft.impl.task.LeaderElectionTimeoutTask;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
@@ -15,6 +16,10 @@ import java.util.concurrent.TimeUnit;
 /// Confined to the store-journal thread.
 final class Agenda implements RaftNodeExecutor, InstantSource {
     private static final long HASTE = 1000 / Post.BEAT_MILLIS;
+
+    /// A candidate waits up to this much longer before it stands again. MicroRaft's own spread can
+    /// be shorter than the sync of a vote, and two candidates would then block each other for long.
+    private static final long SPREAD_MILLIS = 2 * Post.BEAT_MILLIS;
 
     private final Post post;
     private final long begunMillis;
@@ -46,7 +51,8 @@ final class Agenda implements RaftNodeExecutor, InstantSource {
 
     @Override
     public void schedule(Runnable task, long delay, TimeUnit unit) {
-        timers.add(new Timer(post.millis() + unit.toMillis(delay) / HASTE, task));
+        long spread = task instanceof LeaderElectionTimeoutTask ? Math.floorMod(post.draw(), SPREAD_MILLIS) : 0;
+        timers.add(new Timer(post.millis() + unit.toMillis(delay) / HASTE + spread, task));
     }
 
     /// Makes the tasks ready whose time has come.

@@ -1,0 +1,75 @@
+package dev.longboat.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longboat.testkit.SimClock;
+import dev.longboat.testkit.SimDisk;
+import dev.longboat.testkit.SimRandomness;
+import io.microraft.RaftEndpoint;
+import io.microraft.RaftNode;
+import io.microraft.impl.RaftNodeImpl;
+import io.microraft.model.message.RaftMessage;
+import io.microraft.statemachine.StateMachine;
+import io.microraft.transport.Transport;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/// Tests when the timers of MicroRaft run.
+final class AgendaTest {
+    private static final List<NodeId> NODES = List.of(new NodeId(1), new NodeId(3), new NodeId(5));
+
+    @Test
+    void candidates_standAgainAtTimesThatDifferByMoreThanASlowSync() {
+        LongSummaryStatistics waits =
+                LongStream.range(0, 20).map(AgendaTest::millisOfACandidacy).summaryStatistics();
+
+        assertThat(waits.getMax() - waits.getMin()).isGreaterThan(Post.BEAT_MILLIS);
+    }
+
+    private static long millisOfACandidacy(long seed) {
+        NodePorts ports = new NodePorts(new SimDisk(), new SimClock(), new SimRandomness(seed), (_, _) -> {});
+        Agenda agenda = new Agenda(new Post(new Cluster(new UUID(2, 0), NODES), NODES.getFirst(), ports));
+        RaftNodeImpl node = (RaftNodeImpl) RaftNode.newBuilder()
+                .setGroupId(Dialect.GROUP)
+                .setLocalEndpoint(Dialect.endpoint(NODES.getFirst()))
+                .setInitialGroupMembers(
+                        NODES.stream().<RaftEndpoint>map(Dialect::endpoint).toList())
+                .setExecutor(agenda)
+                .setStateMachine(new Nothing())
+                .setTransport(new Nothing())
+                .build();
+        node.toCandidate(true);
+        return agenda.millisToNext();
+    }
+
+    /// The surroundings of a node that nobody hears, and that applies nothing.
+    private static final class Nothing implements StateMachine, Transport {
+        @Override
+        public Object runOperation(long index, Object operation) {
+            return operation;
+        }
+
+        @Override
+        public void takeSnapshot(long index, Consumer<Object> chunks) {}
+
+        @Override
+        public void installSnapshot(long index, List<Object> chunks) {}
+
+        @Override
+        public Object getNewTermOperation() {
+            return Dialect.Token.NEW_TERM;
+        }
+
+        @Override
+        public void send(RaftEndpoint target, RaftMessage message) {}
+
+        @Override
+        public boolean isReachable(RaftEndpoint endpoint) {
+            return true;
+        }
+    }
+}
