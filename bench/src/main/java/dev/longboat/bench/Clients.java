@@ -1,6 +1,7 @@
 package dev.longboat.bench;
 
 import dev.longboat.rig.Connection;
+import dev.longboat.rig.ServerProcess;
 import dev.longboat.rig.Target;
 import java.io.Closeable;
 import java.io.IOException;
@@ -26,13 +27,18 @@ final class Clients implements Closeable {
     ///
     /// @param door which of the target's interfaces they use; empty for its usual one
     Clients(Target target, String door, Workload workload) throws IOException {
+        this(target, target::connect, door, workload);
+    }
+
+    /// Connects the clients in another way than the target does.
+    Clients(Target target, ServerProcess.Entry entry, String door, Workload workload) throws IOException {
         this.target = target;
         this.workload = workload;
         this.chooser = workload.distribution().chooser(workload.pairs());
         this.random = new SplittableRandom(workload.seed() * 1_000_003 + workload.clients());
         try {
             for (int i = 0; i < workload.clients(); i++) {
-                connections.add(target.connect(door, workload.inFlight()));
+                connections.add(entry.connect(door, workload.inFlight()));
             }
         } catch (IOException | RuntimeException e) {
             close();

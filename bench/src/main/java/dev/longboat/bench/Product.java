@@ -58,8 +58,6 @@ record Product(
     /// The end of the name of every product that has three nodes.
     static final String CLUSTER_SUFFIX = "-cluster";
 
-    static final Product CLUSTER = cluster("longboat" + CLUSTER_SUFFIX, ServerSettings.ours());
-
     static final List<Product> ALL = List.of(
             server("longboat", ServerSettings.ours()),
             new Product(
@@ -71,7 +69,7 @@ record Product(
                     SecureServer::start),
             peer(Peer.ETCD),
             peer(Peer.REDIS),
-            CLUSTER,
+            cluster("longboat" + CLUSTER_SUFFIX, ServerSettings.ours()),
             new Product(
                     Peer.ETCD + CLUSTER_SUFFIX,
                     List.of(""),

@@ -25,7 +25,9 @@ import picocli.CommandLine.Option;
         sortOptions = false,
         description = "Wipes a node of a loaded cluster: how long it takes to come back, and what clients notice.")
 final class RejoinExperiment implements Callable<Integer> {
-    private static final Duration REJOIN_MAX = Duration.ofHours(1);
+    private static final Duration PHASE_MAX = Duration.ofHours(3);
+    private static final int LOADING_CLIENTS = 4;
+    private static final int LOADING_IN_FLIGHT = 1024;
     private static final int CLIENTS = 8;
     private static final int SAMPLES = 2_000;
 
@@ -60,55 +62,64 @@ final class RejoinExperiment implements Callable<Integer> {
                 .withClients(CLIENTS)
                 .withPerSecond(perSecond);
         try (Scratch scratch = new Scratch();
-                Cluster cluster = Cluster.found(scratch.directory(), ServerSettings.ours())) {
-            Measured loaded = StoresUnderTest.load(Product.CLUSTER, cluster, workload, workload.pairs(), line);
-            line.end();
-            System.out.printf(
-                    Locale.ROOT,
-                    "Three nodes took %,d values of %s in %.1f s.%n",
-                    workload.pairs(),
-                    Bytes.text(bytes),
-                    loaded.seconds());
-            try (Clients clients = new Clients(cluster, "", workload)) {
-                measure(cluster, clients, workload);
+                Cluster cluster = Cluster.found(scratch.directory(), ServerSettings.ours());
+                Insistence entry = new Insistence(cluster::connect)) {
+            fill(cluster, entry, workload);
+            try (Clients clients = new Clients(cluster, entry, "", workload)) {
+                run(clients, "warming up");
+                entry.takeRepeats();
+                measure(cluster, entry, clients, workload);
             }
         }
         return 0;
     }
 
-    private void measure(Cluster cluster, Clients clients, Workload workload) throws Exception {
-        run(clients, "warming up");
-        Measured before = run(clients, "before");
+    private void fill(Cluster cluster, Insistence entry, Workload workload) throws IOException, InterruptedException {
+        line.begin("loading");
+        Workload loading = workload.loading(LOADING_CLIENTS).withInFlight(LOADING_IN_FLIGHT);
+        try (Clients clients = new Clients(cluster, entry, "session", loading)) {
+            double took = clients.run(PHASE_MAX, line).seconds();
+            line.end();
+            System.out.printf(
+                    Locale.ROOT,
+                    "Three nodes took %,d values of %s in %.1f s; %d writes had to be repeated.%n",
+                    workload.pairs(),
+                    Bytes.text(workload.valueBytes()),
+                    took,
+                    entry.takeRepeats());
+        }
+    }
+
+    private void measure(Cluster cluster, Insistence entry, Clients clients, Workload workload) throws Exception {
+        List<String> before = row("before", run(clients, "before"), entry);
         Node node = cluster.others(cluster.awaitWhole()).getFirst();
+        FutureTask<Duration> back = wipe(node, cluster);
+        line.begin(node + " comes back");
+        List<String> during = row("while it came back", clients.run(PHASE_MAX, line, back::isDone), entry);
+        double took = back.get().toMillis() / 1e3;
+        List<String> after = row("after", run(clients, "after"), entry);
+        line.end();
+        System.out.printf(Locale.ROOT, "%s was wiped, and voted again %.1f s after its start.%n", node, took);
+        List<String> header =
+                List.of(workload.summary(), "operations", "repeated", "p50 us", "p99 us", "p99.9 us", "max us");
+        new Grid(header, List.of(before, during, after)).print();
+        sample(node, workload.dataset());
+        System.out.printf(Locale.ROOT, "%n%,d values that were read at %s are right.%n", SAMPLES, node);
+    }
+
+    /// Kills a node, and starts it again without its data.
+    ///
+    /// @return how long it takes from its start until it is ready and has a vote
+    private static FutureTask<Duration> wipe(Node node, Cluster cluster) throws IOException {
         node.process().kill();
         Scratch.remove(node.directory());
         node.start();
         FutureTask<Duration> back = new FutureTask<>(() -> {
-            cluster.awaitWhole(REJOIN_MAX);
+            cluster.awaitWhole(PHASE_MAX);
             return node.process().sinceStart();
         });
         Thread.ofPlatform().daemon().start(back);
-        line.begin(node + " comes back");
-        Measured during = clients.run(REJOIN_MAX, line, back::isDone);
-        double took = back.get().toMillis() / 1e3;
-        Measured after = run(clients, "after");
-        double copied = Results.bytesIn(node.directory()) / 1e9;
-        line.end();
-        System.out.printf(
-                Locale.ROOT,
-                "%s was wiped, and voted again %.1f s after its start. It holds %.2f GB.%n",
-                node,
-                took,
-                copied);
-        sample(node, workload.dataset());
-        System.out.printf(
-                Locale.ROOT,
-                "%,d values that were read there are right, and no operation of a client failed.%n",
-                SAMPLES);
-        new Grid(
-                        List.of(workload.summary(), "operations", "p50 us", "p99 us", "p99.9 us", "max us"),
-                        List.of(row("before", before), row("while it came back", during), row("after", after)))
-                .print();
+        return back;
     }
 
     private Measured run(Clients clients, String title) throws InterruptedException {
@@ -125,11 +136,12 @@ final class RejoinExperiment implements Callable<Integer> {
         }
     }
 
-    private static List<String> row(String when, Measured measured) {
+    private static List<String> row(String when, Measured measured, Insistence entry) {
         Histogram nanos = measured.all();
         return List.of(
                 when,
                 Long.toString(measured.operations()),
+                Long.toString(entry.takeRepeats()),
                 Tables.number(nanos.getValueAtPercentile(50) / 1e3),
                 Tables.number(nanos.getValueAtPercentile(99) / 1e3),
                 Tables.number(nanos.getValueAtPercentile(99.9) / 1e3),
