@@ -8,6 +8,7 @@ import dev.longboat.api.Key;
 import dev.longboat.api.Tally;
 import dev.longboat.survey.Child;
 import dev.longboat.survey.KeyFilter;
+import dev.longboat.survey.Listed;
 import dev.longboat.survey.Page;
 import dev.longboat.survey.Since;
 import dev.longboat.survey.Survey;
@@ -29,7 +30,7 @@ final class FolderCalls {
 
     static Object tree(Question question) {
         try (Survey survey = question.survey()) {
-            Tree tree = new Tree(survey, open(question), question.flag("deleted"), Rows.main());
+            Tree tree = new Tree(survey, open(question), question.flag("deleted"), Seen.of(question), Rows.main());
             boolean _ = tree.add(Optional.empty(), 0);
             return new TreeAnswer(survey.revision(), tree.rows());
         }
@@ -57,8 +58,22 @@ final class FolderCalls {
         }
     }
 
+    /// The rows of a tree that somebody sees. The others have only their names. Immutable.
+    ///
+    /// @param to the first row that is not seen any more
+    private record Seen(long from, long to) {
+        static Seen of(Question question) {
+            long from = question.number("seen_from", 0, 0, Integer.MAX_VALUE);
+            return new Seen(from, question.number("seen_to", Integer.MAX_VALUE, from, Integer.MAX_VALUE));
+        }
+
+        boolean contains(int row) {
+            return row >= from && row < to;
+        }
+    }
+
     /// A tree that grows. Confined to one thread.
-    private record Tree(Survey survey, Set<Key> open, boolean withDeleted, Rows rows) {
+    private record Tree(Survey survey, Set<Key> open, boolean withDeleted, Seen seen, Rows rows) {
         /// Adds what is in a folder, and in its folders that are open. What there is no room for is
         /// left out, like what a folder has beyond the rows that a tree shows.
         ///
@@ -66,20 +81,23 @@ final class FolderCalls {
         /// @return false if there is no room for anything else
         boolean add(Optional<Key> folder, int depth) {
             byte[] prefix = folder.map(Key::bytes).orElseGet(() -> new byte[0]);
-            Page<Child> page = survey.children(prefix, Optional.empty(), withDeleted, ROWS);
-            boolean hasRoom = page.rows().stream().allMatch(child -> add(child, depth));
+            Page<Listed> page = survey.names(prefix, Optional.empty(), withDeleted, ROWS);
+            boolean hasRoom = page.rows().stream().allMatch(listed -> add(listed, depth));
             if (!hasRoom || page.next().isPresent()) {
                 rows.end(TreeAnswer.more(folder, depth));
             }
             return hasRoom;
         }
 
-        private boolean add(Child child, int depth) {
-            if (!rows.add(TreeAnswer.row(child, depth))) {
+        private boolean add(Listed listed, int depth) {
+            TreeAnswer.Row row = seen.contains(rows.size())
+                    ? TreeAnswer.row(listed.child().get(), depth)
+                    : TreeAnswer.unseen(listed, depth);
+            if (!rows.add(row)) {
                 return false;
             }
-            if (child instanceof Child.Folder inner && open.contains(inner.prefix())) {
-                return add(Optional.of(inner.prefix()), depth + 1);
+            if (listed.isFolder() && open.contains(listed.name())) {
+                return add(Optional.of(listed.name()), depth + 1);
             }
             return true;
         }

@@ -43,7 +43,7 @@ record Question(Request request, Map<String, String> parameters) {
                     "GET /timeline",
                     List.of("from_ms", "to_ms", "parts", "key", "key_base64", "prefix", "prefix_base64")),
             Map.entry("GET /large-changes", List.of("limit")),
-            Map.entry("GET /tree", List.of("at", "open", "deleted", "exact")),
+            Map.entry("GET /tree", List.of("at", "open", "seen_from", "seen_to", "deleted", "exact")),
             Map.entry(
                     "GET /entries",
                     List.of("prefix", "prefix_base64", "at", "search", "deleted", "differs", "from", "exact")),

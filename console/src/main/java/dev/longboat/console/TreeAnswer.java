@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyEvent;
 import dev.longboat.survey.Child;
+import dev.longboat.survey.Listed;
 import java.util.Optional;
 
 /// Folders and keys in the order in which a tree shows them. Immutable.
@@ -36,6 +37,12 @@ record TreeAnswer(long revision, Rows rows) {
     /// @param deleted true if it was deleted
     record KeyRow(@JsonUnwrapped KeyName name, int differs, Optional<Boolean> deleted, int depth) implements Row {}
 
+    /// A folder that nobody sees, and which was not counted.
+    record UnseenFolderRow(@JsonUnwrapped PrefixName name, int depth) implements Row {}
+
+    /// A key that nobody sees, and which was not compared with what it is now.
+    record UnseenKeyRow(@JsonUnwrapped KeyName name, int depth) implements Row {}
+
     /// Stands at the end of a folder that has more than the tree shows.
     ///
     /// @param name the folder
@@ -59,6 +66,12 @@ record TreeAnswer(long revision, Rows rows) {
                         Json.ifTrue(leaf.event() instanceof KeyEvent.Deleted),
                         depth);
         };
+    }
+
+    static Row unseen(Listed listed, int depth) {
+        return listed.isFolder()
+                ? new UnseenFolderRow(PrefixName.of(listed.name().bytes()), depth)
+                : new UnseenKeyRow(KeyName.of(listed.name()), depth);
     }
 
     static Row more(Optional<Key> folder, int depth) {

@@ -90,6 +90,14 @@ paths:
           description: |
             The prefixes of the folders that are open, 200 at most, each percent-encoded, with commas between them.
           schema: {type: string}
+        - name: seen_from
+          in: query
+          description: The first row that is seen, from 0. Rows that are not seen have only their names, which is faster.
+          schema: {type: integer, minimum: 0}
+        - name: seen_to
+          in: query
+          description: The first row behind those that are seen. Without it, they go on to the end.
+          schema: {type: integer, minimum: 0}
         - $ref: '#/components/parameters/deleted'
         - $ref: '#/components/parameters/exact'
       responses:
@@ -590,6 +598,7 @@ components:
             oneOf:
               - $ref: '#/components/schemas/FolderRow'
               - $ref: '#/components/schemas/KeyRow'
+              - $ref: '#/components/schemas/UnseenRow'
               - $ref: '#/components/schemas/MoreRow'
 
     FolderRow:
@@ -612,6 +621,17 @@ components:
         key_base64: {type: string}
         differs: {type: integer, description: 1 if it is different now.}
         deleted: {type: boolean}
+        depth: {type: integer}
+
+    UnseenRow:
+      type: object
+      description: A folder or a key outside of the rows that are seen.
+      required: [depth]
+      properties:
+        prefix: {type: string}
+        prefix_base64: {type: string}
+        key: {type: string}
+        key_base64: {type: string}
         depth: {type: integer}
 
     MoreRow:

@@ -295,6 +295,24 @@ final class ConsoleSiteTest {
     }
 
     @Test
+    void rowsOfATreeThatAreNotSeen_haveOnlyTheirNames() {
+        for (String key : List.of("a/1", "b/1", "b/c/1", "b/c/2", "d/1", "e")) {
+            console.store.commit(Transaction.of(Operation.put(key, "v")));
+        }
+        Told tree = page.get("/tree", "open", "b/", "seen_from", 2, "seen_to", 4);
+        assertThat(Told.JSON.readTree(tree.body()).path("rows")).isEqualTo(Told.JSON.readTree("""
+                [{"prefix": "a/", "depth": 0},
+                 {"prefix": "b/", "depth": 0},
+                 {"key": "b/1", "differs": 0, "depth": 1},
+                 {"prefix": "b/c/", "keys": 2, "differs": 0, "depth": 1},
+                 {"prefix": "d/", "depth": 0},
+                 {"key": "e", "depth": 0}]
+                """));
+        assertThat(refused(() -> page.get("/tree", "seen_from", 2, "seen_to", 1)))
+                .isEqualTo("NUMBER_OUT_OF_RANGE");
+    }
+
+    @Test
     void countsOfManyKeys_areEstimated_andExactForWhoAsks() {
         for (int version = 0; version < 3; version++) {
             List<Operation> puts = new ArrayList<>();

@@ -201,6 +201,7 @@ final class OpenApiTest {
         get(root, "/large-changes");
         get(root, "/tree", "at", then, "open", "many/,%FE%2F");
         get(root, "/tree", "deleted", 1);
+        get(root, "/tree", "at", then, "open", "many/,%FE%2F", "seen_from", 1, "seen_to", 2);
         get(root, "/entries", "deleted", true);
         get(root, "/entries", "at", then, "differs", true, "exact", true);
         get(root, "/value", "key", "changed", "at", then);

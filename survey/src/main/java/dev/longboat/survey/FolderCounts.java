@@ -6,7 +6,6 @@ import dev.longboat.api.KeyValue;
 import dev.longboat.api.SearchBudget;
 import dev.longboat.api.Tally;
 import java.util.List;
-import java.util.Optional;
 
 /// Counts what is in folders, and how much of it is different now. Its work for one page is
 /// limited: the more it has looked at already, the less it looks at in the next folder. Confined to
@@ -51,34 +50,22 @@ final class FolderCounts {
         this.isExact = isExact;
     }
 
-    /// Returns a folder with what the principal may read of it, and moves the walk to the first key
-    /// behind it.
+    /// Returns a folder with what the principal may read of it.
     ///
-    /// @param keys at the first key of the folder
-    Child.Folder folder(byte[] prefix, KeyWalk keys) {
-        KeyRange range = KeyRange.prefix(prefix);
-        List<KeyRange> parts = comparison.then().readable(range);
-        Tally holds = walked(range, keys);
-        if (keys.place().filter(range::contains).isPresent()) {
-            keys.leap(range.end().orElseThrow());
-            holds = atLeast(holds, tally(parts));
-        }
-        return new Child.Folder(Key.of(prefix), holds, comparison.isPast() ? differing(parts) : 0);
+    /// @param keys a walk over the living keys of the folder, which has not begun
+    Child.Folder folder(Key prefix, KeyWalk keys) {
+        List<KeyRange> parts = comparison.then().readable(KeyRange.prefix(prefix.bytes()));
+        Tally first = walked(keys);
+        Tally holds = keys.place().isPresent() ? atLeast(first, tally(parts)) : first;
+        return new Child.Folder(prefix, holds, comparison.isPast() ? differing(parts) : 0);
     }
 
     /// Counts the first keys of a folder, and moves the walk behind them.
-    private static Tally walked(KeyRange range, KeyWalk keys) {
+    private static Tally walked(KeyWalk keys) {
         Tally holds = Tally.NONE;
-        for (int i = 0;
-                i < WALKED_MAX
-                        && keys.isOnKey()
-                        && range.contains(keys.current().key());
-                i++) {
-            Optional<KeyValue> found = Comparison.value(keys.current());
-            if (found.isPresent()) {
-                holds = holds.plus(new Tally(1, found.get().version().valueBytes(), true));
-            }
-            keys.next();
+        while (keys.next() && holds.keys() < WALKED_MAX) {
+            KeyValue pair = Comparison.value(keys.current()).orElseThrow();
+            holds = holds.plus(new Tally(1, pair.version().valueBytes(), true));
         }
         return holds;
     }

@@ -87,27 +87,43 @@ public final class Survey implements AutoCloseable {
     /// @param from where to begin, as [Page#next] says; empty for the beginning
     /// @param withDeleted whether to list keys, and folders of keys, that were deleted
     public Page<Child> children(byte[] prefix, Optional<Key> from, boolean withDeleted, int limit) {
-        List<Child> found = new ArrayList<>();
+        Page<Listed> page = names(prefix, from, withDeleted, limit);
+        return new Page<>(
+                page.rows().stream().map(listed -> listed.child().get()).toList(), page.next());
+    }
+
+    /// Returns the names of [#children], for a caller who needs to know more of only a few.
+    public Page<Listed> names(byte[] prefix, Optional<Key> from, boolean withDeleted, int limit) {
+        List<Listed> found = new ArrayList<>();
         FolderCounts counts = new FolderCounts(comparison, isExact);
         try (KeyWalk keys = walk(prefix, from, withDeleted)) {
             keys.next();
             while (keys.place().isPresent()) {
-                byte[] key = keys.place().get().bytes();
-                int slash = slash(key, prefix.length);
-                byte[] name = slash < 0 ? key : Arrays.copyOf(key, slash + 1);
+                Key first = keys.place().get();
+                int slash = slash(first.bytes(), prefix.length);
+                Key name = slash < 0 ? first : Key.of(Arrays.copyOf(first.bytes(), slash + 1));
                 boolean isPassing = slash < 0 && !keys.isOnKey();
                 if (isPassing || isFull(found, limit)) {
-                    return new Page<>(found, Optional.of(Key.of(name)));
+                    return new Page<>(found, Optional.of(name));
                 }
-                keyBytesLeft -= name.length;
+                keyBytesLeft -= name.size();
                 if (slash < 0) {
-                    found.add(comparison.leaf(keys.current()));
+                    KeyEvent event = keys.current();
+                    found.add(new Listed(name, false, () -> comparison.leaf(event)));
                     keys.next();
                 } else {
-                    found.add(counts.folder(name, keys));
+                    found.add(new Listed(name, true, () -> folder(name, first, counts)));
+                    keys.leap(KeyRange.prefix(name.bytes()).end().orElseThrow());
                 }
             }
             return new Page<>(found, Optional.empty());
+        }
+    }
+
+    /// @param first no key of the folder before this one is alive
+    private Child.Folder folder(Key prefix, Key first, FolderCounts counts) {
+        try (KeyWalk keys = walk(prefix.bytes(), Optional.of(first), false)) {
+            return counts.folder(prefix, keys);
         }
     }
 

@@ -5,20 +5,23 @@ const spare = 6; // rows drawn above and below those that can be seen
 const ahead = 100; // rows that are there before somebody scrolls to them
 
 /** Draws those of many rows that can be seen. The arrows walk from row to row. */
-export function VirtualList({ rows, height: usual, render, label, onTop, onEnd }) {
+export function VirtualList({ rows, height: usual, render, label, onTop, onEnd, onSeen }) {
   const height = isNarrow() ? Math.max(usual, finger) : usual;
   const list = useRef();
   const wasBelow = useRef(false);
   const [top, setTop] = useState(0);
   const [size, setSize] = useState(800);
-  const first = Math.min(rows.length, Math.max(0, Math.floor(top / height) - spare));
-  const last = Math.min(rows.length, Math.ceil((top + size) / height) + spare);
+  const seenFrom = Math.floor(top / height);
+  const seenTo = Math.ceil((top + size) / height);
+  const first = Math.min(rows.length, Math.max(0, seenFrom - spare));
+  const last = Math.min(rows.length, seenTo + spare);
 
   useEffect(() => {
     const observer = new ResizeObserver(([entry]) => setSize(entry.contentRect.height));
     observer.observe(list.current);
     return () => observer.disconnect();
   }, []);
+  useEffect(() => onSeen?.(Math.max(0, seenFrom), seenTo), [seenFrom, seenTo]);
   useEffect(() => {
     if (last + ahead >= rows.length) onEnd?.();
   }, [last, rows.length]);

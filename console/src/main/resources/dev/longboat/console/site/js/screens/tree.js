@@ -13,6 +13,18 @@ const foldersTo = (place) => foldersOf(place).filter((folder) => folder.length <
 
 const openMax = 200; // the server lists no more folders at once; those that were opened first shut
 
+const rowHeight = 28;
+const beside = 8; // rows that are counted before somebody scrolls to them
+
+/** The rows that the server counts: those that can be seen, and a few more. They stay as long as that is enough. */
+function useSeenRows() {
+  const [seen, setSeen] = useState({ seen_from: 0, seen_to: Math.ceil(innerHeight / rowHeight) });
+  const see = (from, to) => {
+    if (from < seen.seen_from || to > seen.seen_to) setSeen({ seen_from: Math.max(0, from - beside), seen_to: to + beside });
+  };
+  return [seen, see];
+}
+
 const hasEstimates = ({ rows }) => rows.some((row) => row.estimated);
 const differsMax = 10; // the server counts no further
 
@@ -22,9 +34,10 @@ export function Tree({ address }) {
   const place = key ?? prefix;
   const [open, setOpen] = useState(() => new Set(foldersTo(place).slice(-openMax)));
   const question = { at, open: [...open].sort().map(toAddress).join(','), deleted };
-  const answer = useAnswer('/tree', question, { every: 3000 });
+  const [seen, see] = useSeenRows();
+  const answer = useAnswer('/tree', question, { every: 3000, hint: seen });
   const exact = useExact('/tree', question, answer, hasEstimates);
-  const counts = new Map(exact?.rows.filter((row) => row.keys !== undefined).map((row) => [row.prefix, row.keys]));
+  const counts = new Map(exact?.rows.filter((row) => row.keys !== undefined).map((row) => [row.prefix, row]));
   const alsoOpen = (folders) => setOpen((known) => {
     const others = [...known].filter((folder) => !folders.includes(folder));
     return new Set([...others, ...folders].slice(-openMax));
@@ -35,8 +48,10 @@ export function Tree({ address }) {
     ? setOpen((known) => new Set([...known].filter((other) => other !== folder)))
     : alsoOpen([folder]));
   const isChosen = (row) => !row.more && (key === undefined ? row.prefix === prefix : row.key === key);
-  const counted = (row) =>
-    row.estimated && counts.has(row.prefix) ? { ...row, keys: counts.get(row.prefix), estimated: false } : row;
+  const counted = (row) => {
+    const { keys, estimated } = (row.estimated && counts.get(row.prefix)) || row;
+    return { ...row, keys, estimated };
+  };
   const branch = (row) => html`
     <${Branch} row=${counted(row)} isOpen=${open.has(row.prefix)} isChosen=${isChosen(row)}
       onToggle=${() => toggle(row.prefix)} deleted=${deleted} isPast=${Boolean(at)} />`;
@@ -46,7 +61,7 @@ export function Tree({ address }) {
       <${Answered} of=${answer}>${({ rows }) => html`
         <div class=${classes('branch', place === '' && 'chosen', isWhole(rows) && 'whole')}><i /><a href=${linkTo('browse')}>${text.browse.all}</a></div>
         ${rows.length > 0 && html`
-          <${VirtualList} rows=${rows} height=${28} render=${branch} label=${text.browse.folders} />`}`}</>
+          <${VirtualList} rows=${rows} height=${rowHeight} render=${branch} onSeen=${see} label=${text.browse.folders} />`}`}</>
     </aside>`;
 }
 
