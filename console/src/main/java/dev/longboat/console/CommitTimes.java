@@ -8,7 +8,8 @@ import java.time.Instant;
 import java.util.Optional;
 
 /// Tells when revisions were committed. The store only knows which revision was the newest at a
-/// time, so this searches by bisection. Safe for concurrent use.
+/// time, so this searches: backwards from now in growing steps, because most revisions that are
+/// asked for are new, and then by bisection. Safe for concurrent use.
 ///
 /// @param statistics tell the time
 record CommitTimes(DoorStatistics statistics) {
@@ -27,8 +28,12 @@ record CommitTimes(DoorStatistics statistics) {
         if (sought > store.revision()) {
             return Optional.empty();
         }
-        long before = 0; // When this second began, the revision did not exist.
+        long before = nowMillis() / MILLIS + 1; // When this second began, the revision did not exist.
         long after = Timeline.MILLIS_MAX / MILLIS; // When this one begins, it exists.
+        for (long step = 1; before > 0 && existed(store, sought, before); step *= 4) {
+            after = before;
+            before = Math.max(0, before - step);
+        }
         while (after - before > 1) {
             long middle = (before + after) / 2;
             if (existed(store, sought, middle)) {

@@ -16,10 +16,9 @@ export const guest = 'guest';
 const patience = 10_000; // for what is asked for again and again
 const triesMax = 5;
 const restInPast = 500; // until somebody who moved the slider seems to look
-const restNow = 5000; // longer than screens take to ask again, so only a store that is not written to comes to rest
+const restNow = 5000; // until a store that is not written to seems to stay as it is
 const asking = new Set();
 const askAgain = () => asking.forEach((again) => again());
-document.addEventListener('visibilitychange', () => document.hidden || askAgain()); // much may have changed
 
 export const get = (path, question, limit) => request('GET', path, question, limit);
 export const put = (path, question) => request('PUT', path, question);
@@ -49,6 +48,9 @@ function revive(name, value, { source } = {}) {
   return undefined;
 }
 
+/** Reviving takes several times as long as reading, and most documents have nothing to revive. */
+const parse = (json) => JSON.parse(json, /"lease"|_base64"/.test(json) ? revive : undefined);
+
 /** Asks once. Returns the document and the status of HTTP, which is 0 if our server did not answer. */
 async function ask(method, path, question = {}, signal) {
   const isRead = method === 'GET';
@@ -60,7 +62,7 @@ async function ask(method, path, question = {}, signal) {
       signal,
     });
     const isDocument = answer.headers.get('Content-Type')?.startsWith('application/json');
-    if (isDocument) return { status: answer.status, document: JSON.parse(await answer.text(), revive) };
+    if (isDocument) return { status: answer.status, document: parse(await answer.text()) };
     return { status: answer.ok || answer.status > 500 ? 0 : answer.status, document: {} }; // a proxy speaks for it
   } catch {
     return { status: 0, document: {} };
@@ -85,7 +87,8 @@ async function request(method, path, question, limit) {
     else if (!isRead && (status === 0 || document.applied === 'unknown')) throw { status, reason: 'UNANSWERED' };
     else if (status === 0 || status >= 400) throw { status, ...document };
     else {
-      if (!isRead) askAgain();
+      if (isRead) notePace(document);
+      else askAgain();
       return document;
     }
   }
@@ -123,7 +126,7 @@ export function stream(path, question, tell) {
     events?.close();
     const mine = new EventSource(address(path, question(oldest)));
     events = mine;
-    mine.onmessage = ({ data }) => tell(JSON.parse(data, revive));
+    mine.onmessage = ({ data }) => tell(parse(data));
     mine.onerror = async () => {
       if (mine.readyState !== EventSource.CLOSED) return;
       await pause(2000);
@@ -145,16 +148,33 @@ export function stream(path, question, tell) {
   };
 }
 
-// What took long to answer is repeated less often, so that an open page takes little from a busy server.
 const restShare = 100;
 const restMax = 8000;
+
+const rushMin = 1000; // revisions a second
+const rushFactor = 3;
+let pace = {};
+
+/** Notes how fast the store is written to, from an answer that names its newest revision. */
+function notePace({ newest }) {
+  const time = performance.now();
+  if (!Number.isInteger(newest) || time < pace.time + 1000) return;
+  pace = { newest, time, isRush: (newest - pace.newest) * 1000 >= rushMin * (time - pace.time) };
+}
+
+/**
+ * An open page must take little from a busy server. So what took long to answer is repeated less often, and so is
+ * everything while the store changes faster than anybody can follow.
+ */
+const restAfter = (took, every) => Math.max(every, Math.min(restMax, restShare * took)) * (pace.isRush ? rushFactor : 1);
 
 /**
  * An answer that follows its question. While the next one is on its way the last one stays, and only one question is
  * asked at a time: a slider may ask sixty times a second. It is asked again `every` so many milliseconds while
- * somebody looks, and whenever this page has changed something.
+ * somebody looks, and whenever this page has changed something. A page that was hidden asks what has become due.
+ * A `hint` has parameters that only spare the server work: when it changes, the last answer still counts as current.
  */
-export function useAnswer(path, query = {}, { every } = {}) {
+export function useAnswer(path, query = {}, { every, hint } = {}) {
   const [answer, setAnswer] = useState({});
   const turn = useRef({}).current;
   const question = path && JSON.stringify([path, query]);
@@ -163,17 +183,24 @@ export function useAnswer(path, query = {}, { every } = {}) {
     if (turn.isBusy || !turn.wanted) return;
     const asked = turn.wanted;
     const begun = performance.now();
-    Object.assign(turn, { isBusy: true, isStale: false, isRefused: false });
+    let isRefused = false; // and would be refused again
+    clearTimeout(turn.rest);
+    Object.assign(turn, { isBusy: true, isStale: false, rest: undefined });
     try {
-      const data = await get(...JSON.parse(asked), every && patience);
-      turn.restsUntil = begun + Math.min(restMax, restShare * (performance.now() - begun));
-      setAnswer({ data, asked });
+      const [where, what] = JSON.parse(asked);
+      setAnswer({ data: await get(where, { ...what, ...turn.hint }, turn.every && patience), asked });
     } catch (error) {
       setAnswer(({ data }) => ({ data, error, asked }));
-      turn.isRefused = error.status === 403; // and would be refused again
+      isRefused = error.status === 403;
     }
     turn.isBusy = false;
-    if (turn.isStale || turn.wanted !== asked) next();
+    if (turn.isStale) next();
+    else if (turn.every && !isRefused) turn.rest = setTimeout(wake, restAfter(performance.now() - begun, turn.every));
+  };
+  const follow = () => document.hidden || turn.rest || next();
+  const wake = () => {
+    turn.rest = undefined;
+    follow();
   };
   const again = () => {
     turn.isStale = true;
@@ -181,24 +208,23 @@ export function useAnswer(path, query = {}, { every } = {}) {
   };
 
   useLayoutEffect(() => { // asks before the page is drawn, so that the server works meanwhile
-    turn.wanted = question;
-    next();
+    Object.assign(turn, { wanted: question, every, hint });
+    again();
     asking.add(again);
-    const rests = () => document.hidden || turn.isRefused || performance.now() < turn.restsUntil;
-    const timer = every && setInterval(() => rests() || next(), every);
+    document.addEventListener('visibilitychange', follow);
     return () => {
       turn.wanted = undefined;
       asking.delete(again);
-      clearInterval(timer);
+      document.removeEventListener('visibilitychange', follow);
     };
-  }, [question, every]);
+  }, [question, every, hint]);
 
   return { ...answer, isCurrent: answer.asked === question, again };
 }
 
 /**
  * The same answer with every key counted, once an answer with estimates has stood still for a while. Counting takes
- * seconds, so it is given up as soon as something else is asked.
+ * seconds, so it is given up as soon as something else is asked, and not begun for a present that has passed.
  */
 export function useExact(path, query, { data, asked, isCurrent }, isEstimated = ({ estimated }) => estimated) {
   const [exact, setExact] = useState({});
@@ -207,7 +233,9 @@ export function useExact(path, query, { data, asked, isCurrent }, isEstimated = 
   useEffect(() => {
     if (!place) return undefined;
     const end = new AbortController();
+    const isStill = async () => (await ask('GET', '/moment', {}, end.signal)).document.revision === data.revision;
     const count = async () => {
+      if (!query.at && !(await isStill())) return;
       const { status, document: counted } = await ask('GET', path, { ...query, exact: 1 }, end.signal);
       if (status === 200 && counted.revision === data.revision) setExact({ place, counted });
     };

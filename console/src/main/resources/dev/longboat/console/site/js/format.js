@@ -3,6 +3,7 @@ import { language } from './language.js';
 /** Numbers, sizes and times as people read them, in the language of the page. */
 
 const whole = new Intl.NumberFormat(language);
+const tenths = new Intl.NumberFormat(language, { maximumFractionDigits: 1 });
 const rough = { notation: 'compact', maximumSignificantDigits: 2 };
 const roughWords = new Intl.NumberFormat(language, { ...rough, compactDisplay: 'long' });
 const roughSigns = new Intl.NumberFormat(language, rough);
@@ -32,7 +33,7 @@ export function bytesParts(value) {
   const units = ['B', 'KiB', 'MiB', 'GiB', 'TiB'];
   const power = value < 1024 ? 0 : Math.min(4, Math.floor(Math.log(value) / Math.log(1024)));
   const scaled = value / 1024 ** power;
-  return [scaled.toLocaleString(language, { maximumFractionDigits: power > 0 && scaled < 10 ? 1 : 0 }), units[power]];
+  return [power > 0 && scaled < 10 ? tenths.format(scaled) : whole.format(Math.round(scaled)), units[power]];
 }
 
 export const bytes = (value) => bytesParts(value).join('\u00a0');
