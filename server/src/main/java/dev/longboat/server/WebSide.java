@@ -1,6 +1,7 @@
 package dev.longboat.server;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.longboat.api.StoreException;
 import dev.longboat.console.ConsoleSites;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.Store;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +41,7 @@ final class WebSide implements AutoCloseable {
     private final Health health;
     private final Threads threads;
     private final WebDoor door;
+    private final Thread rehearsing;
 
     /// Null until somebody asks for them.
     @GuardedBy("this")
@@ -54,6 +57,24 @@ final class WebSide implements AutoCloseable {
         } catch (IOException e) {
             threads.interrupt();
             throw e;
+        }
+        this.rehearsing = Thread.ofVirtual().name("lb-web-rehearsal").start(this::rehearse);
+    }
+
+    /// Gets ready for the first visitor as soon as that takes nothing from anybody. With TLS, HTTP is
+    /// only loaded.
+    private void rehearse() {
+        try {
+            Rehearsal.awaitIdleness();
+            door.load();
+            if (parts.tls().isEmpty()) {
+                long past = (parts.store().oldestRevision() + parts.store().revision()) / 2;
+                Set<String> refused =
+                        new Rehearsal(listening.sockets().getFirst()).visit(ConsoleSites.firstPaths(past));
+                LOGGER.log(System.Logger.Level.DEBUG, "the console is rehearsed, except for {0}", refused);
+            }
+        } catch (InterruptedException | IOException | RejectedExecutionException | StoreException e) {
+            LOGGER.log(System.Logger.Level.DEBUG, "the rehearsal of the console has ended early", e);
         }
     }
 
@@ -116,7 +137,7 @@ final class WebSide implements AutoCloseable {
     /// @param calls measures the calls of the doors once somebody asks for metrics
     record Prepared(ServerConfig config, DoorResources resources, Store store, Optional<Tls> tls, CallTimer calls) {
         /// Starts to listen, unless HTTP is off. This comes when the doors are ready. On the usual
-        /// port, what speaks HTTP is loaded when the first visitor comes, so that no start waits.
+        /// port, what speaks HTTP is loaded later, so that no start waits.
         ///
         /// @param doors the addresses of the doors
         /// @param network the event loops and the places of connections, which all ports share
@@ -204,6 +225,7 @@ final class WebSide implements AutoCloseable {
     /// Reports from now on that the server is stopping and not ready, and ends all streams of
     /// events.
     void stopping() {
+        rehearsing.interrupt();
         health.stopping();
         door.endEvents();
     }
@@ -220,6 +242,7 @@ final class WebSide implements AutoCloseable {
     /// to let go of the store.
     @Override
     public void close() {
+        rehearsing.interrupt();
         door.close();
         threads.interrupt();
         try {

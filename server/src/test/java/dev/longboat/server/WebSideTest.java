@@ -4,12 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.longboat.console.ConsoleSites;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -82,6 +84,15 @@ final class WebSideTest {
         assertThat(status("localhost", "/api/v1/status")).isEqualTo("200");
         assertThat(status("evil.example", "/api/v1/status")).isEqualTo("403");
         assertThat(status("evil.example", "/health/live")).isEqualTo("200");
+    }
+
+    /// A visit is repeated if it finds no place.
+    @Test
+    void rehearsal_asksOnlyForWhatTheConsoleAnswers() {
+        Rehearsal rehearsal =
+                new Rehearsal(server.web().orElseThrow().listening().sockets().getFirst());
+        await().ignoreExceptions().until(() -> rehearsal.visit(ConsoleSites.firstPaths(1)), Set::isEmpty);
+        await().ignoreExceptions().until(() -> rehearsal.visit(List.of("/", "/nowhere")), Set.of("/nowhere")::equals);
     }
 
     /// Asks until there is a place, because the one before may still be taken for a moment.

@@ -20,9 +20,9 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Listens for visitors. What speaks HTTP with them is loaded when the first one comes, and that
-/// one waits for it. So a server starts no later for it, and takes no memory for it until somebody
-/// asks. Safe for concurrent use.
+/// Listens for visitors. Unless [#load] is called before, what speaks HTTP with them is loaded when
+/// the first one comes, and that one waits for it. So a server starts no later for it. Safe for
+/// concurrent use.
 public final class WebDoor implements AutoCloseable {
     private static final System.Logger LOGGER = System.getLogger(WebDoor.class.getName());
     private static final int BACKLOG = 128;
