@@ -153,8 +153,8 @@ final class SpeedTest {
         return run(FIRST_SCREEN, 0);
     }
 
-    /// Loads the server in slices, in turn with the page hidden and as it is to be measured. They are
-    /// summed up, because a median would leave out the slices in which the page asks.
+    /// Loads the server in slices, in turn with the page hidden and as it is to be measured. They
+    /// are summed up, because a median would leave out the slices in which the page asks.
     private void compare(String place, boolean isSeen) {
         page.open(place);
         letBrowserYield();

@@ -151,7 +151,8 @@ final class Lanes {
         return lane.remove(slowTurn == null ? lane : transactions);
     }
 
-    /// Moves the caller of a lane's first transaction to the slow lane with the limit that it needs.
+    /// Moves the caller of a lane's first transaction to the slow lane with the limit that it
+    /// needs.
     void putOff(Lane lane, Allowance.Limit needed) {
         lane.passTo(needed == Allowance.Limit.MEDIUM ? mediumOnes.lane : longOnes.lane);
     }

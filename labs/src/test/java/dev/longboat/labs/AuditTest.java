@@ -142,11 +142,11 @@ final class AuditTest {
         List<Call> calls = new ArrayList<>();
         for (Version version : held) {
             long begun = 2 * (10 * version.revision() + random.nextInt(20));
-            long ended = begun + 1 + 2 * random.nextInt(12);
+            long ended = begun + 1 + 2L * random.nextInt(12);
             boolean isUnknown = version.equals(held.getLast()) && random.nextBoolean();
             calls.add(isUnknown ? write(begun, ended, version.write(), UNKNOWN) : done(begun, ended, version));
-            long asked = begun + 2 * (random.nextInt(20) - 4);
-            calls.add(read(asked, asked + 1 + 2 * random.nextInt(12), version));
+            long asked = begun + 2L * (random.nextInt(20) - 4);
+            calls.add(read(asked, asked + 1 + 2L * random.nextInt(12), version));
         }
         return calls;
     }

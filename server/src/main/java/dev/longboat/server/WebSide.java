@@ -61,8 +61,8 @@ final class WebSide implements AutoCloseable {
         this.rehearsing = Thread.ofVirtual().name("lb-web-rehearsal").start(this::rehearse);
     }
 
-    /// Gets ready for the first visitor as soon as that takes nothing from anybody. With TLS, HTTP is
-    /// only loaded.
+    /// Gets ready for the first visitor as soon as that takes nothing from anybody. With TLS, HTTP
+    /// is only loaded.
     private void rehearse() {
         try {
             Rehearsal.awaitIdleness();
