@@ -8,13 +8,13 @@ import dev.longboat.disk.Randomness;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.engine.StorePorts;
-import dev.longboat.grpc.Alone;
 import dev.longboat.grpc.ByteBudget;
 import dev.longboat.grpc.DoorResources;
 import dev.longboat.grpc.DoorStatistics;
 import dev.longboat.grpc.Draining;
 import dev.longboat.grpc.Limits;
 import dev.longboat.grpc.ReaderPool;
+import dev.longboat.grpc.SingleServer;
 import dev.longboat.grpc.StreamControl;
 import dev.longboat.proto.keyvalue.GetPrefixRequest;
 import dev.longboat.proto.keyvalue.GetPrefixResponse;
@@ -80,7 +80,7 @@ final class BasicScript implements ScriptInterpreter, AutoCloseable {
                 new Draining(),
                 32 << 20,
                 "test",
-                new Alone("localhost:50051", "test", store::revision));
+                new SingleServer("localhost:50051", "test", store::revision));
         try {
             return resources
                     .prepare(

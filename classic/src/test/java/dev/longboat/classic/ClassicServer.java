@@ -5,13 +5,13 @@ import dev.longboat.disk.Randomness;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.engine.StorePorts;
-import dev.longboat.grpc.Alone;
 import dev.longboat.grpc.ByteBudget;
 import dev.longboat.grpc.DoorResources;
 import dev.longboat.grpc.DoorStatistics;
 import dev.longboat.grpc.Draining;
 import dev.longboat.grpc.Limits;
 import dev.longboat.grpc.ReaderPool;
+import dev.longboat.grpc.SingleServer;
 import dev.longboat.grpc.StreamControl;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
@@ -82,7 +82,7 @@ final class ClassicServer implements AutoCloseable {
                 new Draining(),
                 32 << 20,
                 "test",
-                new Alone("localhost:50051", "test", store::revision));
+                new SingleServer("localhost:50051", "test", store::revision));
         text = new TextDoor(resources, idleSeconds);
         try {
             NettyServerBuilder builder = resources

@@ -6,12 +6,12 @@ import dev.longboat.access.Principal;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
-import dev.longboat.grpc.Alone;
 import dev.longboat.grpc.ByteBudget;
 import dev.longboat.grpc.DoorResources;
 import dev.longboat.grpc.DoorStatistics;
 import dev.longboat.grpc.Draining;
 import dev.longboat.grpc.ReaderPool;
+import dev.longboat.grpc.SingleServer;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -51,7 +51,7 @@ final class OpenConsole implements AutoCloseable {
                 new Draining(),
                 1 << 20,
                 "0.1.0-test",
-                new Alone("localhost:50051", "0.1.0-test", store::revision));
+                new SingleServer("localhost:50051", "0.1.0-test", store::revision));
         site = new ConsoleSite(resources, new GuardedStore(store, Principal.EVERYBODY), SETTINGS, measurements::add);
     }
 

@@ -21,7 +21,7 @@ import java.util.function.Function;
 /// @param draining tells long calls that the server is stopping
 /// @param memoryBytes the most bytes that the store may hold in caches and memtables
 /// @param serverVersion such as "0.1.0"
-/// @param membership the place of the server in its cluster; [Alone] for a single server
+/// @param membership the place of the server in its cluster; [SingleServer] for a single server
 public record DoorResources(
         Access access,
         DoorStatistics statistics,

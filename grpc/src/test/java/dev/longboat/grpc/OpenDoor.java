@@ -65,7 +65,7 @@ final class OpenDoor implements AutoCloseable {
                 new Draining(),
                 32 << 20,
                 "0.1.0-test",
-                new Alone("localhost:50051", "0.1.0-test", store::revision));
+                new SingleServer("localhost:50051", "0.1.0-test", store::revision));
         try {
             server = resources
                     .prepare(

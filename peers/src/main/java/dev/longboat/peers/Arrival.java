@@ -104,9 +104,9 @@ final class Arrival {
 
     /// Takes the address of the node, and returns its address book.
     AddressBook settle(Switchboard switchboard) throws IOException {
-        List<Plan.Seat> others =
+        List<Plan.Place> others =
                 plan().map(plan -> plan.beside(entrance.name())).orElse(List.of());
-        for (Plan.Seat other : others) {
+        for (Plan.Place other : others) {
             try {
                 var _ = switchboard.resolve(other.address());
             } catch (UnknownHostException _) {
@@ -118,7 +118,7 @@ final class Arrival {
                 .orElseGet(() -> Roster.of(
                         new Contact(home.id(), entrance.name(), address, 1, false), entrance.isSecure(), plan()));
         if (settled.isEmpty() && plan().isPresent() && (entrance.isSecure() || others.isEmpty())) {
-            for (Plan.Seat other : others) {
+            for (Plan.Place other : others) {
                 checkAbsent(other, switchboard);
             }
             checkNotMissed(switchboard);
@@ -132,7 +132,7 @@ final class Arrival {
 
     /// No other node can run before it has a ticket. So if one does, this is not the beginning, but
     /// a founder whose disk was wiped.
-    private void checkAbsent(Plan.Seat other, Switchboard switchboard) throws EntranceException {
+    private void checkAbsent(Plan.Place other, Switchboard switchboard) throws EntranceException {
         try {
             switchboard.dial(other.address()).close();
         } catch (IOException _) {

@@ -23,7 +23,7 @@ record Contact(NodeId id, String name, Address address, int edition, boolean sta
     /// @throws IllegalArgumentException when no node can have this name
     static void checkName(String name) {
         if (!NAME.matcher(name).matches()) {
-            throw new IllegalArgumentException("\"" + name + "\" is no name for a node: a name has up to 63 letters,"
+            throw new IllegalArgumentException("\"" + name + "\" is not a valid node name: a name has up to 63 letters,"
                     + " digits, '.', '-' and '_', and begins with a letter or a digit");
         }
     }

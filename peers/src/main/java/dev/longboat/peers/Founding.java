@@ -13,10 +13,10 @@ final class Founding {
     private Founding() {}
 
     /// Returns the nodes of the plan that have not said that they have no cluster.
-    static List<Plan.Seat> awaited(Roster roster, List<Greeting> answering) {
+    static List<Plan.Place> awaited(Roster roster, List<Greeting> answering) {
         return roster.plan().orElseThrow().beside(roster.self().name()).stream()
-                .filter(seat -> answering.stream()
-                        .noneMatch(other -> other.name().equals(seat.name())
+                .filter(place -> answering.stream()
+                        .noneMatch(other -> other.name().equals(place.name())
                                 && other.census().isEmpty()))
                 .toList();
     }
@@ -27,7 +27,7 @@ final class Founding {
         Plan plan = roster.plan().orElseThrow();
         boolean isDue = roster.census().isEmpty()
                 && plan.founder().equals(roster.self().name())
-                && answering.size() == plan.seats().size() - 1
+                && answering.size() == plan.places().size() - 1
                 && awaited(roster, answering).isEmpty();
         return isDue ? found(roster, answering.stream().map(Greeting::contact).toList(), randomness) : roster;
     }

@@ -21,7 +21,7 @@ final class Incoming implements Line.End {
     private static final int QUESTIONS_MAX = 64;
 
     /// Where everything that comes in is brought. Safe for concurrent use.
-    interface Desk {
+    interface Handler {
         /// Takes a letter without blocking.
         void take(NodeId from, byte[] letter);
 
@@ -30,18 +30,18 @@ final class Incoming implements Line.End {
     }
 
     private final Line line;
-    private final Desk desk;
-    private final Executor errands;
+    private final Handler handler;
+    private final Executor workers;
 
     /// The questions without an answer; for a stranger, also the one that was answered.
     private final AtomicInteger questions = new AtomicInteger();
 
     private volatile Optional<NodeId> sender = Optional.empty();
 
-    Incoming(Channel channel, Desk desk, Executor errands) {
+    Incoming(Channel channel, Handler handler, Executor workers) {
         this.line = new Line(channel, this);
-        this.desk = desk;
-        this.errands = errands;
+        this.handler = handler;
+        this.workers = workers;
     }
 
     Line line() {
@@ -62,27 +62,28 @@ final class Incoming implements Line.End {
     }
 
     @Override
-    public Set<Frame.Kind> welcome() {
+    public Set<Frame.Kind> acceptedKinds() {
         return line.isGreeted() ? FROM_NODES : FROM_STRANGERS;
     }
 
     @Override
     public void take(Frame frame) throws IOException {
         if (frame.kind() == Frame.Kind.LETTER) {
-            sender.ifPresent(from -> desk.take(from, frame.body()));
+            sender.ifPresent(from -> handler.take(from, frame.body()));
             return;
         }
         if (questions.incrementAndGet() > (line.isGreeted() ? QUESTIONS_MAX : 1)) {
             throw new ProtocolException("it asks too much");
         }
         Question question = Question.parseFrom(frame.body());
-        errands.execute(() -> answer(question));
+        workers.execute(() -> answer(question));
     }
 
     private void answer(Question question) {
         try {
-            Answer answer =
-                    desk.answer(question, this).setNumber(question.getNumber()).build();
+            Answer answer = handler.answer(question, this)
+                    .setNumber(question.getNumber())
+                    .build();
             if (line.isGreeted()) {
                 questions.decrementAndGet();
             }

@@ -40,7 +40,7 @@ record Joining(Home home, AddressBook book, Switchboard switchboard, Neighbours 
             return Optional.empty();
         }
         List<String> awaited = Founding.awaited(roster, answering).stream()
-                .map(seat -> seat.name() + " at " + seat.address())
+                .map(place -> place.name() + " at " + place.address())
                 .toList();
         return Optional.of(listed.name() + " waits for "
                 + (awaited.isEmpty()

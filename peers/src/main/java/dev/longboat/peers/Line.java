@@ -31,7 +31,7 @@ final class Line extends ChannelInboundHandlerAdapter implements AutoCloseable {
     /// One end of a line. Called on the peers-loop thread.
     interface End {
         /// The kinds of frames that may come now.
-        Set<Frame.Kind> welcome();
+        Set<Frame.Kind> acceptedKinds();
 
         /// Takes a frame that is no beat. An exception ends the line.
         void take(Frame frame) throws IOException;
@@ -140,7 +140,7 @@ final class Line extends ChannelInboundHandlerAdapter implements AutoCloseable {
         ByteBuf bytes = (ByteBuf) message;
         try {
             while (bytes.isReadable() && !ended.isDone()) {
-                Optional<Frame> frame = reader.read(bytes, end.welcome());
+                Optional<Frame> frame = reader.read(bytes, end.acceptedKinds());
                 if (frame.isPresent() && frame.get().kind() != Frame.Kind.BEAT) {
                     end.take(frame.get());
                 }

@@ -12,7 +12,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
-/// Keeps a connection to one address, and exchanges hellos over it. It runs as an errand until it
+/// Keeps a connection to one address, and exchanges hellos over it. It runs as a task until it
 /// is closed. Safe for concurrent use.
 final class Link implements Runnable, AutoCloseable {
     private static final System.Logger LOGGER = System.getLogger(Link.class.getName());

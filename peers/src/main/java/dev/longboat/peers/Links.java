@@ -16,7 +16,7 @@ final class Links implements AutoCloseable {
     private static final long ANSWER_MILLIS = 900;
 
     private final Function<Address, Link> making;
-    private final Executor errands;
+    private final Executor workers;
 
     @GuardedBy("this")
     private final Map<Address, Link> links = new HashMap<>();
@@ -24,9 +24,9 @@ final class Links implements AutoCloseable {
     @GuardedBy("this")
     private boolean closed;
 
-    Links(Function<Address, Link> making, Executor errands) {
+    Links(Function<Address, Link> making, Executor workers) {
         this.making = making;
-        this.errands = errands;
+        this.workers = workers;
     }
 
     /// Has links to these addresses from now on, and to no others.
@@ -41,7 +41,7 @@ final class Links implements AutoCloseable {
             if (!closed && !links.containsKey(address)) {
                 Link link = making.apply(address);
                 links.put(address, link);
-                errands.execute(link);
+                workers.execute(link);
             }
         }
     }

@@ -58,7 +58,7 @@ public final class Member implements Membership, Closeable {
         this.links = new Links(address -> new Link(address, switchboard, greeter, neighbours, home.clock()), driver);
         this.tickets = new Tickets(book, switchboard, home.clock(), home.randomness());
         this.reforms = new Reforms(book, presence, neighbours, driver);
-        switchboard.serve(new FrontDesk(presence, greeter, tickets, reforms));
+        switchboard.serve(new Dispatcher(presence, greeter, tickets, reforms));
         Rounds rounds = new Rounds(home, book, switchboard, greeter, presence, links);
         Joining joining = new Joining(home, book, switchboard, neighbours);
         this.stewarding = CompletableFuture.runAsync(() -> run(rounds, joining), driver);
@@ -158,7 +158,7 @@ public final class Member implements Membership, Closeable {
     }
 
     /// Whether this node is the only member. It then leads without help, and has all data.
-    public boolean isAlone() {
+    public boolean isOnlyMember() {
         Roster roster = book.roster();
         return roster.census()
                 .map(census -> census.members().all())
@@ -169,10 +169,10 @@ public final class Member implements Membership, Closeable {
     /// commands that start them.
     public List<String> invitePlanned() throws IOException {
         List<String> commands = new ArrayList<>();
-        if (options.entrance() instanceof Entrance.Listed listed && listed.isSecure() && isAlone()) {
-            for (Plan.Seat seat : listed.plan().beside(listed.name())) {
+        if (options.entrance() instanceof Entrance.Listed listed && listed.isSecure() && isOnlyMember()) {
+            for (Plan.Place place : listed.plan().beside(listed.name())) {
                 commands.add(
-                        options.joinCommand().apply(tickets.issue(seat.name(), Optional.of(seat.address()), false)));
+                        options.joinCommand().apply(tickets.issue(place.name(), Optional.of(place.address()), false)));
             }
         }
         return commands;

@@ -59,7 +59,7 @@ final class Outgoing implements Line.End, AutoCloseable {
     }
 
     @Override
-    public Set<Frame.Kind> welcome() {
+    public Set<Frame.Kind> acceptedKinds() {
         return WELCOME;
     }
 

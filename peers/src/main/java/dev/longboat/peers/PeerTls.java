@@ -16,7 +16,7 @@ import javax.net.ssl.SSLException;
 /// to a disk. Immutable.
 ///
 /// @param authority empty until a node has used its ticket
-/// @param server empty as long
+/// @param server empty until then, too
 /// @param madeMillis when the certificate was made
 record PeerTls(Optional<Authority> authority, SslContext client, Optional<SslContext> server, long madeMillis) {
     private static final Duration RENEWAL = Duration.ofDays(30);

@@ -18,14 +18,14 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
-/// The threads of a member: one event loop for all connections, and threads for errands, which may
+/// The threads of a member: one event loop for all connections, and threads for tasks, which may
 /// wait. Safe for concurrent use.
 final class PeersDriver implements Executor, AutoCloseable {
     private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(
             1,
             new DefaultThreadFactory("peers-loop", true),
             Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
-    private final ExecutorService errands = Executors.newCachedThreadPool(
+    private final ExecutorService workers = Executors.newCachedThreadPool(
             Thread.ofPlatform().daemon().name("peers-", 1).factory());
     private final CountDownLatch closed = new CountDownLatch(1);
 
@@ -43,11 +43,11 @@ final class PeersDriver implements Executor, AutoCloseable {
         return Epoll.isAvailable() ? new EpollServerSocketChannel() : new NioServerSocketChannel();
     }
 
-    /// Runs an errand on a thread of its own. This works after the driver is closed, too; the
-    /// errand then finds that it cannot pause.
+    /// Runs a task on a thread of its own. This works after the driver is closed, too; the
+    /// task then finds that it cannot pause.
     @Override
-    public void execute(Runnable errand) {
-        errands.execute(errand);
+    public void execute(Runnable task) {
+        workers.execute(task);
     }
 
     /// Lets some time pass.

@@ -7,10 +7,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The nodes with which a cluster is meant to begin. The first of them founds it. Immutable.
-public record Plan(List<Seat> seats) {
+public record Plan(List<Place> places) {
     /// The name of a node with its address.
-    public record Seat(String name, Address address) {
-        public Seat {
+    public record Place(String name, Address address) {
+        public Place {
             Contact.checkName(name);
         }
 
@@ -21,13 +21,13 @@ public record Plan(List<Seat> seats) {
     }
 
     public Plan {
-        seats = List.copyOf(seats);
-        if (seats.isEmpty() || seats.size() > Members.VOTERS_MAX) {
+        places = List.copyOf(places);
+        if (places.isEmpty() || places.size() > Members.VOTERS_MAX) {
             throw new IllegalArgumentException(
-                    "a cluster begins with 1 to " + Members.VOTERS_MAX + " nodes, not " + seats.size());
+                    "a cluster begins with 1 to " + Members.VOTERS_MAX + " nodes, not " + places.size());
         }
-        if (seats.stream().map(Seat::name).distinct().count() < seats.size()
-                || seats.stream().map(Seat::address).distinct().count() < seats.size()) {
+        if (places.stream().map(Place::name).distinct().count() < places.size()
+                || places.stream().map(Place::address).distinct().count() < places.size()) {
             throw new IllegalArgumentException("two nodes have the same name or the same address");
         }
     }
@@ -36,42 +36,42 @@ public record Plan(List<Seat> seats) {
     ///
     /// @throws IllegalArgumentException when the text is no such list
     public static Plan parse(String text) {
-        return new Plan(Stream.of(text.split(",", -1)).map(Plan::seat).toList());
+        return new Plan(Stream.of(text.split(",", -1)).map(Plan::place).toList());
     }
 
-    private static Seat seat(String text) {
+    private static Place place(String text) {
         String[] parts = text.strip().split("=", 2);
         if (parts.length < 2) {
             throw new IllegalArgumentException("\"" + text + "\" is not a name with an address, such as n1=db1:7001");
         }
-        return new Seat(parts[0], Address.parse(parts[1]));
+        return new Place(parts[0], Address.parse(parts[1]));
     }
 
     /// The names, in the order of the list.
     public List<String> names() {
-        return seats.stream().map(Seat::name).toList();
+        return places.stream().map(Place::name).toList();
     }
 
     /// Returns the address of a node, if it is in the list.
     public Optional<Address> address(String name) {
-        return seats.stream()
-                .filter(seat -> seat.name().equals(name))
-                .map(Seat::address)
+        return places.stream()
+                .filter(place -> place.name().equals(name))
+                .map(Place::address)
                 .findFirst();
     }
 
     /// The name of the node that founds the cluster.
     String founder() {
-        return seats.getFirst().name();
+        return places.getFirst().name();
     }
 
     /// Returns all nodes but one.
-    List<Seat> beside(String name) {
-        return seats.stream().filter(seat -> !seat.name().equals(name)).toList();
+    List<Place> beside(String name) {
+        return places.stream().filter(place -> !place.name().equals(name)).toList();
     }
 
     @Override
     public String toString() {
-        return seats.stream().map(Seat::toString).collect(Collectors.joining(","));
+        return places.stream().map(Place::toString).collect(Collectors.joining(","));
     }
 }

@@ -116,7 +116,7 @@ final class Reforms {
             return name + " has been removed. Stop it if it still runs.";
         }
         var _ = transfer(node, successor(node));
-        throw NotLeadingException.before();
+        throw NotLeadingException.before(); // This makes ask() repeat the removal at the new leader.
     }
 
     private String transfer(Node node, NodeId successor) {

@@ -67,9 +67,9 @@ final class Rounds {
         Stream.concat(roster.others().stream(), guests.stream()).forEach(other -> addresses.add(other.address()));
         roster.plan().stream()
                 .flatMap(plan -> plan.beside(roster.self().name()).stream())
-                .filter(seat ->
-                        roster.census().isEmpty() || roster.member(seat.name()).isPresent())
-                .forEach(seat -> addresses.add(seat.address()));
+                .filter(place ->
+                        roster.census().isEmpty() || roster.member(place.name()).isPresent())
+                .forEach(place -> addresses.add(place.address()));
         addresses.remove(roster.self().address());
         return addresses;
     }

@@ -33,7 +33,7 @@ final class Switchboard {
     private final boolean insecure;
     private final CompletableFuture<String> firstCaller = new CompletableFuture<>();
     private volatile Optional<PeerTls> tls;
-    private volatile Incoming.@Nullable Desk desk;
+    private volatile Incoming.@Nullable Handler handler;
 
     /// Confined to the peers-loop thread.
     private final Deque<Line> strangers = new ArrayDeque<>();
@@ -68,7 +68,7 @@ final class Switchboard {
         return socket;
     }
 
-    /// Takes an address. Callers are turned away until there is a desk.
+    /// Takes an address. Callers are turned away until there is a handler.
     ///
     /// @throws BindException when it is taken, or does not belong to this machine
     void listen(Address address) throws IOException {
@@ -96,16 +96,16 @@ final class Switchboard {
                 .join();
     }
 
-    /// Brings what comes in to this desk from now on.
-    void serve(Incoming.Desk next) {
-        desk = next;
+    /// Brings what comes in to this handler from now on.
+    void serve(Incoming.Handler next) {
+        handler = next;
     }
 
     private void accept(Channel channel) {
         if (channel.remoteAddress() instanceof InetSocketAddress caller) {
             firstCaller.complete(caller.getHostString());
         }
-        Incoming.Desk known = desk;
+        Incoming.Handler known = handler;
         Optional<PeerTls> secured = tls;
         if (known == null || secured.filter(it -> it.server().isEmpty()).isPresent()) {
             var _ = channel.close();

@@ -199,7 +199,7 @@ final class MemberTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void wipedFounder_foundsNoSecondCluster_besideNodesThatAreNotInItsList(boolean isSecure) throws IOException {
-        Entrance alone = new Entrance.Listed("n1", new Plan(plan.seats().subList(0, 1)), isSecure);
+        Entrance alone = new Entrance.Listed("n1", new Plan(plan.places().subList(0, 1)), isSecure);
         Member founder = open("n1", alone, Optional.empty());
         founder.node().join();
         Member second = invited("n2", change(founder, asking().setAdd("n2")).getJoinCommand());

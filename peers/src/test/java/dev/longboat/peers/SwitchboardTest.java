@@ -38,7 +38,7 @@ final class SwitchboardTest {
     private final List<byte[]> letters = new CopyOnWriteArrayList<>();
 
     /// Accepts the hello of whoever may call itself n2.
-    private final class Desk implements Incoming.Desk {
+    private final class Handler implements Incoming.Handler {
         @Override
         public void take(NodeId from, byte[] letter) {
             letters.add(letter);
@@ -62,7 +62,7 @@ final class SwitchboardTest {
     private void listen(Optional<PeerTls> tls) throws IOException {
         Switchboard switchboard = new Switchboard(driver, tls, false);
         switchboard.listen(address);
-        switchboard.serve(new Desk());
+        switchboard.serve(new Handler());
     }
 
     private Outgoing dial(Optional<PeerTls> tls) throws IOException {

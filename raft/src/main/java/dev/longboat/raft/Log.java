@@ -14,6 +14,8 @@ import java.util.TreeMap;
 /// are not applied yet, and a *backlog* of applied ones for nodes that lag. Confined to the
 /// store-journal thread.
 final class Log {
+    private static final System.Logger LOGGER = System.getLogger("dev.longboat.raft");
+
     /// By how many times the backlog may exceed its size while a node needs it.
     private static final int STRETCH = 8;
 
@@ -84,6 +86,12 @@ final class Log {
         } catch (IOException e) {
             if (entry.index() > replica.appliedIndex()) {
                 throw e;
+            }
+            if (entry.index() > unreadableIndex) {
+                LOGGER.log(
+                        System.Logger.Level.WARNING,
+                        "entry " + entry.index() + " cannot be read for another node, which must get it elsewhere: "
+                                + e.getMessage());
             }
             unreadableIndex = Math.max(unreadableIndex, entry.index());
             return Optional.empty();

@@ -15,6 +15,8 @@ import java.util.concurrent.CompletableFuture;
 ///
 /// Lifetime: owns the replica.
 final class Peer implements Closeable {
+    private static final System.Logger LOGGER = System.getLogger("dev.longboat.raft");
+
     private final Post post;
     private final Replica replica;
     private final long backlogBytes;
@@ -125,7 +127,8 @@ final class Peer implements Closeable {
     private void lend(NodeId borrower, Message.WantRange wanted) throws IOException {
         try {
             loans.send(borrower, wanted);
-        } catch (CorruptionException | ResourceExhaustedException _) {
+        } catch (CorruptionException | ResourceExhaustedException e) {
+            LOGGER.log(System.Logger.Level.WARNING, "the store cannot be read for a copy: " + e.getMessage());
             leading.giveWay();
         }
     }

@@ -9,8 +9,8 @@ import java.util.Optional;
 /// @param member the member of a cluster to which it belongs; empty for a single server
 record Backing(Store store, Optional<Member> member) {
     /// Whether no other node has the store. Only then does a start know all users.
-    boolean isAlone() {
-        return member.isEmpty() || member.get().isAlone();
+    boolean holdsOnlyCopy() {
+        return member.isEmpty() || member.get().isOnlyMember();
     }
 
     /// Closes the store, unless it belongs to a member.

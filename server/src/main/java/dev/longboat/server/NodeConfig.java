@@ -16,9 +16,10 @@ record NodeConfig(Entrance entrance, Optional<Address> address) {
     /// Returns how many nodes of the same machine come before this one in the list.
     int placeOnMachine() {
         return entrance instanceof Entrance.Listed listed
-                ? (int) listed.plan().seats().stream()
-                        .takeWhile(seat -> !seat.name().equals(listed.name()))
-                        .filter(seat -> host().equals(Optional.of(seat.address().host())))
+                ? (int) listed.plan().places().stream()
+                        .takeWhile(place -> !place.name().equals(listed.name()))
+                        .filter(place ->
+                                host().equals(Optional.of(place.address().host())))
                         .count()
                 : 0;
     }

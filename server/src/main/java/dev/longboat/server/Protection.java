@@ -78,10 +78,10 @@ final class Protection implements AutoCloseable {
     static Protection open(ServerConfig config, Listening listening, Backing backing) throws ConfigException {
         Access access = Access.open(backing.store(), Clock.system());
         try {
-            if (config.isEncrypted() && backing.isAlone()) {
+            if (config.isEncrypted() && backing.holdsOnlyCopy()) {
                 access.whenCurrent().join(); // Only then is it known whether there are users.
             }
-            Protection protection = open(config, listening, access, backing.isAlone());
+            Protection protection = open(config, listening, access, backing.holdsOnlyCopy());
             if (backing.member().isEmpty()) {
                 protection.noteSettings(config);
             }
@@ -92,14 +92,14 @@ final class Protection implements AutoCloseable {
         }
     }
 
-    private static Protection open(ServerConfig config, Listening listening, Access access, boolean isAlone)
+    private static Protection open(ServerConfig config, Listening listening, Access access, boolean holdsOnlyCopy)
             throws ConfigException {
         if (!config.isEncrypted()) {
             return new Protection(access, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
         }
         Optional<OwnCertificates> own = config.secure() ? Optional.of(own(config, listening)) : Optional.empty();
         Tls tls = given(own.map(OwnCertificates::files).or(config::tls).orElseThrow());
-        boolean lacksUsers = isAlone && !access.isOn();
+        boolean lacksUsers = holdsOnlyCopy && !access.isOn();
         if (!config.secure() && !config.insecure() && !listening.isLoopback() && lacksUsers) {
             throw fault(
                     "listen: other machines can reach " + String.join(" and ", listening.names()) + ", and there are"

@@ -3,13 +3,13 @@ package dev.longboat.server;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
-import dev.longboat.grpc.Alone;
 import dev.longboat.grpc.ByteBudget;
 import dev.longboat.grpc.DoorResources;
 import dev.longboat.grpc.DoorStatistics;
 import dev.longboat.grpc.Draining;
 import dev.longboat.grpc.Patience;
 import dev.longboat.grpc.ReaderPool;
+import dev.longboat.grpc.SingleServer;
 import dev.longboat.web.CallTimer;
 import io.grpc.ServerInterceptor;
 import java.io.IOException;
@@ -120,7 +120,7 @@ final class RunningServer implements Running {
                 version,
                 backing.member().isPresent()
                         ? backing.member().get()
-                        : new Alone(listening.names().getFirst(), version, store::revision));
+                        : new SingleServer(listening.names().getFirst(), version, store::revision));
         watchPatience(config, resources);
         Optional<TextServer> text = Optional.empty();
         Optional<DoorServer> doors = Optional.empty();

@@ -19,13 +19,13 @@ import dev.longboat.client.Transaction;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
-import dev.longboat.grpc.Alone;
 import dev.longboat.grpc.ByteBudget;
 import dev.longboat.grpc.DoorResources;
 import dev.longboat.grpc.DoorStatistics;
 import dev.longboat.grpc.Draining;
 import dev.longboat.grpc.Patience;
 import dev.longboat.grpc.ReaderPool;
+import dev.longboat.grpc.SingleServer;
 import dev.longboat.proto.v1.GetRequest;
 import dev.longboat.proto.v1.GetResponse;
 import dev.longboat.proto.v1.GetStreamResponse;
@@ -117,7 +117,7 @@ final class DoorServerTest {
                 new Draining(),
                 MIB,
                 "test",
-                new Alone("localhost:50051", "test", store::revision));
+                new SingleServer("localhost:50051", "test", store::revision));
         server = DoorServer.prepare(config, listening).start(config, resources, List.of(), Optional.empty());
         listening.free().close();
     }

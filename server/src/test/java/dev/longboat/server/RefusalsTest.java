@@ -11,12 +11,12 @@ import dev.longboat.api.Key;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
-import dev.longboat.grpc.Alone;
 import dev.longboat.grpc.ByteBudget;
 import dev.longboat.grpc.DoorResources;
 import dev.longboat.grpc.DoorStatistics;
 import dev.longboat.grpc.Draining;
 import dev.longboat.grpc.ReaderPool;
+import dev.longboat.grpc.SingleServer;
 import dev.longboat.proto.v1.AccessGrpc;
 import dev.longboat.proto.v1.ClusterGrpc;
 import dev.longboat.proto.v1.CreateTokenRequest;
@@ -100,7 +100,7 @@ final class RefusalsTest {
                 new Draining(),
                 MIB,
                 "test",
-                new Alone("localhost:50051", "test", store::revision));
+                new SingleServer("localhost:50051", "test", store::revision));
         server = DoorServer.prepare(config, listening).start(config, resources, List.of(), Optional.empty());
         channel = NettyChannelBuilder.forAddress("127.0.0.1", listening.port())
                 .usePlaintext()

@@ -8,12 +8,12 @@ import dev.longboat.access.Principal;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
-import dev.longboat.grpc.Alone;
 import dev.longboat.grpc.ByteBudget;
 import dev.longboat.grpc.DoorResources;
 import dev.longboat.grpc.DoorStatistics;
 import dev.longboat.grpc.Draining;
 import dev.longboat.grpc.ReaderPool;
+import dev.longboat.grpc.SingleServer;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -93,7 +93,7 @@ final class OpenWeb implements AutoCloseable {
                 new Draining(),
                 1 << 20,
                 "test",
-                new Alone("localhost:50051", "test", store::revision));
+                new SingleServer("localhost:50051", "test", store::revision));
         health = new Health(failure, resources::node);
         metrics = new Metrics(resources, store::statistics, () -> 12_345_678, calls);
         port = freePort();

@@ -13,7 +13,7 @@ import java.util.function.LongSupplier;
 ///
 /// @param address where clients reach it, which is also its name
 /// @param revision tells the newest revision of its store
-public record Alone(String address, String serverVersion, LongSupplier revision) implements Membership {
+public record SingleServer(String address, String serverVersion, LongSupplier revision) implements Membership {
     @Override
     public NodeState here() {
         return NodeState.newBuilder()

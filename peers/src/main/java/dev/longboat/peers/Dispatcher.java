@@ -8,7 +8,7 @@ import dev.longboat.raft.NodeId;
 import java.io.IOException;
 
 /// Brings letters to the node, and questions to those who answer them. Immutable.
-record FrontDesk(Presence presence, Greeter greeter, Tickets tickets, Reforms reforms) implements Incoming.Desk {
+record Dispatcher(Presence presence, Greeter greeter, Tickets tickets, Reforms reforms) implements Incoming.Handler {
     @Override
     public void take(NodeId from, byte[] letter) {
         presence.node().ifPresent(node -> node.receive(from, letter));
