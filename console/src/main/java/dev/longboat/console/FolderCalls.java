@@ -8,7 +8,7 @@ import dev.longboat.api.Key;
 import dev.longboat.api.Tally;
 import dev.longboat.survey.Child;
 import dev.longboat.survey.KeyFilter;
-import dev.longboat.survey.Listed;
+import dev.longboat.survey.LazyChild;
 import dev.longboat.survey.Page;
 import dev.longboat.survey.Since;
 import dev.longboat.survey.Survey;
@@ -81,23 +81,23 @@ final class FolderCalls {
         /// @return false if there is no room for anything else
         boolean add(Optional<Key> folder, int depth) {
             byte[] prefix = folder.map(Key::bytes).orElseGet(() -> new byte[0]);
-            Page<Listed> page = survey.names(prefix, Optional.empty(), withDeleted, ROWS);
-            boolean hasRoom = page.rows().stream().allMatch(listed -> add(listed, depth));
+            Page<LazyChild> page = survey.names(prefix, Optional.empty(), withDeleted, ROWS);
+            boolean hasRoom = page.rows().stream().allMatch(lazy -> add(lazy, depth));
             if (!hasRoom || page.next().isPresent()) {
                 rows.end(TreeAnswer.more(folder, depth));
             }
             return hasRoom;
         }
 
-        private boolean add(Listed listed, int depth) {
+        private boolean add(LazyChild lazy, int depth) {
             TreeAnswer.Row row = seen.contains(rows.size())
-                    ? TreeAnswer.row(listed.child().get(), depth)
-                    : TreeAnswer.unseen(listed, depth);
+                    ? TreeAnswer.row(lazy.child().get(), depth)
+                    : TreeAnswer.unseen(lazy, depth);
             if (!rows.add(row)) {
                 return false;
             }
-            if (listed.isFolder() && open.contains(listed.name())) {
-                return add(Optional.of(listed.name()), depth + 1);
+            if (lazy.isFolder() && open.contains(lazy.name())) {
+                return add(Optional.of(lazy.name()), depth + 1);
             }
             return true;
         }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyEvent;
 import dev.longboat.survey.Child;
-import dev.longboat.survey.Listed;
+import dev.longboat.survey.LazyChild;
 import java.util.Optional;
 
 /// Folders and keys in the order in which a tree shows them. Immutable.
@@ -68,10 +68,10 @@ record TreeAnswer(long revision, Rows rows) {
         };
     }
 
-    static Row unseen(Listed listed, int depth) {
-        return listed.isFolder()
-                ? new UnseenFolderRow(PrefixName.of(listed.name().bytes()), depth)
-                : new UnseenKeyRow(KeyName.of(listed.name()), depth);
+    static Row unseen(LazyChild lazy, int depth) {
+        return lazy.isFolder()
+                ? new UnseenFolderRow(PrefixName.of(lazy.name().bytes()), depth)
+                : new UnseenKeyRow(KeyName.of(lazy.name()), depth);
     }
 
     static Row more(Optional<Key> folder, int depth) {

@@ -87,14 +87,13 @@ public final class Survey implements AutoCloseable {
     /// @param from where to begin, as [Page#next] says; empty for the beginning
     /// @param withDeleted whether to list keys, and folders of keys, that were deleted
     public Page<Child> children(byte[] prefix, Optional<Key> from, boolean withDeleted, int limit) {
-        Page<Listed> page = names(prefix, from, withDeleted, limit);
-        return new Page<>(
-                page.rows().stream().map(listed -> listed.child().get()).toList(), page.next());
+        Page<LazyChild> page = names(prefix, from, withDeleted, limit);
+        return new Page<>(page.rows().stream().map(lazy -> lazy.child().get()).toList(), page.next());
     }
 
     /// Returns the names of [#children], for a caller who needs to know more of only a few.
-    public Page<Listed> names(byte[] prefix, Optional<Key> from, boolean withDeleted, int limit) {
-        List<Listed> found = new ArrayList<>();
+    public Page<LazyChild> names(byte[] prefix, Optional<Key> from, boolean withDeleted, int limit) {
+        List<LazyChild> found = new ArrayList<>();
         FolderCounts counts = new FolderCounts(comparison, isExact);
         try (KeyWalk keys = walk(prefix, from, withDeleted)) {
             keys.next();
@@ -109,10 +108,10 @@ public final class Survey implements AutoCloseable {
                 keyBytesLeft -= name.size();
                 if (slash < 0) {
                     KeyEvent event = keys.current();
-                    found.add(new Listed(name, false, () -> comparison.leaf(event)));
+                    found.add(new LazyChild(name, false, () -> comparison.leaf(event)));
                     keys.next();
                 } else {
-                    found.add(new Listed(name, true, () -> folder(name, first, counts)));
+                    found.add(new LazyChild(name, true, () -> folder(name, first, counts)));
                     keys.leap(KeyRange.prefix(name.bytes()).end().orElseThrow());
                 }
             }

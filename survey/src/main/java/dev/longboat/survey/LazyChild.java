@@ -8,4 +8,4 @@ import java.util.function.Supplier;
 ///
 /// @param name the key, or the prefix of the folder
 /// @param child counts the folder, or compares the key with what it is now
-public record Listed(Key name, boolean isFolder, Supplier<Child> child) {}
+public record LazyChild(Key name, boolean isFolder, Supplier<Child> child) {}
