@@ -18,7 +18,7 @@ const triesMax = 5;
 const restInPast = 500; // until somebody who moved the slider seems to look
 const restNow = 5000; // until a store that is not written to seems to stay as it is
 const asking = new Set();
-const askAgain = () => asking.forEach((again) => again());
+const askAgain = () => asking.forEach((invalidate) => invalidate());
 
 export const get = (path, question, limit) => request('GET', path, question, limit);
 export const put = (path, question) => request('PUT', path, question);
@@ -32,24 +32,28 @@ export const rawAddress = (key, at) => address('/value/raw', { key, at });
 
 const pause = (milliseconds) => new Promise((done) => setTimeout(done, milliseconds));
 
+/** The fields that do not travel as they are: the one with the id of a lease, and those that end so and hold bytes. */
+const coded = { lease: 'lease', suffix: '_base64' };
+const codedField = new RegExp(`"${coded.lease}"|${coded.suffix}"`);
+
 /** Bytes that are not text are sent in Base64, under a name that says so. */
 function named(question) {
   const given = Object.entries(question).filter(([, value]) => value !== undefined);
   return Object.fromEntries(
-    given.map(([name, value]) => (isText(String(value)) ? [name, value] : [`${name}_base64`, toBase64(value)])),
+    given.map(([name, value]) => (isText(String(value)) ? [name, value] : [name + coded.suffix, toBase64(value)])),
   );
 }
 
 /** For `JSON.parse`: such bytes become strings, and the id of a lease does too, because it is too long for a number. */
 function revive(name, value, { source } = {}) {
-  if (name === 'lease') return source ?? value;
-  if (!name.endsWith('_base64')) return value;
-  this[name.slice(0, -'_base64'.length)] = fromBase64(value);
+  if (name === coded.lease) return source ?? value;
+  if (!name.endsWith(coded.suffix)) return value;
+  this[name.slice(0, -coded.suffix.length)] = fromBase64(value);
   return undefined;
 }
 
 /** Reviving takes several times as long as reading, and most documents have nothing to revive. */
-const parse = (json) => JSON.parse(json, /"lease"|_base64"/.test(json) ? revive : undefined);
+const parse = (json) => JSON.parse(json, codedField.test(json) ? revive : undefined);
 
 /** Asks once. Returns the document and the status of HTTP, which is 0 if our server did not answer. */
 async function ask(method, path, question = {}, signal) {
@@ -179,7 +183,7 @@ export function useAnswer(path, query = {}, { every, hint } = {}) {
   const turn = useRef({}).current;
   const question = path && JSON.stringify([path, query]);
 
-  const next = async () => {
+  const askNow = async () => {
     if (turn.isBusy || !turn.wanted) return;
     const asked = turn.wanted;
     const begun = performance.now();
@@ -194,32 +198,32 @@ export function useAnswer(path, query = {}, { every, hint } = {}) {
       isRefused = error.status === 403;
     }
     turn.isBusy = false;
-    if (turn.isStale) next();
-    else if (turn.every && !isRefused) turn.rest = setTimeout(wake, restAfter(performance.now() - begun, turn.every));
+    if (turn.isStale) askNow();
+    else if (turn.every && !isRefused) turn.rest = setTimeout(endRest, restAfter(performance.now() - begun, turn.every));
   };
-  const follow = () => document.hidden || turn.rest || next();
-  const wake = () => {
+  const askIfDue = () => document.hidden || turn.rest || askNow();
+  const endRest = () => {
     turn.rest = undefined;
-    follow();
+    askIfDue();
   };
-  const again = () => {
+  const invalidate = () => {
     turn.isStale = true;
-    next();
+    askNow();
   };
 
   useLayoutEffect(() => { // asks before the page is drawn, so that the server works meanwhile
     Object.assign(turn, { wanted: question, every, hint });
-    again();
-    asking.add(again);
-    document.addEventListener('visibilitychange', follow);
+    invalidate();
+    asking.add(invalidate);
+    document.addEventListener('visibilitychange', askIfDue);
     return () => {
       turn.wanted = undefined;
-      asking.delete(again);
-      document.removeEventListener('visibilitychange', follow);
+      asking.delete(invalidate);
+      document.removeEventListener('visibilitychange', askIfDue);
     };
-  }, [question, every, hint]);
+  }, [question, every, JSON.stringify(hint)]);
 
-  return { ...answer, isCurrent: answer.asked === question, again };
+  return { ...answer, isCurrent: answer.asked === question, invalidate };
 }
 
 /**

@@ -97,8 +97,8 @@ export const Waiting = () => html`
   </div>`;
 
 /** What an answer looks like while it is awaited, when it failed, and when it is there. */
-export function Answered({ of: { data, error, again }, isScreen, children }) {
-  if (error) return html`<${Failed} error=${error} isScreen=${isScreen} again=${again} />`;
+export function Answered({ of: { data, error, invalidate }, isScreen, children }) {
+  if (error) return html`<${Failed} error=${error} isScreen=${isScreen} again=${invalidate} />`;
   return data ? children(data) : html`<${Waiting} />`;
 }
 

@@ -18,7 +18,7 @@ export function Revert({ address: { prefix = '', at } }) {
   return html`
     <${Dialog} wide title=${text.revert.open(prefix)} onClose=${close}>
       <${Answered} of=${preview.isCurrent ? preview : {}}>${(plan) => html`
-        <${Plan} ...${{ plan, prefix, at, close }} onOutdated=${preview.again} />`}</>
+        <${Plan} ...${{ plan, prefix, at, close }} onOutdated=${preview.invalidate} />`}</>
     </>`;
 }
 
