@@ -170,7 +170,10 @@ function notePace({ newest }) {
  * An open page must take little from a busy server. So what took long to answer is repeated less often, and so is
  * everything while the store changes faster than anybody can follow.
  */
-const restAfter = (took, every) => Math.max(every, Math.min(restMax, restShare * took)) * (pace.isRush ? rushFactor : 1);
+const sparingRest = (took, every) => Math.max(every, Math.min(restMax, restShare * took)) * (pace.isRush ? rushFactor : 1);
+
+/** The pace for an answer that costs the server little, however long it takes. */
+export const steadyRest = (took, every) => every;
 
 /**
  * An answer that follows its question. While the next one is on its way the last one stays, and only one question is
@@ -178,7 +181,7 @@ const restAfter = (took, every) => Math.max(every, Math.min(restMax, restShare *
  * somebody looks, and whenever this page has changed something. A page that was hidden asks what has become due.
  * A `hint` has parameters that only spare the server work: when it changes, the last answer still counts as current.
  */
-export function useAnswer(path, query = {}, { every, hint } = {}) {
+export function useAnswer(path, query = {}, { every, hint, restAfter = sparingRest } = {}) {
   const [answer, setAnswer] = useState({});
   const turn = useRef({}).current;
   const question = path && JSON.stringify([path, query]);

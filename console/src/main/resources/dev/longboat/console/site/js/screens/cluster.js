@@ -1,5 +1,5 @@
 import { classes, html, useState } from '../view.js';
-import { post, useAnswer } from '../api.js';
+import { post, steadyRest, useAnswer } from '../api.js';
 import { text } from '../strings.js';
 import * as format from '../format.js';
 import { Answered, Button, Dialog } from '../parts/basics.js';
@@ -8,7 +8,7 @@ import { attempt, tell } from '../parts/receipt.js';
 
 /** Who leads, who follows and how closely, and why a node is not ready. A server alone is the only node. */
 export function Cluster() {
-  const answer = useAnswer('/cluster', {}, { every: 1000 });
+  const answer = useAnswer('/cluster', {}, { every: 1000, restAfter: steadyRest });
   const [heir, setHeir] = useState();
   return html`
     <${Answered} of=${answer} isScreen>${(cluster) => html`

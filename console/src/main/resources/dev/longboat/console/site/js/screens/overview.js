@@ -1,5 +1,5 @@
 import { html, useEffect, useState } from '../view.js';
-import { stream, useAnswer, useExact } from '../api.js';
+import { stream, steadyRest, useAnswer, useExact } from '../api.js';
 import { linkTo } from '../address.js';
 import { brief } from '../bytes.js';
 import { text } from '../strings.js';
@@ -17,7 +17,7 @@ export function Overview({ address, moment }) {
   const question = { at: address.at };
   const status = useAnswer('/status', question, { every: 2000 });
   const exact = useExact('/status', question, status, ({ estimated }) => address.at && estimated);
-  const cluster = useAnswer(!address.at && '/cluster', {}, { every: 2000 });
+  const cluster = useAnswer(!address.at && '/cluster', {}, { every: 2000, restAfter: steadyRest });
   if (!address.at && cluster.data?.health === 'down') return html`<${Down} cluster=${cluster} />`;
   return html`<${Answered} of=${status} isScreen>${(store) => {
     if (store.verdict === 'empty' && !isAiling(cluster)) return html`<${FirstKey} />`;
