@@ -10,13 +10,13 @@ import dev.longboat.engine.StoreOptions;
 import dev.longboat.engine.StorePorts;
 import dev.longboat.grpc.AccessDoor;
 import dev.longboat.grpc.AdminDoor;
-import dev.longboat.grpc.Alone;
 import dev.longboat.grpc.ByteBudget;
 import dev.longboat.grpc.DoorResources;
 import dev.longboat.grpc.DoorStatistics;
 import dev.longboat.grpc.Draining;
 import dev.longboat.grpc.LongboatDoor;
 import dev.longboat.grpc.ReaderPool;
+import dev.longboat.grpc.SingleServer;
 import dev.longboat.grpc.StreamControl;
 import dev.longboat.testkit.SimRandomness;
 import io.grpc.Server;
@@ -65,7 +65,7 @@ final class PastServer implements AutoCloseable {
                 new Draining(),
                 64 << 20,
                 "of the past",
-                new Alone("localhost:50051", "of the past", store::revision));
+                new SingleServer("localhost:50051", "of the past", store::revision));
         this.server = resources
                 .prepare(
                         NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)),

@@ -6,7 +6,6 @@ import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.grpc.AccessDoor;
 import dev.longboat.grpc.AdminDoor;
-import dev.longboat.grpc.Alone;
 import dev.longboat.grpc.ByteBudget;
 import dev.longboat.grpc.ClusterDoor;
 import dev.longboat.grpc.DoorResources;
@@ -15,6 +14,7 @@ import dev.longboat.grpc.Draining;
 import dev.longboat.grpc.Failure;
 import dev.longboat.grpc.LongboatDoor;
 import dev.longboat.grpc.ReaderPool;
+import dev.longboat.grpc.SingleServer;
 import dev.longboat.grpc.StreamControl;
 import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.proto.v1.LongboatGrpc;
@@ -64,7 +64,7 @@ final class ServedStore {
                 new Draining(),
                 8 << 20,
                 "0.1.0-test",
-                new Alone("localhost:50051", "0.1.0-test", store::revision));
+                new SingleServer("localhost:50051", "0.1.0-test", store::revision));
         this.server = resources
                 .prepare(
                         NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)),
