@@ -21,7 +21,8 @@ final class Freshness implements AutoCloseable {
 
     private static final Optional<String> NEVER =
             Optional.of("this node has not caught up with a leader since it started");
-    private static final Optional<String> TOO_OLD = Optional.of("this node has lost touch with the leader");
+    private static final Optional<String> TOO_OLD =
+            Optional.of("this node has lost touch with the leader, or has been removed");
 
     private final Store store;
     private final Clock clock;

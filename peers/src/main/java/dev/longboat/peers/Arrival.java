@@ -3,9 +3,11 @@ package dev.longboat.peers;
 import dev.longboat.certs.Authority;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.DataDirectory;
+import dev.longboat.raft.Members;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.DatagramSocket;
+import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Instant;
 import java.util.List;
@@ -174,14 +176,15 @@ final class Arrival {
     }
 
     private static Address listenOnUsualPort(Switchboard switchboard, Address issuer) throws IOException {
-        String host;
+        InetAddress host;
         try (DatagramSocket route = new DatagramSocket()) {
             route.connect(switchboard.resolve(issuer)); // This sends nothing.
-            host = route.getLocalAddress().getHostAddress();
+            host = route.getLocalAddress();
         }
-        for (int port = USUAL_PORT; ; port++) {
+        // On one machine, the first ports belong to the nodes of a plan, even while those are down.
+        for (int port = USUAL_PORT + (host.isLoopbackAddress() ? Members.VOTERS_MAX : 0); ; port++) {
             try {
-                Address address = new Address(host, port);
+                Address address = new Address(host.getHostAddress(), port);
                 switchboard.listen(address);
                 return address;
             } catch (BindException e) {

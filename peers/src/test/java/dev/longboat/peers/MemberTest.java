@@ -212,6 +212,18 @@ final class MemberTest {
     }
 
     @Test
+    void invitedNode_onTheSameMachine_leavesTheFirstPortsToAPlan() throws IOException {
+        Member founder = listed("n1", "n1", false);
+        founder.node().join().store().put("greeting", "hello");
+        String[] words = change(founder, asking().setAdd("n4")).getJoinCommand().split(" ", -1);
+
+        Member joiner =
+                open("n4", new Entrance.Invited(Address.parse(words[0]), Ticket.parse(words[1])), Optional.empty());
+
+        assertThat(joiner.address().port()).isGreaterThan(7005);
+    }
+
+    @Test
     void restart_needsNoRoomForItsRoster() throws IOException {
         listed("n1", "n1", false);
         listed("n3", "n3", false);

@@ -2,6 +2,7 @@ package dev.longboat.server;
 
 import dev.longboat.peers.Address;
 import dev.longboat.peers.Entrance;
+import dev.longboat.raft.Members;
 import java.util.Optional;
 
 /// What makes a server a node of a cluster. Immutable.
@@ -13,8 +14,13 @@ record NodeConfig(Entrance entrance, Optional<Address> address) {
         return address.or(entrance::address).map(Address::host);
     }
 
-    /// Returns how many nodes of the same machine come before this one in the list.
+    /// Returns how many ports after the usual one this node begins to look for a free one. That is
+    /// the number of nodes of the same machine that come before it in the list. A node that joins
+    /// on the loopback leaves room for a whole list.
     int placeOnMachine() {
+        if (entrance instanceof Entrance.Invited invited && host().isEmpty()) {
+            return invited.issuer().host().matches("localhost|127\\..*|::1") ? Members.VOTERS_MAX : 0;
+        }
         return entrance instanceof Entrance.Listed listed
                 ? (int) listed.plan().places().stream()
                         .takeWhile(place -> !place.name().equals(listed.name()))

@@ -69,7 +69,7 @@ record NodeReading(Map<Setting, Given> given, BiConsumer<Setting, String> fault)
         try {
             return text(setting).map(parse);
         } catch (IllegalArgumentException e) {
-            fault.accept(setting, "is wrong: " + e.getMessage());
+            fault.accept(setting, "cannot be used: " + e.getMessage());
             return Optional.empty();
         }
     }

@@ -163,7 +163,9 @@ final class WebSide implements AutoCloseable {
             if (!doors.isLoopback() && !config.isEncrypted()) {
                 return Optional.empty();
             }
-            for (int port = USUAL_PORT; port < USUAL_PORT + TRIES; port++) {
+            int first =
+                    USUAL_PORT + config.node().map(NodeConfig::placeOnMachine).orElse(0);
+            for (int port = first; port < USUAL_PORT + TRIES; port++) {
                 try {
                     return Optional.of(new WebSide(this, doors.withPort(port), network));
                 } catch (IOException _) {

@@ -456,7 +456,7 @@ final class ReplicaDoorsTest {
     }
 
     private void assertTellsThatItIsNotReady() {
-        String why = "this node has lost touch with the leader";
+        String why = "this node has lost touch with the leader, or has been removed";
         assertThat(describe()).contains(why).doesNotContain("ready: true");
         assertThat(visit.ask(ClusterGrpc.getStatusMethod(), ClusterStatusRequest.getDefaultInstance())
                         .join())
