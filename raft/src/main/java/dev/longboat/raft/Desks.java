@@ -114,6 +114,7 @@ final class Desks {
             kept.removeIf(answer -> answer.number() < letter.first()
                     && Collections.binarySearch(letter.awaited(), answer.number()) < 0);
             owesAll |= letter.isReminder();
+            owesReceipt |= !isOpen();
             hasGap |= letter.first() > taken;
             if (letter.first() > taken
                     || kept.stream().mapToLong(each -> each.bytes().remaining()).sum() >= windowBytes) {
