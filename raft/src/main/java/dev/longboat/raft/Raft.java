@@ -33,6 +33,9 @@ final class Raft implements Transport {
     /// to send them.
     private static final int SNAPSHOT_ENTRIES = 19;
 
+    /// How long a candidate is given to win and say so.
+    private static final long CANDIDATE_MILLIS = 3 * Post.BEAT_MILLIS;
+
     private static final RaftConfig CONFIG = RaftConfig.newBuilder()
             .setLeaderHeartbeatPeriodSecs(1)
             .setLeaderHeartbeatTimeoutSecs(Post.SILENCE_MILLIS / Post.BEAT_MILLIS)
@@ -57,6 +60,9 @@ final class Raft implements Transport {
 
     private @Nullable Followers followers;
     private boolean hasRetired;
+
+    /// Until when this node waits for the candidate for whom it has voted.
+    private long patientUntil = Long.MIN_VALUE;
 
     Raft(Post post, Log log, NodeDirectory directory, int messageBytes) {
         this.post = post;
@@ -232,14 +238,22 @@ final class Raft implements Transport {
         }
     }
 
-    /// MicroRaft counts the own vote of a candidate that is no voter. So such a node never
-    /// canvasses.
     private void transmit(NodeId to, RaftMessage original) throws IOException {
         Message.OfRaft message = Dialect.outgoing(to, original, followers());
-        if (!(message instanceof Message.Canvass)
-                || (!hasRetired && log.lastNote().members().voters().contains(post.self()))) {
+        if (message instanceof Message.Vote vote && vote.isGranted() && !vote.isTrial()) {
+            patientUntil = post.millis() + CANDIDATE_MILLIS;
+        }
+        if (!(message instanceof Message.Canvass canvass) || mayCanvass(canvass)) {
             post.send(to, message);
         }
+    }
+
+    /// MicroRaft counts the own vote of a candidate that is no voter, so such a node never
+    /// canvasses. It also lets a node stand just after it has voted, which would depose the winner.
+    private boolean mayCanvass(Message.Canvass canvass) {
+        return !hasRetired
+                && log.lastNote().members().voters().contains(post.self())
+                && !(canvass.isTrial() && post.millis() < patientUntil);
     }
 
     @Override
