@@ -47,6 +47,9 @@ final class StoreBatchTest {
     void markThatFindsNoRoom_changesNoOtherAnswer(long ballastBytes) throws Exception {
         try (Store store = open(ballastBytes)) {
             store.put(KEY, new byte[] {1});
+            while (store.statistics().space().ballastBytes() < ballastBytes) {
+                Thread.onSpinWait(); // It is made in the background.
+            }
             CountDownLatch queued = new CountDownLatch(1);
             CompletableFuture<KeyVersion> first = putHeld(store, queued);
             CompletableFuture<Boolean> deleted = store.deleteAsync(KEY);
