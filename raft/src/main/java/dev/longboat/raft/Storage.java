@@ -76,9 +76,14 @@ final class Storage implements RaftStore, StateMachine, InternalCommitAware {
         fuse.run(() -> log.truncate(directory.file().term(), index - 1));
     }
 
+    /// A change of the members leaves only when it is durable here. Otherwise a node that it
+    /// removes might be the only one to have it, and would then neither vote for another nor stand
+    /// itself.
     @Override
     public void flush() {
-        fuse.run(beforeSync);
+        if (log.lastNote().since() != log.last().index()) {
+            fuse.run(beforeSync);
+        }
         fuse.run(log::sync);
     }
 
