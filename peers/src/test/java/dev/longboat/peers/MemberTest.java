@@ -213,7 +213,7 @@ final class MemberTest {
 
     @Test
     void invitedNode_onTheSameMachine_leavesTheFirstPortsToAPlan() throws IOException {
-        Member founder = listed("n1", "n1", false);
+        Member founder = listed("n1", "n1", true);
         founder.node().join().store().put("greeting", "hello");
         String[] words = change(founder, asking().setAdd("n4")).getJoinCommand().split(" ", -1);
 
