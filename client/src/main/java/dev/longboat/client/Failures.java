@@ -9,6 +9,7 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.Status.Code;
 import io.grpc.protobuf.StatusProto;
+import java.nio.channels.ClosedChannelException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
@@ -46,7 +47,8 @@ final class Failures {
         if (unsafe.isPresent()) { // No call begins before the connection is safe.
             return of(Code.UNAVAILABLE, server + ": " + unsafe.get(), rich, effect, false, thrown);
         }
-        Code code = status.getCode();
+        // gRPC calls it unknown when a connection closes just as a call begins.
+        Code code = status.getCause() instanceof ClosedChannelException ? Code.UNAVAILABLE : status.getCode();
         String message = message(code, rich, thrown);
         if (!serverSpoke && message.startsWith("HTTP status code ")) { // The headers and the page follow.
             message = "a web server answered, with "
