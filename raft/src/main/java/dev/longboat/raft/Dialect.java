@@ -229,13 +229,11 @@ final class Dialect {
                 followers.append(
                         to,
                         new Message.Echo(append.getQuerySequenceNumber(), append.getFlowControlSequenceNumber()),
-                        append.getPreviousLogIndex(),
-                        append.getCommitIndex());
+                        append.getPreviousLogIndex());
             case InstallSnapshotRequest old ->
                 followers.append(
                         to,
                         new Message.Echo(old.getQuerySequenceNumber(), old.getFlowControlSequenceNumber()),
-                        old.getSnapshotIndex(),
                         old.getSnapshotIndex());
             case AppendEntriesSuccessResponse done ->
                 new Message.Appended(

@@ -48,7 +48,8 @@ final class Followers {
     /// Returns a message with the next entries that a node lacks.
     ///
     /// @param guess the index that it is taken to have reached until it has answered
-    Message.Append append(NodeId to, Message.Echo echo, long guess, long committed) throws IOException {
+    Message.Append append(NodeId to, Message.Echo echo, long guess) throws IOException {
+        long committed = log.applied().index();
         Progress progress = known.get(to);
         long reached = progress == null ? guess : progress.index();
         if (reached < log.base().index()) {
