@@ -5,6 +5,7 @@ import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.grpc.protobuf.StatusProto;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -68,18 +69,23 @@ final class ClassicClient {
         try {
             return session.run(channel);
         } catch (StatusRuntimeException e) {
-            Status status = e.getStatus();
-            boolean away = status.getCode() == Status.Code.UNAVAILABLE;
-            here.err()
-                    .println(
-                            away
-                                    ? "Não foi possível contactar o servidor em " + target + "."
-                                    : status.getCode() + ": " + status.getDescription());
-            return away ? ExitCode.UNAVAILABLE : ExitCode.REFUSED;
+            here.err().println(complaint(e, target));
+            return e.getStatus().getCode() == Status.Code.UNAVAILABLE ? ExitCode.UNAVAILABLE : ExitCode.REFUSED;
         } finally {
             channel.shutdownNow();
             await(channel);
         }
+    }
+
+    /// A server that was reached gives details with every error, and gRPC itself gives none.
+    private static String complaint(StatusRuntimeException failure, String target) {
+        Status status = failure.getStatus();
+        if (status.getCode() != Status.Code.UNAVAILABLE) {
+            return status.getCode() + ": " + status.getDescription();
+        }
+        return StatusProto.fromStatusAndTrailers(status, failure.getTrailers()).getDetailsCount() > 0
+                ? "Não foi possível aceder à base de dados: " + status.getDescription()
+                : "Não foi possível contactar o servidor em " + target + ".";
     }
 
     private static void await(ManagedChannel channel) {
