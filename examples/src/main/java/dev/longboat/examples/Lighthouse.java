@@ -11,6 +11,7 @@ import dev.longboat.quorum.Lock;
 import dev.longboat.quorum.Quorum;
 import dev.longboat.quorum.Subscription;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 
@@ -35,7 +36,7 @@ public final class Lighthouse {
     }
 
     /// Takes the name of this process, and perhaps another list of members and a directory.
-    public static void main(String[] arguments) throws IOException, InterruptedException {
+    public static void main(String[] arguments) {
         if (arguments.length == 0) {
             System.err.println("usage: lighthouse a|b|c [MEMBERS [DIRECTORY]]");
             System.exit(2);
@@ -44,11 +45,30 @@ public final class Lighthouse {
         String members = arguments.length > 1 ? arguments[1] : MEMBERS;
         Path directory = Path.of(arguments.length > 2 ? arguments[2] : "data/lighthouse", name);
 
+        interruptAtShutdown(Thread.currentThread());
         // Beginning at revision 1, a process also sees what has happened while it was away.
         try (Quorum quorum = Quorum.open(directory, name, members);
                 Subscription _ = quorum.subscribe(WatchQuery.key(FLASH).from(1), Lighthouse::see)) {
             new Lighthouse(quorum).serve();
+        } catch (InterruptedException | InterruptedIOException _) {
+            System.out.println("stopped");
+        } catch (IOException | IllegalArgumentException e) {
+            System.err.println("lighthouse: " + e.getMessage());
+            Runtime.getRuntime().halt(1); // Exiting would wait for this thread.
         }
+    }
+
+    /// On Ctrl-C or SIGTERM, the main thread closes its lock and the quorum. So another process
+    /// takes over at once, and need not wait until the lock's time to live has passed.
+    private static void interruptAtShutdown(Thread main) {
+        Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> {
+            main.interrupt();
+            try {
+                var _ = main.join(TTL);
+            } catch (InterruptedException _) {
+                // The process ends now.
+            }
+        }));
     }
 
     private static void see(WatchEvent event) {

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Runs the three processes of the example (X1), and kills each of them in turn (X2).
 final class LighthouseTest {
     private static final List<String> NAMES = List.of("a", "b", "c");
+    private static final int ENDED_BY_SIGTERM = 143;
 
     private final Path directory;
     private final String members;
@@ -61,6 +62,38 @@ final class LighthouseTest {
             assertThat(seen)
                     .isEqualTo(IntStream.rangeClosed(1, seen.size()).boxed().toList());
         }
+    }
+
+    @Test
+    void keeperThatIsStopped_givesUpTheLight_andAnotherGoesOn() throws IOException {
+        for (String name : NAMES) {
+            start(name);
+        }
+        awaitFlashSeenByAll();
+        String keeper = keeper();
+
+        Objects.requireNonNull(running.remove(keeper)).stop(ENDED_BY_SIGTERM);
+
+        assertThat(lastLogs.get(keeper)).content().endsWith("stopped\n");
+        awaitFlashSeenByAll();
+    }
+
+    @Test
+    void processWithAnUnknownName_endsWithOneLine() throws IOException, InterruptedException {
+        start("d");
+
+        assertThat(Objects.requireNonNull(running.get("d")).awaitEnd(Duration.ofMinutes(2)))
+                .hasValue(1);
+        assertThat(logs.getFirst()).content().endsWith("lighthouse: \"d\" is not in the list, which has a, b and c\n");
+    }
+
+    private String keeper() throws IOException {
+        for (Map.Entry<String, Path> log : lastLogs.entrySet()) {
+            if (!flashes(log.getValue(), "made").isEmpty()) {
+                return log.getKey();
+            }
+        }
+        throw new AssertionError("nobody has made a flash");
     }
 
     private void start(String name) throws IOException {
