@@ -67,6 +67,7 @@ final class Link implements Runnable, AutoCloseable {
                 converse(outgoing);
             } catch (ConnectException _) {
                 // This is usual while a node is down, and the status tells of it.
+                neighbours.noteRefusal(address, Optional.empty());
             } catch (IOException e) {
                 complain(String.valueOf(e.getMessage()));
             }
@@ -74,6 +75,7 @@ final class Link implements Runnable, AutoCloseable {
             rest(redialMillis);
             redialMillis = Math.min(2 * redialMillis, REDIAL_MILLIS_MAX);
         }
+        neighbours.noteRefusal(address, Optional.empty());
     }
 
     private void converse(Outgoing outgoing) throws IOException {
@@ -94,6 +96,7 @@ final class Link implements Runnable, AutoCloseable {
         long askedMillis = clock.wallMillis();
         Answer answer = outgoing.ask(Question.newBuilder().setHello(greeter.hello()));
         long tripMillis = clock.wallMillis() - askedMillis;
+        neighbours.noteRefusal(address, Optional.of(answer.getRefusal()).filter(_ -> !answer.hasHello()));
         if (!answer.hasHello()) {
             throw new IOException(answer.getRefusal());
         }

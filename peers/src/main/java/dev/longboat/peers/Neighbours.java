@@ -13,6 +13,9 @@ import java.util.concurrent.ConcurrentHashMap;
 final class Neighbours implements Network {
     private final Map<NodeId, Neighbour> answering = new ConcurrentHashMap<>();
 
+    /// Why the last hello to an address was refused, for as long as hellos are refused there.
+    private final Map<Address, String> refusals = new ConcurrentHashMap<>();
+
     /// A node with its last greeting. Immutable.
     ///
     /// @param aheadMillis how far its wall clock is ahead; empty if its answer took too long to
@@ -26,6 +29,15 @@ final class Neighbours implements Network {
     /// Forgets the node at the other end of a line.
     void lose(Outgoing outgoing) {
         answering.values().removeIf(neighbour -> neighbour.outgoing().equals(outgoing));
+    }
+
+    /// Notes how a hello to an address has ended: with the reason for a refusal, or otherwise.
+    void noteRefusal(Address address, Optional<String> reason) {
+        refusals.compute(address, (_, _) -> reason.orElse(null));
+    }
+
+    Optional<String> refusal(Address address) {
+        return Optional.ofNullable(refusals.get(address));
     }
 
     Optional<Neighbour> find(NodeId node) {

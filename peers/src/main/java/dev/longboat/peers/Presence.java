@@ -167,17 +167,24 @@ final class Presence {
                 : Optional.of("admits nobody until a leader has confirmed that it knows all users");
     }
 
-    /// Returns the end of a sentence that names the voters who do not answer.
+    /// Returns the end of a sentence that names the voters who do not answer, or says why this node
+    /// is turned away where one of them should be.
     private String silence(Roster roster) {
-        List<String> silent = roster.census().stream()
+        List<NodeId> silent = roster.census().stream()
                 .flatMap(census -> census.members().voters().stream())
                 .filter(voter -> !voter.equals(roster.self().id())
                         && neighbours.find(voter).isEmpty())
-                .map(voter -> roster.name(voter).equals(roster.self().name())
-                        ? "the former " + roster.name(voter)
-                        : roster.name(voter))
+                .toList();
+        List<String> names = silent.stream()
+                .map(roster::name)
+                .map(name -> name.equals(roster.self().name()) ? "the former " + name : name)
                 .sorted()
                 .toList();
-        return silent.isEmpty() ? "" : "; " + Words.listed(silent, "does", "do") + " not answer";
+        return silent.stream()
+                .flatMap(voter -> roster.contact(voter).stream())
+                .flatMap(contact -> neighbours.refusal(contact.address()).stream())
+                .findFirst()
+                .map(reason -> "; it is turned away, because " + reason)
+                .orElseGet(() -> names.isEmpty() ? "" : "; " + Words.listed(names, "does", "do") + " not answer");
     }
 }

@@ -293,6 +293,23 @@ final class MemberTest {
         again.node().join().store().put("greeting", "hello");
     }
 
+    @Test
+    void frontOfAFormerCluster_saysWhyItIsTurnedAway() throws IOException {
+        Entrance founder = new Entrance.Listed("n1", new Plan(plan.places().subList(0, 1)), false);
+        Member former = open("former", founder, Optional.empty());
+        Member first = front("f1", former);
+        await(() -> first.here().getReady());
+        first.close();
+        former.close();
+        Member n1 = open("n1", founder, Optional.empty());
+        await(() -> n1.here().getReady());
+
+        Member again = front("f1", n1);
+
+        await(() -> again.here().getTrouble().contains("turned away"));
+        assertThat(again.here().getTrouble()).contains("different clusters", "empty directory");
+    }
+
     /// PE4.
     @Test
     void frontOfASecureCluster_getsNothingForABlankTicket() throws IOException {

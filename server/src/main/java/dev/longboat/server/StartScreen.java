@@ -31,7 +31,11 @@ final class StartScreen {
     static List<String> lines(ServerConfig config, RunningNode node, String version, double seconds) {
         NodeState here = node.member().here();
         String place = "  node        " + here.getName() + ", which other nodes reach at " + here.getPeerAddress();
-        return lines(config, node.server(), version, seconds, place, node.invitations());
+        List<String> lines = new ArrayList<>(lines(config, node.server(), version, seconds, place, node.invitations()));
+        if (!here.getReady()) {
+            lines.add(lines.size() - 1, here.getTrouble() + " It listens already, and the log tells when it serves.");
+        }
+        return lines;
     }
 
     /// @param about a line about the store or the node

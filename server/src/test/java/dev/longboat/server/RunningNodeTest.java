@@ -331,6 +331,16 @@ final class RunningNodeTest {
     }
 
     @Test
+    void nodeWithoutAMajority_saysOnItsStartScreenThatItDoesNotServe() throws ConfigException {
+        three().forEach(RunningNode::close);
+
+        RunningNode alone = listed("n1", "n1").join().orElseThrow();
+
+        assertThat(StartScreen.lines(config(Map.of()), alone, "test", 1))
+                .anyMatch(line -> line.contains("n2 and n3 do not answer. It listens already"));
+    }
+
+    @Test
     void nodeThatWaitsForOthers_canBeStopped() {
         CompletableFuture<Optional<RunningNode>> waiting = listed("n2", "n2");
         await(() -> folder.resolve("n2/PEERS").toFile().exists());
