@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.longboat.rig.Scratch;
 import dev.longboat.rig.Tool;
+import dev.longboat.testkit.Installed;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -11,7 +12,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.openqa.selenium.OutputType;
@@ -45,11 +45,10 @@ final class Browser implements AutoCloseable {
         look(1280, 800, false);
     }
 
-    /// Says what is missing on this machine; empty if a browser can be started.
-    static Optional<String> missing() {
-        return Tool.find("chromium").isEmpty()
-                ? Optional.of("there is no Chromium (Debian: apt-get install chromium chromium-driver)")
-                : Tool.missing("chromedriver").map(why -> why + " (Debian: apt-get install chromium-driver)");
+    /// Ends the test as not run, if this machine has no browser.
+    static void requireInstalled() {
+        var _ = Installed.program("chromium", "chromium chromium-driver");
+        var _ = Installed.program("chromedriver", "chromium-driver");
     }
 
     private static ChromeOptions options(Path profile) {

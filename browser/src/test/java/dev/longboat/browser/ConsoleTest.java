@@ -8,7 +8,6 @@ import dev.longboat.client.Operation;
 import dev.longboat.client.Transaction;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,11 +18,7 @@ final class ConsoleTest {
 
     @Test
     void deletedFolder_isBroughtBackInABrowser(@TempDir Path directory) throws IOException {
-        Optional<String> missing = Browser.missing();
-        if (missing.isPresent()) {
-            System.out.println("not run: " + missing.get());
-            return;
-        }
+        Browser.requireInstalled();
         try (Workplace workplace = Workplace.on(directory.resolve("data"));
                 LongboatClient client = workplace.server().client()) {
             ConsolePage page = workplace.page();

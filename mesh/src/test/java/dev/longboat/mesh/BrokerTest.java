@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.hivemq.client.mqtt.datatypes.MqttQos;
 import com.hivemq.client.mqtt.mqtt5.Mqtt5BlockingClient;
 import com.hivemq.client.mqtt.mqtt5.Mqtt5Client;
+import dev.longboat.testkit.Installed;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -13,19 +14,13 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Tries the line with a real Mosquitto. Where none is installed, it says that it was not run.
+/// Tries the line with a real Mosquitto.
 @Timeout(120)
 final class BrokerTest {
-    private static final Optional<Path> MOSQUITTO = Stream.of("/usr/sbin", "/usr/local/sbin", "/usr/bin")
-            .map(directory -> Path.of(directory, "mosquitto"))
-            .filter(Files::isExecutable)
-            .findFirst();
-
     private final Semaphore heard = new Semaphore(0);
     private long millis;
 
@@ -34,10 +29,6 @@ final class BrokerTest {
 
     @Test
     void strangerWithLongMessages_makesNoSiteDeaf() throws Exception {
-        if (MOSQUITTO.isEmpty()) {
-            System.out.println("not run: there is no mosquitto (Debian: apt-get install mosquitto)");
-            return;
-        }
         BrokerOptions options =
                 new BrokerOptions("127.0.0.1", freePort(), "longboat", Optional.empty(), Optional.empty());
         Process mosquitto = start(options.port());
@@ -70,7 +61,7 @@ final class BrokerTest {
     private Process start(int port) throws IOException {
         Path file = Files.writeString(
                 folder.resolve("mosquitto.conf"), "listener " + port + " 127.0.0.1\nallow_anonymous true\n");
-        return new ProcessBuilder(MOSQUITTO.orElseThrow().toString(), "-c", file.toString())
+        return new ProcessBuilder(Installed.program("mosquitto", "mosquitto").toString(), "-c", file.toString())
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("mosquitto.log").toFile())
                 .start();

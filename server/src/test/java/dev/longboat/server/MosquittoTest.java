@@ -9,6 +9,7 @@ import dev.longboat.engine.StoreRestore;
 import dev.longboat.proto.v1.NodeState;
 import dev.longboat.proto.v1.SiteChange;
 import dev.longboat.proto.v1.SiteStatus;
+import dev.longboat.testkit.Installed;
 import dev.longboat.testkit.Samples;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -23,7 +24,6 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -40,15 +40,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Runs sites in this process, over a real Mosquitto that is secured as `docs/mesh.md` says. Where
-/// none is installed, each test says that it was not run.
+/// Runs sites in this process, over a real Mosquitto that is secured as `docs/mesh.md` says.
 @Timeout(300)
 final class MosquittoTest {
-    private static final Optional<Path> MOSQUITTO = Stream.of("/usr/sbin", "/usr/local/sbin", "/usr/bin")
-            .map(directory -> Path.of(directory, "mosquitto"))
-            .filter(Files::isExecutable)
-            .findFirst();
-
     private static final String RULES = """
             pattern write longboat/from/%u/#
             pattern read longboat/from/+/all/#
@@ -69,12 +63,7 @@ final class MosquittoTest {
         brokers.forEach(broker -> broker.destroyForcibly().onExit().join());
     }
 
-    /// @return false when there is no Mosquitto
-    private boolean startBroker(String settings) throws IOException {
-        if (MOSQUITTO.isEmpty()) {
-            System.out.println("not run: there is no mosquitto (Debian: apt-get install mosquitto)");
-            return false;
-        }
+    private void startBroker(String settings) throws IOException {
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port = free.getLocalPort();
         }
@@ -96,11 +85,10 @@ final class MosquittoTest {
                 %4$s
                 """.formatted(
                         port, folder, System.getProperty("user.name"), settings));
-        brokers.add(new ProcessBuilder(MOSQUITTO.get().toString(), "-c", file.toString())
+        brokers.add(new ProcessBuilder(Installed.program("mosquitto", "mosquitto").toString(), "-c", file.toString())
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("mosquitto.log").toFile())
                 .start());
-        return true;
     }
 
     private ServerConfig config(String site, String directory, Map<Setting, String> more) throws Exception {
@@ -164,118 +152,112 @@ final class MosquittoTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "max_packet_size 10000", "message_size_limit 10000"})
     void longValue_arrives_whateverTheBrokersLimit(String limit) throws Exception {
-        if (startBroker(limit)) {
-            RunningServer bergen = site("bergen", Map.of());
-            RunningServer oslo = site("oslo", Map.of());
-            byte[] value = new Samples(1).bytes(3 << 20);
+        startBroker(limit);
+        RunningServer bergen = site("bergen", Map.of());
+        RunningServer oslo = site("oslo", Map.of());
+        byte[] value = new Samples(1).bytes(3 << 20);
 
-            bergen.store().put(Key.of("long"), value);
+        bergen.store().put(Key.of("long"), value);
 
-            awaitKey(oslo, "long");
-            assertThat(oslo.store().get("long").orElseThrow().value().bytes()).isEqualTo(value);
-        }
+        awaitKey(oslo, "long");
+        assertThat(oslo.store().get("long").orElseThrow().value().bytes()).isEqualTo(value);
     }
 
     @Test
     void strangers_areReported_andOnceIntroducedShareWhatBothShare() throws Exception {
-        if (startBroker("")) {
-            RunningServer bergen = site("bergen", Map.of(Setting.SITE_KEYS, folder + "/b", Setting.SHARE, "a/,b/"));
-            RunningServer oslo = site("oslo", Map.of(Setting.SITE_KEYS, folder + "/o", Setting.SHARE, "b/x/,c/"));
-            Stream.of("a/1", "b/1", "c/1", "b/x/1")
-                    .forEach(key -> bergen.store().put(key, ""));
-            await(() -> status(oslo).getStrangers(0).getName().equals("bergen"));
-            assertThat(oslo.store().statistics().keys()).isZero();
+        startBroker("");
+        RunningServer bergen = site("bergen", Map.of(Setting.SITE_KEYS, folder + "/b", Setting.SHARE, "a/,b/"));
+        RunningServer oslo = site("oslo", Map.of(Setting.SITE_KEYS, folder + "/o", Setting.SHARE, "b/x/,c/"));
+        Stream.of("a/1", "b/1", "c/1", "b/x/1")
+                .forEach(key -> bergen.store().put(key, ""));
+        await(() -> status(oslo).getStrangers(0).getName().equals("bergen"));
+        assertThat(oslo.store().statistics().keys()).isZero();
 
-            introduce(bergen, oslo);
-            introduce(oslo, bergen);
+        introduce(bergen, oslo);
+        introduce(oslo, bergen);
 
-            await(() -> status(oslo).getVerdict().equals("In step with bergen."));
-            assertThat(oslo.store().statistics().keys()).isEqualTo(1);
-            bergen.close();
-            oslo.site()
-                    .orElseThrow()
-                    .change(SiteChange.newBuilder().setRemove("bergen").build());
-            await(() -> status(oslo).getSitesCount() == 0);
-        }
+        await(() -> status(oslo).getVerdict().equals("In step with bergen."));
+        assertThat(oslo.store().statistics().keys()).isEqualTo(1);
+        bergen.close();
+        oslo.site()
+                .orElseThrow()
+                .change(SiteChange.newBuilder().setRemove("bergen").build());
+        await(() -> status(oslo).getSitesCount() == 0);
     }
 
     @Test
     void twoServersWithOneName_sayThatThisMayBeTheReason() throws Exception {
-        if (startBroker("")) {
-            RunningServer bergen = site("bergen", Map.of());
-            site("bergen", Map.of(Setting.DATA, folder + "/twin"));
+        startBroker("");
+        RunningServer bergen = site("bergen", Map.of());
+        site("bergen", Map.of(Setting.DATA, folder + "/twin"));
 
-            await(() -> status(bergen).getVerdict().contains("perhaps another server runs as bergen"));
-        }
+        await(() -> status(bergen).getVerdict().contains("perhaps another server runs as bergen"));
     }
 
     /// ME3.
     @Test
     void restoredSite_getsBackWhatItHadWrittenAfterItsBackup() throws Exception {
-        if (startBroker("")) {
-            RunningServer bergen = site("bergen", Map.of());
-            RunningServer oslo = site("oslo", Map.of());
-            bergen.store().put("before", "");
-            awaitKey(oslo, "before");
-            bergen.store().backup(folder.resolve("backup"));
-            bergen.store().put("after", "");
-            awaitKey(oslo, "after");
-            bergen.close();
+        startBroker("");
+        RunningServer bergen = site("bergen", Map.of());
+        RunningServer oslo = site("oslo", Map.of());
+        bergen.store().put("before", "");
+        awaitKey(oslo, "before");
+        bergen.store().backup(folder.resolve("backup"));
+        bergen.store().put("after", "");
+        awaitKey(oslo, "after");
+        bergen.close();
 
-            StoreRestore.restore(folder.resolve("backup"), folder.resolve("restored"));
-            RunningServer restored = site("bergen", Map.of(Setting.DATA, folder + "/restored"));
-            restored.store().put("new", "");
+        StoreRestore.restore(folder.resolve("backup"), folder.resolve("restored"));
+        RunningServer restored = site("bergen", Map.of(Setting.DATA, folder + "/restored"));
+        restored.store().put("new", "");
 
-            awaitKey(restored, "after");
-            awaitKey(oslo, "new");
-        }
+        awaitKey(restored, "after");
+        awaitKey(oslo, "new");
     }
 
     /// ME3.
     @Test
     void olderCopy_thatHasRunWithoutBeingASite_joinsAgain() throws Exception {
-        if (startBroker("")) {
-            RunningServer bergen = site("bergen", Map.of());
-            RunningServer oslo = site("oslo", Map.of());
-            bergen.store().put("before", "");
-            awaitKey(oslo, "before");
-            bergen.store().checkpoint(folder.resolve("copy"));
-            bergen.store().put("after", "");
-            awaitKey(oslo, "after");
-            bergen.close();
+        startBroker("");
+        RunningServer bergen = site("bergen", Map.of());
+        RunningServer oslo = site("oslo", Map.of());
+        bergen.store().put("before", "");
+        awaitKey(oslo, "before");
+        bergen.store().checkpoint(folder.resolve("copy"));
+        bergen.store().put("after", "");
+        awaitKey(oslo, "after");
+        bergen.close();
 
-            Map<Setting, String> plain = new EnumMap<>(Map.of(Setting.DATA, folder + "/copy"));
-            EnumSet.range(Setting.SITE, Setting.MQTT_KEY).forEach(setting -> plain.put(setting, setting.fallback()));
-            RunningServer alone = site("bergen", plain);
-            IntStream.range(0, 20).forEach(i -> alone.store().put("alone" + i, ""));
-            alone.close();
-            RunningServer again = site("bergen", Map.of(Setting.DATA, folder + "/copy"));
+        Map<Setting, String> plain = new EnumMap<>(Map.of(Setting.DATA, folder + "/copy"));
+        EnumSet.range(Setting.SITE, Setting.MQTT_KEY).forEach(setting -> plain.put(setting, setting.fallback()));
+        RunningServer alone = site("bergen", plain);
+        IntStream.range(0, 20).forEach(i -> alone.store().put("alone" + i, ""));
+        alone.close();
+        RunningServer again = site("bergen", Map.of(Setting.DATA, folder + "/copy"));
 
-            awaitKey(oslo, "alone19");
-            assertThat(oslo.store().get("alone0")).isPresent();
-            awaitKey(again, "after");
-        }
+        awaitKey(oslo, "alone19");
+        assertThat(oslo.store().get("alone0")).isPresent();
+        awaitKey(again, "after");
     }
 
     @Test
     void cluster_isOneSite_whoeverLeadsIt() throws Exception {
-        if (startBroker("")) {
-            RunningServer oslo = site("oslo", Map.of());
-            List<RunningNode> nodes = new ArrayList<>(cluster("bergen"));
-            oslo.store().put(Key.of("first"), new byte[2 << 20]);
-            nodes.forEach(node -> awaitKey(node.server(), "first"));
+        startBroker("");
+        RunningServer oslo = site("oslo", Map.of());
+        List<RunningNode> nodes = new ArrayList<>(cluster("bergen"));
+        oslo.store().put(Key.of("first"), new byte[2 << 20]);
+        nodes.forEach(node -> awaitKey(node.server(), "first"));
 
-            RunningNode leader = nodes.stream()
-                    .max(Comparator.comparing(node -> node.member().here().getRole() == NodeState.Role.LEADER))
-                    .orElseThrow();
-            nodes.remove(leader);
-            leader.close();
-            oslo.store().put("second", "");
-            await(() -> nodes.getFirst().server().store().put("third", "").revision() > 0);
+        RunningNode leader = nodes.stream()
+                .max(Comparator.comparing(node -> node.member().here().getRole() == NodeState.Role.LEADER))
+                .orElseThrow();
+        nodes.remove(leader);
+        leader.close();
+        oslo.store().put("second", "");
+        await(() -> nodes.getFirst().server().store().put("third", "").revision() > 0);
 
-            nodes.forEach(node -> awaitKey(node.server(), "second"));
-            awaitKey(oslo, "third");
-        }
+        nodes.forEach(node -> awaitKey(node.server(), "second"));
+        awaitKey(oslo, "third");
     }
 
     private List<RunningNode> cluster(String site) throws Exception {

@@ -1,0 +1,25 @@
+package dev.longboat.testkit;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.opentest4j.TestAbortedException;
+
+/// Finds the few programs that a test needs and that the build cannot fetch. Holds no state.
+public final class Installed {
+    private Installed() {}
+
+    /// Returns the path of a program. If this machine lacks it, the test ends here. `make test`
+    /// then counts it as skipped, and says why.
+    ///
+    /// @param debianPackage what to install in order to get the program
+    public static Path program(String name, String debianPackage) {
+        String places = System.getenv().getOrDefault("PATH", "") + ":/usr/local/sbin:/usr/sbin";
+        return Stream.of(places.split(":"))
+                .map(place -> Path.of(place, name))
+                .filter(Files::isExecutable)
+                .findFirst()
+                .orElseThrow(() -> new TestAbortedException(
+                        "not run: there is no " + name + " (Debian: apt-get install " + debianPackage + ")"));
+    }
+}
