@@ -6,6 +6,7 @@ import dev.longboat.client.LongboatClient;
 import dev.longboat.rig.Cluster;
 import dev.longboat.rig.LongboatConnection;
 import dev.longboat.rig.Node;
+import dev.longboat.rig.ProcessorQuota;
 import dev.longboat.rig.Scratch;
 import dev.longboat.rig.ServerSettings;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -77,13 +79,26 @@ final class FrontsExperiment implements Callable<Integer> {
             description = "How long each of the nine rows is measured (default ${DEFAULT-VALUE}).")
     private int seconds = 6;
 
+    @Option(
+            names = "--node-percent",
+            paramLabel = "N",
+            description = "Gives each node only N percent of one processor, as if it had a slow machine of its own."
+                    + " At least 10; needs root.")
+    private Optional<Integer> nodePercent = Optional.empty();
+
     private final LiveLine line = LiveLine.here();
     private final List<Node> fronts = new ArrayList<>();
+    private final List<ProcessorQuota> quotas = new ArrayList<>();
     private final List<List<String>> totals = new ArrayList<>();
     private final List<List<String>> shares = new ArrayList<>();
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        Optional<String> obstacle = nodePercent.flatMap(
+                percent -> percent < 10 ? Optional.of("--node-percent is at least 10") : ProcessorQuota.missing());
+        if (obstacle.isPresent()) {
+            throw new IOException(obstacle.get());
+        }
         Workload workload =
                 Workload.of(PAIRS, VALUE_BYTES).withReadPercent(readPercent).withClients(clientCount);
         try (Scratch scratch = new Scratch();
@@ -97,6 +112,7 @@ final class FrontsExperiment implements Callable<Integer> {
                 for (Node node : all) {
                     warmUp(cluster, node, workload);
                 }
+                limit(all);
                 measureAllKinds(cluster, workload);
                 while (!fronts.isEmpty()) { // In this order, code that gets warmer cannot look like a gain.
                     fronts.removeLast().close();
@@ -106,6 +122,9 @@ final class FrontsExperiment implements Callable<Integer> {
                 print(workload, all);
             } finally {
                 fronts.forEach(Node::close);
+                for (ProcessorQuota quota : quotas) {
+                    quota.close();
+                }
             }
         }
         return 0;
@@ -133,6 +152,14 @@ final class FrontsExperiment implements Callable<Integer> {
         fronts.add(front);
         front.start();
         front.awaitReady();
+    }
+
+    private void limit(List<Node> nodes) throws IOException {
+        if (nodePercent.isPresent()) {
+            for (Node node : nodes) {
+                quotas.add(new ProcessorQuota(node.process().pid(), nodePercent.get()));
+            }
+        }
     }
 
     private List<Node> nodes(Cluster cluster) {
@@ -217,8 +244,10 @@ final class FrontsExperiment implements Callable<Integer> {
         new Grid(header, shares).print();
         System.out.printf(
                 Locale.ROOT,
-                "%nAll nodes and clients share %d processors, so a front server adds none."
-                        + " The nodes ran without the optimizing compiler.%n",
-                Runtime.getRuntime().availableProcessors());
+                "%nAll nodes and clients share %d processors, %s. The nodes ran without the optimizing compiler.%n",
+                Runtime.getRuntime().availableProcessors(),
+                nodePercent
+                        .map(percent -> "and each node has " + percent + " % of one")
+                        .orElse("so a front server adds none"));
     }
 }
