@@ -128,7 +128,7 @@ sealed interface Proposal {
 
         @Override
         public Optional<StoreException> refusal(SpaceGuard space) {
-            return puts ? space.refusal() : space.refusalOfDeletes();
+            return puts ? space.refusal() : space.refusalOfDeletes(length());
         }
 
         @Override

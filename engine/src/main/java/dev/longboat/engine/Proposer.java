@@ -90,7 +90,7 @@ final class Proposer {
         }
         view.allowance().write(effects.bytes());
         if (!effects.isEmpty()) {
-            checkRoom(effects.all());
+            checkRoom(effects.all(), inFlight.effectBytesMax() + effects.bytes());
             if (inFlight.effectBytesMax() + effects.bytes() > effectBytesMax) {
                 return new Outcome.Deferred();
             }
@@ -151,16 +151,18 @@ final class Proposer {
 
     /// Refuses effects for which there is no room. Deletes and removals need less room than puts,
     /// but they need some: for themselves, and for the merge that then frees space.
-    private void checkRoom(List<Effect> effects) {
+    ///
+    /// @param entryBytes the most that the entry takes with them
+    private void checkRoom(List<Effect> effects, long entryBytes) {
         Optional<StoreException> refusal;
         boolean removes = effects.stream().anyMatch(effect -> effect.change() instanceof Change.Removal);
         if (effects.stream()
                 .anyMatch(effect -> effect.change() instanceof Change.Put && !(removes && isNote(effect)))) {
             refusal = space.refusal();
         } else if (removes) {
-            refusal = space.refusalOfRemovals();
+            refusal = space.refusalOfRemovals(entryBytes);
         } else {
-            refusal = space.refusalOfDeletes();
+            refusal = space.refusalOfDeletes(entryBytes);
         }
         refusal.ifPresent(e -> {
             throw e;

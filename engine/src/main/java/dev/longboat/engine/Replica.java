@@ -119,6 +119,7 @@ public final class Replica implements AutoCloseable {
     /// If not, they must wait: uploads of this node's callers may hold space of which the leader
     /// knows nothing, and a write that meets a full disk ends the replica.
     public boolean hasRoomFor(long bytes) throws IOException {
+        foresee(bytes);
         return parts.space().admits(bytes);
     }
 
@@ -126,7 +127,14 @@ public final class Replica implements AutoCloseable {
     ///
     /// @param bytes what must be written for it and for those before it
     public boolean hasRoomFor(ByteBuffer part, long bytes) throws IOException {
-        return part.get(part.position()) == Part.PIECE ? parts.space().admitsPiece(bytes) : hasRoomFor(bytes);
+        return hasRoomFor(bytes)
+                && (part.get(part.position()) == Part.SHEET || parts.space().admitsPiece(bytes));
+    }
+
+    /// Has the ballast given up in time for a write of this many bytes.
+    private void foresee(long bytes) throws IOException {
+        JournalStatistics written = log.journal().statistics();
+        parts.space().foresee(written.payloadBytes() + written.paddingBytes(), bytes);
     }
 
     /// The index of the last applied entry.
@@ -225,10 +233,9 @@ public final class Replica implements AutoCloseable {
     /// @throws StoreFailedException when the store has failed
     public boolean tend() throws IOException {
         log.sync();
-        JournalStatistics written = log.journal().statistics();
-        parts.space().foresee(written.payloadBytes() + written.paddingBytes());
         boolean more = writer.tend(log.journal().durable());
         parts.health().check();
+        foresee(0);
         return more;
     }
 
@@ -243,11 +250,15 @@ public final class Replica implements AutoCloseable {
     /// must have been answered, and all entries applied.
     ///
     /// @return empty when no batch needs an answer
-    public Optional<Batch> propose() {
+    public Optional<Batch> propose() throws IOException {
         if (parts.lessor().stepWithoutWaiting()) {
             wake();
         }
-        return writer.nextBatch();
+        Optional<Batch> batch = writer.nextBatch();
+        if (batch.isPresent() && batch.get() instanceof Batch.Changing changing) {
+            foresee(changing.entry().payload().remaining()); // It is written by the next sync.
+        }
+        return batch;
     }
 
     /// Answers the callers of the last batch.

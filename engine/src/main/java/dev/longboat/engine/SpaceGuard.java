@@ -132,14 +132,25 @@ final class SpaceGuard {
     }
 
     /// The reason why deletes are refused now; empty when they are accepted.
-    Optional<StoreException> refusalOfDeletes() {
-        return refusalBelow(bytesKeptForMerges() + ballast.bytes() / EDITS_SHARE);
+    ///
+    /// @param bytes how many are written for them
+    Optional<StoreException> refusalOfDeletes(long bytes) {
+        return refusalBelow(bytesNeededFor(bytes) + ballast.bytes() / EDITS_SHARE);
     }
 
     /// The reason why purges, trims and erases are refused now; empty when they are accepted. They
     /// free space only if enough is left for the merges that follow.
-    Optional<StoreException> refusalOfRemovals() {
-        return refusalBelow(bytesKeptForMerges());
+    ///
+    /// @param bytes how many are written for them
+    Optional<StoreException> refusalOfRemovals(long bytes) {
+        return refusalBelow(bytesNeededFor(bytes));
+    }
+
+    /// A write may take a quarter of what is kept for merges. Another replica [#admits] one that
+    /// takes half, so it has room for whatever its leader accepts on an equal disk.
+    private long bytesNeededFor(long written) {
+        long kept = bytesKeptForMerges();
+        return kept + Math.max(0, written - kept / 4);
     }
 
     private Optional<StoreException> refusalBelow(long kept) {
@@ -155,22 +166,18 @@ final class SpaceGuard {
 
     /// Whether a replica can write this many bytes of its leader, and still do the work that frees
     /// space. It keeps less for that than the leader does, so that it takes the leader's removals.
-    /// If there is no room, housekeeping is started. For more bytes than [#foresee] reckons with,
-    /// the ballast is given up first if they need its space.
-    boolean admits(long bytes) throws IOException {
+    /// If there is no room, housekeeping is started. To be called after [#foresee].
+    boolean admits(long bytes) {
         return admits(bytes, () -> bytesKeptForMerges() / 2);
     }
 
     /// Like [#admits(long)], for a piece of a large value. Its entry may never come, and deletes
     /// must be possible then.
-    boolean admitsPiece(long bytes) throws IOException {
+    boolean admitsPiece(long bytes) {
         return admits(bytes, ballast::bytes);
     }
 
-    private boolean admits(long bytes, LongSupplier kept) throws IOException {
-        if (!(reserve instanceof Reserve.Spent) && bytes > ballast.bytes() / EDITS_SHARE && giveUpBefore(bytes)) {
-            waitForMoreThan(freeBytes()); // The ballast must not take the space again meanwhile.
-        }
+    private boolean admits(long bytes, LongSupplier kept) {
         boolean hasRoom = !(reserve instanceof Reserve.Spent)
                 || refusalBelow(bytes + kept.getAsLong()).isEmpty();
         if (!hasRoom) {
@@ -212,27 +219,24 @@ final class SpaceGuard {
         return released;
     }
 
-    /// Gives up the ballast when less than half its size is free. This is for a replica, which
-    /// can neither refuse nor repeat an entry that has met a full disk. The free space is looked at
-    /// only now and then.
+    /// Gives up the ballast if less than half its size would be free after a write. This is for a
+    /// replica, which can neither refuse nor repeat an entry that has met a full disk. The free
+    /// space is looked at only when enough has been written, or is about to be.
     ///
     /// @param journalBytes how much the journal has written so far
-    void foresee(long journalBytes) throws IOException {
-        if (reserve instanceof Reserve.Spent || journalBytes - foreseenAtBytes <= ballast.bytes() / EDITS_SHARE) {
+    /// @param bytes how much it is about to write
+    void foresee(long journalBytes, long bytes) throws IOException {
+        if (reserve instanceof Reserve.Spent
+                || journalBytes + bytes - foreseenAtBytes <= ballast.bytes() / EDITS_SHARE) {
             return;
         }
         foreseenAtBytes = journalBytes;
-        giveUpBefore(0);
-    }
-
-    /// Gives up the ballast if less than half its size would be free after this many bytes.
-    ///
-    /// @return whether space has been freed
-    private boolean giveUpBefore(long bytes) throws IOException {
         long free = ballast.bytes() > 0 ? freeBytes() : -1;
-        return free >= 0
+        if (free >= 0
                 && free - bytes < ballast.bytes() / 2
-                && full(new DiskFullException("only " + free + " bytes are free"));
+                && full(new DiskFullException("only " + free + " bytes are free"))) {
+            waitForMoreThan(freeBytes()); // The ballast must not take the space again meanwhile.
+        }
     }
 
     /// One piece of housekeeping.

@@ -21,21 +21,21 @@ final class SpaceGuardTest {
     @Test
     void deletes_leaveAMergeUnderWayTheRoomItWasPromised() throws IOException {
         SpaceGuard guard = fullDisk(new SimDisk());
-        assertThat(guard.refusalOfDeletes()).isEmpty();
+        assertThat(guard.refusalOfDeletes(0)).isEmpty();
 
         try (SpaceGuard.Promise _ = guard.promise(44 << 10)) {
-            assertThat(guard.refusalOfDeletes()).isEmpty();
-            assertThat(guard.refusalOfRemovals()).isEmpty();
+            assertThat(guard.refusalOfDeletes(0)).isEmpty();
+            assertThat(guard.refusalOfRemovals(0)).isEmpty();
         }
         try (SpaceGuard.Promise _ = guard.promise(45 << 10)) {
-            assertThat(guard.refusalOfDeletes()).isPresent();
-            assertThat(guard.refusalOfRemovals()).isEmpty();
+            assertThat(guard.refusalOfDeletes(0)).isPresent();
+            assertThat(guard.refusalOfRemovals(0)).isEmpty();
         }
         try (SpaceGuard.Promise _ = guard.promise(49 << 10)) {
-            assertThat(guard.refusalOfRemovals()).isPresent();
+            assertThat(guard.refusalOfRemovals(0)).isPresent();
         }
-        assertThat(guard.refusalOfDeletes()).isEmpty();
-        assertThat(guard.refusalOfRemovals()).isEmpty();
+        assertThat(guard.refusalOfDeletes(0)).isEmpty();
+        assertThat(guard.refusalOfRemovals(0)).isEmpty();
     }
 
     /// What the merge has written is no longer free, and need not be kept free either.
@@ -48,7 +48,7 @@ final class SpaceGuardTest {
             for (int i = 0; i < 4; i++) {
                 table.writeFully(ByteBuffer.allocate(10 << 10), i * (10L << 10));
                 promise.written(10 << 10);
-                assertThat(guard.refusalOfDeletes()).isEmpty();
+                assertThat(guard.refusalOfDeletes(0)).isEmpty();
             }
         }
     }

@@ -363,6 +363,92 @@ final class DiskTroubleTest {
         }
     }
 
+    /// The disks are equal, and the entry of this delete takes about 100 KB.
+    @ParameterizedTest
+    @ValueSource(ints = {90, 100, 130, 140, 200})
+    void longDelete_onFullDisks_isDoneOrRefused(int freeKib) throws IOException {
+        StoreOptions options = OPTIONS.toBuilder()
+                .frameBytesMax(128 << 10)
+                .segmentBytes(4 << 20)
+                .blockBytes(4096)
+                .build();
+        try (Trio trio = new Trio(NodeOptions.of(options))) {
+            Store store = trio.store(trio.leader());
+            for (int i = 0; i < 100; i++) {
+                store.put("k".repeat(1000) + i, "");
+            }
+            leaveFree(trio, 200 << 10);
+            assertThatThrownBy(() -> IntStream.range(0, 1000).forEach(_ -> store.put("value", "v".repeat(3000))))
+                    .isInstanceOf(ResourceExhaustedException.class);
+            trio.pass(Duration.ofSeconds(1));
+            leaveFree(trio, freeKib << 10);
+
+            CompletableFuture<?> delete = store.commitAsync(deleteAll("k"));
+            trio.await(delete);
+            trio.await(store.commitAsync(deleteAll("value")));
+
+            if (delete.isCompletedExceptionally()) {
+                assertThat(delete.exceptionNow()).isInstanceOf(ResourceExhaustedException.class);
+            }
+        }
+    }
+
+    /// The sizes are the usual ones, and nobody but this caller takes any room.
+    @Test
+    void callerWhoFillsAllDisks_andDeletesLongKeys_isAlwaysAnswered() throws IOException {
+        StoreOptions options =
+                StoreOptions.defaults().toBuilder().memoryBytes(32 << 20).build();
+        try (Trio trio = new Trio(NodeOptions.of(options))) {
+            Store store = trio.store(trio.leader());
+            String stem = "k".repeat(1000);
+            for (int first = 0; first < 36_000; first += 1000) {
+                List<Operation> puts = IntStream.range(first, first + 1000)
+                        .<Operation>mapToObj(i -> Operation.put(i / 6000 + stem + i, ""))
+                        .toList();
+                store.commit(new Transaction(List.of(), puts, List.of()));
+            }
+            leaveFree(trio, 10 << 20);
+            assertThatThrownBy(() -> IntStream.range(0, 1000)
+                            .forEach(i -> store.put(Key.of("more/" + i), Values.of(i + "x300000"))))
+                    .isInstanceOf(ResourceExhaustedException.class);
+
+            for (int group = 0; group < 6; group++) {
+                trio.await(store.commitAsync(deleteAll(group + "k")));
+            }
+
+            trio.await(store.commitAsync(Transaction.of(Operation.delete("more/0"))));
+        }
+    }
+
+    private static Transaction deleteAll(String prefix) {
+        return Transaction.of(new Operation.Delete(KeyRange.prefix(prefix)));
+    }
+
+    /// The pieces take half as much as the ballast, which is what one step may write by default.
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void entryJustAfterPiecesThatFillTheDisk_endsNoNode(boolean isAtTheLeader) throws IOException {
+        StoreOptions options = OPTIONS.toBuilder()
+                .extentBytes(16 << 10)
+                .segmentBytes(4 << 20)
+                .replayBytesMax(4 << 20)
+                .build();
+        try (Trio trio = new Trio(NodeOptions.of(options))) {
+            NodeId leader = trio.leader();
+            NodeId node = isAtTheLeader ? leader : trio.followers().getFirst();
+            trio.store(leader).put("key", "value");
+            trio.pass(Duration.ofSeconds(1));
+            leaveFree(trio, 164 << 10);
+            CompletableFuture<?> put = trio.store(leader).putAsync(Key.of("key"), Values.of("1x10000"));
+
+            try (Upload upload = trio.store(node).upload()) {
+                upload.append(ByteBuffer.allocate(128 << 10)).join();
+                trio.await(put);
+                trio.catchUp(node, leader);
+            }
+        }
+    }
+
     /// @return the revision before these keys, which take about 400 KB
     private static long putLongKeys(Store store) {
         long revision = store.put("key", "value").revision();
