@@ -1,6 +1,8 @@
 package dev.longboat.engine;
 
+import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.backup.Image;
+import dev.longboat.disk.TooManyFilesException;
 import dev.longboat.journal.JournalStatistics;
 import dev.longboat.rows.EntryCodec;
 import dev.longboat.rows.Stored;
@@ -183,6 +185,7 @@ public final class Replica implements AutoCloseable {
     ///
     /// @param previous the index of the entry before it, which this log must have
     /// @return false when they cannot be read, so that the entry cannot be appended
+    /// @throws TooManyFilesException when they cannot be read now. The parts are then of no use
     public boolean prepare(long previous, ReplicaEntry.Parts ahead) throws IOException {
         if (!ahead.hasSheets()) {
             return true;
@@ -193,6 +196,11 @@ public final class Replica implements AutoCloseable {
             return true;
         } catch (UnreadableException _) {
             return false;
+        } catch (ResourceExhaustedException e) { // It comes from reading the map of a large value.
+            if (e.getCause() instanceof TooManyFilesException want) {
+                throw want;
+            }
+            throw e;
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.longboat.raft;
 
 import dev.longboat.disk.Disk;
+import dev.longboat.disk.TooManyFilesException;
 import dev.longboat.engine.Replica;
 import dev.longboat.engine.ReplicaEntry;
 import java.io.Closeable;
@@ -160,9 +161,7 @@ final class Following implements Closeable {
         awaited.parts.add(part.bytes());
         Message.Append append = awaited.append;
         boolean isNext = log.holds(append.previous()) && !log.holds(append.last());
-        if (isNext && !replica.prepare(append.previous().index(), awaited.parts)) {
-            isStuck = true;
-            copyFrom(leader);
+        if (isNext && !prepare(leader, awaited)) {
             endArrival();
         } else if (++awaited.count < append.entries().getFirst().partCount()) {
             ask(leader, awaited);
@@ -170,6 +169,20 @@ final class Following implements Closeable {
             deliver(leader, append, Optional.of(awaited.parts));
             endArrival();
         }
+    }
+
+    /// @return false when the entry cannot be taken with these parts
+    private boolean prepare(NodeId leader, Arrival awaited) throws IOException {
+        try {
+            if (replica.prepare(awaited.append.previous().index(), awaited.parts)) {
+                return true;
+            }
+        } catch (TooManyFilesException _) {
+            return false; // The leader offers the entry again.
+        }
+        isStuck = true;
+        copyFrom(leader);
+        return false;
     }
 
     void take(NodeId lender, Message.Range range) throws IOException {

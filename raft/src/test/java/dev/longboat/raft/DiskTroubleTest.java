@@ -449,6 +449,27 @@ final class DiskTroubleTest {
         }
     }
 
+    @Test
+    void handles_lackingWhenARevertIsLookedUp_areAwaited() throws IOException {
+        try (Trio trio = new Trio(NodeOptions.of(OPTIONS))) {
+            NodeId leader = trio.leader();
+            NodeId follower = trio.followers().getFirst();
+            Store store = trio.store(leader);
+            long revision = store.put(Key.of("old"), Values.of("1x10000")).revision();
+            store.put("old", "another");
+            trio.catchUp(follower, leader);
+            trio.disk(follower).plan(noHandlesFrom(1));
+
+            store.revert(KeyRange.prefix("old"), revision);
+            trio.pass(Duration.ofSeconds(1));
+            trio.disk(follower).clearFaults();
+            trio.catchUp(follower, leader);
+
+            assertThat(Values.nameOf(trio.store(follower).get("old").orElseThrow().value()))
+                    .isEqualTo("1x10000");
+        }
+    }
+
     /// @return the revision before these keys, which take about 400 KB
     private static long putLongKeys(Store store) {
         long revision = store.put("key", "value").revision();
