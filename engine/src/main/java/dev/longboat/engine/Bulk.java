@@ -20,6 +20,7 @@ final class Bulk {
     /// The bytes of keys in a step that are too few to be counted in a [Caller.Purse].
     private static final int SHORT_KEY_BYTES = 256;
 
+    private int depth;
     private int longestValue;
     private long longKeyBytes;
     private long valueBytes;
@@ -29,8 +30,13 @@ final class Bulk {
 
     static Bulk of(Transaction transaction) {
         Bulk bulk = new Bulk();
-        bulk.add(transaction);
+        bulk.add(transaction, 1);
         return bulk;
+    }
+
+    /// Returns the number of levels to which the transaction is nested, on either side.
+    int depth() {
+        return depth;
     }
 
     /// Returns the length of the longest uncompressed value on either side of the transaction.
@@ -55,7 +61,8 @@ final class Bulk {
         return heapBytes;
     }
 
-    private void add(Transaction transaction) {
+    private void add(Transaction transaction, int level) {
+        depth = Math.max(depth, level);
         for (Condition condition : transaction.conditions()) {
             step(condition.keys().heapBytes());
             heapBytes += switch (condition) {
@@ -65,11 +72,11 @@ final class Bulk {
                     (long) Character.BYTES * author.operand().length();
             };
         }
-        add(transaction.then());
-        add(transaction.otherwise());
+        add(transaction.then(), level);
+        add(transaction.otherwise(), level);
     }
 
-    private void add(List<Operation> operations) {
+    private void add(List<Operation> operations, int level) {
         for (Operation operation : operations) {
             switch (operation) {
                 case Operation.Write put -> {
@@ -85,7 +92,7 @@ final class Bulk {
                 case Operation.Range read -> step(read.keys().heapBytes());
                 case Operation.Count count -> step(count.keys().heapBytes());
                 case Operation.Grant _, Operation.Revoke _ -> step(0);
-                case Operation.Nested nested -> add(nested.transaction());
+                case Operation.Nested nested -> add(nested.transaction(), level + 1);
             }
         }
     }

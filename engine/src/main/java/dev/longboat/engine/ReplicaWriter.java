@@ -153,10 +153,21 @@ final class ReplicaWriter implements Writer, Replicator {
     @Override
     public void propose(Proposal proposal) {
         switch (proposal) {
-            case Proposal.Transact it -> ask(new Request.Transact(it.transaction()), it, it.done());
+            case Proposal.Transact it -> ask(it);
             case Proposal.Trim it -> ask(new Request.Trim(it.revision()), it, it.done());
             case Proposal.Ahead _, Proposal.Adopt _, Proposal.Configure _, Proposal.Seal _, Proposal.Cover _ ->
                 proposeHere(proposal);
+        }
+    }
+
+    /// What cannot travel is refused at a leader too, because the lead may end before its turn.
+    private void ask(Proposal.Transact proposal) {
+        Optional<StoreException> refusal = TransactionCodec.refusal(proposal.transaction());
+        if (refusal.isPresent()) {
+            wired().room().release(proposal.bytes());
+            proposal.fail(refusal.get());
+        } else {
+            ask(new Request.Transact(proposal.transaction()), proposal, proposal.done());
         }
     }
 

@@ -9,16 +9,21 @@ import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Order;
 import dev.longboat.api.Rank;
+import dev.longboat.api.StoreException;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.Update;
 import dev.longboat.disk.Packer;
 import dev.longboat.disk.Unpacker;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Packs a transaction for the leader, and unpacks it there. `docs/formats/node.md` has the bytes.
 /// Immutable; holds no state.
 final class TransactionCodec {
+    /// A transaction that takes no more heap than this fits into a letter of 128 MiB.
+    private static final long HEAP_BYTES_MAX = 64L << 20;
+
     private enum Test {
         NUMERIC,
         CONTENT,
@@ -48,6 +53,24 @@ final class TransactionCodec {
     }
 
     private TransactionCodec() {}
+
+    /// Returns why a transaction cannot travel; empty when it can. The leader would refuse nearly
+    /// all of these, but they would not reach it.
+    static Optional<StoreException> refusal(Transaction transaction) {
+        Bulk bulk = Bulk.of(transaction);
+        if (bulk.depth() > Transaction.DEPTH_MAX) {
+            return Optional.of(new InvalidRequestException(
+                    InvalidRequestException.Reason.TRANSACTION_TOO_DEEP,
+                    "transactions are nested deeper than " + Transaction.DEPTH_MAX));
+        }
+        if (bulk.heapBytes() > HEAP_BYTES_MAX) {
+            return Optional.of(new InvalidRequestException(
+                    InvalidRequestException.Reason.TRANSACTION_TOO_LARGE,
+                    "the transaction takes " + bulk.heapBytes() + " bytes, and one in a cluster may take "
+                            + HEAP_BYTES_MAX));
+        }
+        return Optional.empty();
+    }
 
     /// Returns the operations of both sides of a transaction, and of those that it nests.
     static Stream<Operation> operations(Transaction transaction) {

@@ -1,0 +1,68 @@
+package dev.longboat.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.longboat.api.InvalidRequestException;
+import dev.longboat.api.Key;
+import dev.longboat.api.NewValue;
+import dev.longboat.api.Operation;
+import dev.longboat.api.Transaction;
+import dev.longboat.engine.Store;
+import dev.longboat.engine.StoreOptions;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/// Shows that no shape of a transaction ends a follower, or holds up the others for long (RA9).
+final class LargeTransactionTest {
+    private final Trio trio = new Trio(NodeOptions.of(
+            StoreOptions.defaults().toBuilder().memoryBytes(64 << 20).build()));
+    private final Store follower = trio.store(trio.followers().getFirst());
+
+    LargeTransactionTest() throws IOException {}
+
+    @AfterEach
+    void close() {
+        trio.close();
+    }
+
+    /// The network of the room `peers` carries no letter of more than 128 MiB.
+    @Test
+    void transactionThatNoLetterHolds_isRefused() {
+        trio.lose(letter -> LetterCodec.encode(letter).length > 128 << 20);
+
+        assertRefused(puts(140_000, 1000), InvalidRequestException.Reason.TRANSACTION_TOO_LARGE);
+    }
+
+    @Test
+    void transactionThatIsNestedVeryDeep_isRefused() {
+        Transaction nested = Transaction.of(Operation.put("key", "value"));
+        for (int level = 0; level < 1500; level++) {
+            nested = Transaction.of(new Operation.Nested(nested));
+        }
+
+        assertRefused(nested, InvalidRequestException.Reason.TRANSACTION_TOO_DEEP);
+    }
+
+    private void assertRefused(Transaction transaction, InvalidRequestException.Reason reason) {
+        assertThatThrownBy(() -> follower.commit(transaction))
+                .isInstanceOfSatisfying(
+                        InvalidRequestException.class,
+                        refused -> assertThat(refused.reason()).isEqualTo(reason));
+        follower.put("key", "value");
+    }
+
+    private static Operation put(int number, NewValue value) {
+        return new Operation.Put(Key.of("key/" + number), value);
+    }
+
+    private static Transaction puts(int count, int bytes) {
+        List<Operation> puts = IntStream.range(0, count)
+                .mapToObj(i -> put(i, NewValue.of(Values.of(i + "x" + bytes))))
+                .toList();
+        return new Transaction(List.of(), puts, List.of());
+    }
+}
