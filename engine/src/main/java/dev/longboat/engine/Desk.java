@@ -6,13 +6,14 @@ import dev.longboat.api.StoreException;
 import dev.longboat.disk.ExhaustedException;
 import dev.longboat.disk.Packer;
 import dev.longboat.disk.Unpacker;
+import dev.longboat.rows.Stored;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Where the leader takes the items of another replica's [Errand]s, in their order. Confined to
@@ -65,7 +66,7 @@ public final class Desk implements AutoCloseable {
     ///     not done because the lead has ended
     public CompletableFuture<ByteBuffer> takeRequest(long itemNumber, ByteBuffer item) {
         if (item.get(item.position()) == Request.RENEW) { // The parts are for a later request.
-            return begin(itemNumber, new Unpacker(item), List.of()).exceptionally(Desk::failed);
+            return begin(itemNumber, new Unpacker(item), Map.of()).exceptionally(Desk::failed);
         }
         Optional<ReplicaEntry.Parts> parts = Optional.ofNullable(ahead);
         Optional<StoreException> refused = refusal;
@@ -73,18 +74,17 @@ public final class Desk implements AutoCloseable {
         refusal = Optional.empty();
         return refused.map(CompletableFuture::<ByteBuffer>failedFuture)
                 .orElseGet(() -> begin(
-                        itemNumber, new Unpacker(item), parts.map(this::uploads).orElse(List.of())))
+                        itemNumber, new Unpacker(item), parts.map(this::uploads).orElse(Map.of())))
                 .whenComplete((_, _) -> parts.ifPresent(ReplicaEntry.Parts::close))
                 .exceptionally(Desk::failed);
     }
 
-    private List<UploadedValue> uploads(ReplicaEntry.Parts parts) {
+    private Map<Long, UploadedValue> uploads(ReplicaEntry.Parts parts) {
         return parts.uploads().stream()
-                .map(stored -> new UploadedValue(stored, store.pins()))
-                .toList();
+                .collect(Collectors.toMap(Stored.Uploaded::upload, stored -> new UploadedValue(stored, store.pins())));
     }
 
-    private CompletableFuture<ByteBuffer> begin(long itemNumber, Unpacker item, List<UploadedValue> uploads) {
+    private CompletableFuture<ByteBuffer> begin(long itemNumber, Unpacker item, Map<Long, UploadedValue> uploads) {
         try {
             Request<?> request = Request.of(item, uploads);
             Caller caller = seats.computeIfAbsent(item.u8(), _ -> new Caller());

@@ -40,6 +40,7 @@ final class EntryLog {
     private final AppliedState state;
     private final SegmentPins pins;
     private final Manifest manifest;
+    private final int extentBytes;
 
     /// Where the opening begins to look for entries.
     private final Position from;
@@ -70,7 +71,8 @@ final class EntryLog {
     /// The journal; null until it is open.
     private @Nullable Journal journal;
 
-    EntryLog(AppliedState state, SegmentPins pins, Manifest manifest) {
+    EntryLog(AppliedState state, SegmentPins pins, Manifest manifest, int extentBytes) {
+        this.extentBytes = extentBytes;
         this.state = state;
         this.pins = pins;
         this.kept = pins.pin();
@@ -100,6 +102,11 @@ final class EntryLog {
     /// Returns the index of the last entry. This is the last applied one if no later entry exists.
     long lastIndex() {
         return uncommitted.isEmpty() ? state.index() : uncommitted.getLast().index();
+    }
+
+    /// Returns the length of the longest piece of a large value.
+    int extentBytes() {
+        return extentBytes;
     }
 
     /// Returns the pins of the journal's segments.

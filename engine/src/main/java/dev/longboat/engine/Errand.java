@@ -5,6 +5,7 @@ import dev.longboat.api.Operation;
 import dev.longboat.api.StoreException;
 import dev.longboat.disk.Packer;
 import dev.longboat.disk.Unpacker;
+import dev.longboat.rows.Stored;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
@@ -151,17 +152,15 @@ public final class Errand {
         if (!(asked.request() instanceof Request.Transact(var transaction))) {
             return List.of();
         }
-        Map<Long, List<Part>> uploads = new LinkedHashMap<>();
+        Map<Long, Stored.Uploaded> uploads = new LinkedHashMap<>();
         TransactionCodec.operations(transaction).forEach(operation -> {
             if (operation instanceof Operation.Write put && put.value() instanceof UploadedValue value) {
                 SegmentPins.Range pinned = errands.store().pins().pin(put.key(), value);
                 var _ = asked.done().whenComplete((_, _) -> pinned.close());
-                uploads.put(
-                        value.stored().upload(),
-                        Part.of(value.stored(), errands.store().log()));
+                uploads.put(value.stored().upload(), value.stored());
             }
         });
-        return uploads.values().stream().flatMap(List::stream).toList();
+        return Part.of(uploads.values(), errands.store().log());
     }
 
     private ByteBuffer request() {

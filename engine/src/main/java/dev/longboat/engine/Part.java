@@ -1,19 +1,23 @@
 package dev.longboat.engine;
 
-import dev.longboat.journal.Journal;
 import dev.longboat.rows.Piece;
 import dev.longboat.rows.Stored;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 
 /// Something that goes to another node ahead of the entry or the request to which it belongs. It
 /// is read when it is sent. Confined to the store-journal thread.
 ///
+/// Each part costs a round trip and a sync, so short pieces share one. A sheet stands alone.
+///
 /// ```
-/// kind u8 · id of the upload or draft u64, then
-///   1  a piece: compression u8 · length u32 · its stored bytes
+/// one or more times: kind u8 · id of the upload or draft u64, then
+///   1  a piece: compression u8 · length u32 · stored length u32 · its stored bytes
 ///   2  an upload without pieces: nothing
 ///   3  a sheet: its rows
 /// ```
@@ -22,37 +26,85 @@ interface Part {
     byte PIECE = 1;
     byte EMPTY = 2;
     byte SHEET = 3;
-    int HEAD_BYTES_MAX = 14;
+    int HEAD_BYTES = 9;
+    int PIECE_HEAD_BYTES = HEAD_BYTES + 9;
 
     ByteBuffer read() throws IOException;
 
-    /// Returns the parts of a large value.
-    static List<Part> of(Stored.Uploaded value, EntryLog log) {
-        if (value.pieces().isEmpty()) {
-            return List.of(() -> begin(EMPTY, value.upload(), 0).flip());
+    /// Returns the parts of some large values. One with several pieces is no longer than an extent.
+    static List<Part> of(Collection<Stored.Uploaded> values, EntryLog log) {
+        List<Bundle> bundles = new ArrayList<>();
+        for (Stored.Uploaded value : values) {
+            for (Bundle.Content content : Bundle.Content.of(value)) {
+                if (bundles.isEmpty() || bundles.getLast().bytes + content.bytes() > log.extentBytes()) {
+                    bundles.add(new Bundle(log));
+                }
+                bundles.getLast().add(content);
+            }
         }
-        return value.pieces().stream()
-                .<Part>map(piece -> () -> read(value.upload(), piece, log.journal()))
-                .toList();
+        return List.copyOf(bundles);
     }
 
     /// Returns the part with the rows of a sheet.
     static Part of(long draft, ByteBuffer rows) {
-        return () -> begin(SHEET, draft, rows.remaining()).put(rows.duplicate()).flip();
+        return () -> allocate(HEAD_BYTES + rows.remaining())
+                .put(SHEET)
+                .putLong(draft)
+                .put(rows.duplicate())
+                .flip();
     }
 
-    private static ByteBuffer read(long upload, Piece piece, Journal journal) throws IOException {
-        int bytes = piece.pointer().length();
-        ByteBuffer part =
-                begin(PIECE, upload, bytes).put((byte) piece.compression()).putInt(piece.length());
-        journal.readUrgently(piece.pointer(), part.slice());
-        return part.clear();
+    private static ByteBuffer allocate(int bytes) {
+        return ByteBuffer.allocate(bytes).order(ByteOrder.LITTLE_ENDIAN);
     }
 
-    private static ByteBuffer begin(byte kind, long id, int bytes) {
-        return ByteBuffer.allocate(HEAD_BYTES_MAX + bytes)
-                .order(ByteOrder.LITTLE_ENDIAN)
-                .put(kind)
-                .putLong(id);
+    /// Pieces that travel together. Confined to the store-journal thread.
+    final class Bundle implements Part {
+        private final EntryLog log;
+        private final List<Content> contents = new ArrayList<>(1);
+        private int bytes;
+
+        /// @param piece empty for an upload that has none
+        private record Content(long upload, Optional<Piece> piece) {
+            static List<Content> of(Stored.Uploaded value) {
+                return value.pieces().isEmpty()
+                        ? List.of(new Content(value.upload(), Optional.empty()))
+                        : value.pieces().stream()
+                                .map(each -> new Content(value.upload(), Optional.of(each)))
+                                .toList();
+            }
+
+            int bytes() {
+                return piece.map(it -> PIECE_HEAD_BYTES + it.pointer().length()).orElse(HEAD_BYTES);
+            }
+        }
+
+        private Bundle(EntryLog log) {
+            this.log = log;
+        }
+
+        private void add(Content content) {
+            contents.add(content);
+            bytes += content.bytes();
+        }
+
+        @Override
+        public ByteBuffer read() throws IOException {
+            ByteBuffer target = allocate(bytes);
+            for (Content content : contents) {
+                target.put(content.piece().isPresent() ? PIECE : EMPTY).putLong(content.upload());
+                if (content.piece().isPresent()) {
+                    read(content.piece().get(), target);
+                }
+            }
+            return target.flip();
+        }
+
+        private void read(Piece piece, ByteBuffer target) throws IOException {
+            int stored = piece.pointer().length();
+            target.put((byte) piece.compression()).putInt(piece.length()).putInt(stored);
+            log.journal().readUrgently(piece.pointer(), target.slice(target.position(), stored));
+            target.position(target.position() + stored);
+        }
     }
 }

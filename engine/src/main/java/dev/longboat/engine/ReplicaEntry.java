@@ -53,7 +53,9 @@ public final class ReplicaEntry implements AutoCloseable {
         this.place = Pointer.to(entry.at(), entry.generation(), entry.payload());
         this.weight = HEAP_WEIGHT * HEAP_BYTES + (long) place.length();
         Set<Integer> used = new HashSet<>(Set.of(place.segment()));
-        entry.maps().uploads().forEach(value -> add(value, used));
+        List<Stored.Uploaded> uploads = entry.maps().uploads();
+        parts.addAll(Part.of(uploads, log));
+        uploads.forEach(value -> add(value, used));
         entry.draft().sheets().forEach(sheet -> add(entry.draft().id(), sheet.rows()));
         this.segments = Set.copyOf(used);
         log.pins().refer(segments);
@@ -66,7 +68,6 @@ public final class ReplicaEntry implements AutoCloseable {
     }
 
     private void add(Stored.Uploaded value, Set<Integer> used) {
-        parts.addAll(Part.of(value, log));
         for (Piece piece : value.pieces()) {
             used.add(piece.pointer().segment());
             weight += piece.pointer().length();
@@ -155,9 +156,16 @@ public final class ReplicaEntry implements AutoCloseable {
             this.pinned = log.pins().pin();
         }
 
-        /// Takes the next part. A piece is durable when this returns.
+        /// Takes the next part. Its pieces are durable when this returns.
         public void add(ByteBuffer part) throws IOException {
             ByteBuffer source = part.duplicate().order(ByteOrder.LITTLE_ENDIAN);
+            while (source.hasRemaining()) {
+                addNext(source);
+            }
+            log.sync();
+        }
+
+        private void addNext(ByteBuffer source) throws IOException {
             byte kind = source.get();
             long id = source.getLong();
             switch (kind) {
@@ -166,8 +174,8 @@ public final class ReplicaEntry implements AutoCloseable {
                 case Part.SHEET -> {
                     draft = id;
                     sheetCount++;
-                    unwrittenBytes += part.remaining();
-                    untranslated.add(new Sheet(List.of(), source.slice()));
+                    unwrittenBytes += Part.HEAD_BYTES + source.remaining();
+                    untranslated.add(new Sheet(List.of(), take(source, source.remaining())));
                 }
                 default -> throw new IllegalArgumentException("a part of unknown kind " + kind);
             }
@@ -177,10 +185,15 @@ public final class ReplicaEntry implements AutoCloseable {
             List<Piece> pieces = uploads.computeIfAbsent(upload, _ -> new ArrayList<>());
             int compression = Byte.toUnsignedInt(source.get());
             int length = source.getInt();
-            Pointer stored = log.append(upload, pieces.size(), source.slice());
+            Pointer stored = log.append(upload, pieces.size(), take(source, source.getInt()));
             pinned.cover(stored.segment());
-            log.sync();
             pieces.add(new Piece(stored, compression, length));
+        }
+
+        private static ByteBuffer take(ByteBuffer source, int bytes) {
+            ByteBuffer taken = source.slice(source.position(), bytes);
+            source.position(source.position() + bytes);
+            return taken;
         }
 
         List<Stored.Uploaded> uploads() {

@@ -16,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -46,8 +47,8 @@ sealed interface Request<T> {
 
     /// Reads what [#pack(Packer)] has written.
     ///
-    /// @param uploads the large values that have gone ahead of it
-    static Request<?> of(Unpacker source, List<UploadedValue> uploads) {
+    /// @param uploads the large values that have gone ahead of it, by their ids
+    static Request<?> of(Unpacker source, Map<Long, UploadedValue> uploads) {
         byte kind = source.u8();
         return switch (kind) {
             case TRANSACT -> new Transact(TransactionCodec.unpack(source, uploads));

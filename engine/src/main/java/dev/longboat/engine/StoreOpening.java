@@ -99,7 +99,7 @@ final class StoreOpening implements FrameVisitor {
                 tables.add(table);
             }
             state = new AppliedState(manifest.state(), tables, values, pins, options);
-            log = new EntryLog(state, pins, manifest);
+            log = new EntryLog(state, pins, manifest, options.extentBytes());
             compressor = new Compressor(state::settings, compressions, options.compressedValueBytesMin());
         } catch (IOException | RuntimeException e) {
             closeAll();

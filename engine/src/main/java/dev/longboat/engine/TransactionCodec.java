@@ -14,7 +14,7 @@ import dev.longboat.api.Transaction;
 import dev.longboat.api.Update;
 import dev.longboat.disk.Packer;
 import dev.longboat.disk.Unpacker;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -93,8 +93,8 @@ final class TransactionCodec {
         return operation instanceof Operation.Revoke || (operation instanceof Operation.Put put && put.lease() != 0);
     }
 
-    /// @param uploads the large values that have gone ahead of the transaction
-    static Transaction unpack(Unpacker source, List<UploadedValue> uploads) {
+    /// @param uploads the large values that have gone ahead of the transaction, by their ids
+    static Transaction unpack(Unpacker source, Map<Long, UploadedValue> uploads) {
         Transaction steps = steps(source, uploads);
         return new Transaction(
                 steps.conditions(), steps.then(), steps.otherwise(), source.flag(), source.text(), rights(source));
@@ -106,7 +106,7 @@ final class TransactionCodec {
         target.put(transaction.otherwise(), operation -> pack(operation, target));
     }
 
-    private static Transaction steps(Unpacker source, List<UploadedValue> uploads) {
+    private static Transaction steps(Unpacker source, Map<Long, UploadedValue> uploads) {
         return new Transaction(
                 source.list(() -> condition(source)),
                 source.list(() -> operation(source, uploads)),
@@ -167,7 +167,7 @@ final class TransactionCodec {
         }
     }
 
-    private static Operation operation(Unpacker source, List<UploadedValue> uploads) {
+    private static Operation operation(Unpacker source, Map<Long, UploadedValue> uploads) {
         return switch (source.oneOf(Step.values())) {
             case PUT ->
                 new Operation.Put(Key.ofStored(source.bytes()), value(source, uploads), source.u64(), source.u64());
@@ -212,7 +212,7 @@ final class TransactionCodec {
         };
     }
 
-    private static NewValue value(Unpacker source, List<UploadedValue> uploads) {
+    private static NewValue value(Unpacker source, Map<Long, UploadedValue> uploads) {
         return switch (source.oneOf(Form.values())) {
             case BYTES -> NewValue.of(source.bytes());
             case COMPRESSED -> new CompressedValue(source.u32(), source.u32(), source.bytes());
@@ -220,10 +220,9 @@ final class TransactionCodec {
         };
     }
 
-    private static NewValue uploaded(long id, long length, List<UploadedValue> uploads) {
-        return uploads.stream()
-                .filter(value -> value.stored().upload() == id && value.size() == length)
-                .findAny()
+    private static NewValue uploaded(long id, long length, Map<Long, UploadedValue> uploads) {
+        return Optional.ofNullable(uploads.get(id))
+                .filter(value -> value.size() == length)
                 .orElseThrow(() -> new InvalidRequestException(
                         InvalidRequestException.Reason.UPLOAD_CLOSED,
                         "the value has not reached the leader whole: upload it again"));

@@ -28,6 +28,9 @@ final class Courier {
     /// The most renewals that may lack their answers, and the most other requests.
     private static final int AWAITED_MAX = 4096;
 
+    /// The most parts that fit into the window, however short. The leader syncs each of them.
+    private static final int PARTS_MAX = 32;
+
     private final Post post;
     private final Lead lead;
     private final long windowBytes;
@@ -105,7 +108,7 @@ final class Courier {
         }
         heardMillis = post.millis();
         while (next - untaken.size() < answers.taken()) {
-            untakenBytes -= untaken.removeFirst().remaining();
+            untakenBytes -= weigh(untaken.removeFirst());
         }
         for (Message.Answer answer : answers.answers()) {
             if (answer.bytes().hasRemaining()) {
@@ -224,6 +227,11 @@ final class Courier {
         }
     }
 
+    /// Returns how much of the window an item takes until the desk has it.
+    private long weigh(ByteBuffer item) {
+        return Desk.isRequest(item) ? item.remaining() : Math.max(item.remaining(), windowBytes / PARTS_MAX);
+    }
+
     private boolean hasRoom() {
         return Math.max(untakenBytes, awaitedBytes) < windowBytes && awaited.size() - awaitedRenewals < AWAITED_MAX;
     }
@@ -247,7 +255,7 @@ final class Courier {
             begunItems = place + 1;
         }
         untaken.addLast(item);
-        untakenBytes += item.remaining();
+        untakenBytes += weigh(item);
         next++;
         return item;
     }

@@ -59,7 +59,7 @@ enum ClusterBug implements Runnable {
 
     // Large values and drafts
     REPEATED_PART_IS_TAKEN_AGAIN(Mutation.notLookedAt("raft.Following", "take", "Message$WantPart.equals")),
-    PIECES_ARE_NOT_SYNCED_FIRST(Mutation.dropped("engine.ReplicaEntry$Parts", "addPiece", "EntryLog.sync")),
+    PIECES_ARE_NOT_SYNCED_FIRST(Mutation.dropped("engine.ReplicaEntry$Parts", "add", "EntryLog.sync")),
     DRAFT_KEEPS_THE_LEADERS_POINTERS(Mutation.dropped("engine.DraftWriter", "add", "DraftRow.valueRevision")),
 
     // Members

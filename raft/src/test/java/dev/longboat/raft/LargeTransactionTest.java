@@ -10,9 +10,15 @@ import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.engine.Upload;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -53,6 +59,46 @@ final class LargeTransactionTest {
                         InvalidRequestException.class,
                         refused -> assertThat(refused.reason()).isEqualTo(reason));
         follower.put("key", "value");
+    }
+
+    /// They do not fit into an entry together, so each goes ahead as a piece.
+    @Test
+    void manyShortValues_shareTheirRoundTripsAndSyncs() {
+        NodeId leader = trio.leader();
+        AtomicInteger trips = new AtomicInteger();
+        trio.lose(letter -> letter.message() instanceof Message.Part && trips.incrementAndGet() < 0);
+        long calls = trio.disk(leader).calls();
+
+        follower.commit(puts(2200, 2000));
+
+        assertThat(trips.get()).isLessThan(20);
+        assertThat(trio.disk(leader).calls() - calls).isLessThan(200);
+        for (NodeId id : trio.followers()) {
+            for (int i = 0; i < 2200; i += 99) {
+                assertThat(Values.nameOf(trio.store(id).get("key/" + i).orElseThrow().value()))
+                        .isEqualTo(i + "x2000");
+            }
+        }
+    }
+
+    /// The leader syncs each part of a letter before it does anything else.
+    @Test
+    void manyShortUploads_reachTheLeaderAFewAtATime() {
+        AtomicInteger most = new AtomicInteger();
+        trio.lose(letter -> letter.message() instanceof Message.Items sent
+                && most.accumulateAndGet(sent.items().size(), Math::max) < 0);
+        List<Upload> uploads = Stream.generate(follower::upload).limit(300).toList();
+        List<CompletableFuture<?>> puts = new ArrayList<>();
+
+        for (Upload upload : uploads) {
+            upload.append(ByteBuffer.allocate(10)).join();
+            puts.add(follower.commitAsync(Transaction.of(put(0, upload.finish().join()))));
+        }
+        puts.forEach(trio::await);
+        uploads.forEach(Upload::close);
+
+        assertThat(puts).noneMatch(CompletableFuture::isCompletedExceptionally);
+        assertThat(most.get()).isLessThan(100);
     }
 
     private static Operation put(int number, NewValue value) {
