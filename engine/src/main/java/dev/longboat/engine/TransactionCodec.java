@@ -9,16 +9,21 @@ import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Order;
 import dev.longboat.api.Rank;
+import dev.longboat.api.StoreException;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.Update;
 import dev.longboat.disk.Packer;
 import dev.longboat.disk.Unpacker;
-import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Packs a transaction for the leader, and unpacks it there. `docs/formats/node.md` has the bytes.
 /// Immutable; holds no state.
 final class TransactionCodec {
+    /// A transaction that takes no more heap than this fits into a letter of 128 MiB.
+    private static final long HEAP_BYTES_MAX = 64L << 20;
+
     private enum Test {
         NUMERIC,
         CONTENT,
@@ -49,6 +54,24 @@ final class TransactionCodec {
 
     private TransactionCodec() {}
 
+    /// Returns why a transaction cannot travel; empty when it can. The leader would refuse nearly
+    /// all of these, but they would not reach it.
+    static Optional<StoreException> refusal(Transaction transaction) {
+        Bulk bulk = Bulk.of(transaction);
+        if (bulk.depth() > Transaction.DEPTH_MAX) {
+            return Optional.of(new InvalidRequestException(
+                    InvalidRequestException.Reason.TRANSACTION_TOO_DEEP,
+                    "transactions are nested deeper than " + Transaction.DEPTH_MAX));
+        }
+        if (bulk.heapBytes() > HEAP_BYTES_MAX) {
+            return Optional.of(new InvalidRequestException(
+                    InvalidRequestException.Reason.TRANSACTION_TOO_LARGE,
+                    "the transaction takes " + bulk.heapBytes() + " bytes, and one in a cluster may take "
+                            + HEAP_BYTES_MAX));
+        }
+        return Optional.empty();
+    }
+
     /// Returns the operations of both sides of a transaction, and of those that it nests.
     static Stream<Operation> operations(Transaction transaction) {
         return Stream.concat(transaction.then().stream(), transaction.otherwise().stream())
@@ -70,8 +93,8 @@ final class TransactionCodec {
         return operation instanceof Operation.Revoke || (operation instanceof Operation.Put put && put.lease() != 0);
     }
 
-    /// @param uploads the large values that have gone ahead of the transaction
-    static Transaction unpack(Unpacker source, List<UploadedValue> uploads) {
+    /// @param uploads the large values that have gone ahead of the transaction, by their ids
+    static Transaction unpack(Unpacker source, Map<Long, UploadedValue> uploads) {
         Transaction steps = steps(source, uploads);
         return new Transaction(
                 steps.conditions(), steps.then(), steps.otherwise(), source.flag(), source.text(), rights(source));
@@ -83,7 +106,7 @@ final class TransactionCodec {
         target.put(transaction.otherwise(), operation -> pack(operation, target));
     }
 
-    private static Transaction steps(Unpacker source, List<UploadedValue> uploads) {
+    private static Transaction steps(Unpacker source, Map<Long, UploadedValue> uploads) {
         return new Transaction(
                 source.list(() -> condition(source)),
                 source.list(() -> operation(source, uploads)),
@@ -144,7 +167,7 @@ final class TransactionCodec {
         }
     }
 
-    private static Operation operation(Unpacker source, List<UploadedValue> uploads) {
+    private static Operation operation(Unpacker source, Map<Long, UploadedValue> uploads) {
         return switch (source.oneOf(Step.values())) {
             case PUT ->
                 new Operation.Put(Key.ofStored(source.bytes()), value(source, uploads), source.u64(), source.u64());
@@ -189,7 +212,7 @@ final class TransactionCodec {
         };
     }
 
-    private static NewValue value(Unpacker source, List<UploadedValue> uploads) {
+    private static NewValue value(Unpacker source, Map<Long, UploadedValue> uploads) {
         return switch (source.oneOf(Form.values())) {
             case BYTES -> NewValue.of(source.bytes());
             case COMPRESSED -> new CompressedValue(source.u32(), source.u32(), source.bytes());
@@ -197,10 +220,9 @@ final class TransactionCodec {
         };
     }
 
-    private static NewValue uploaded(long id, long length, List<UploadedValue> uploads) {
-        return uploads.stream()
-                .filter(value -> value.stored().upload() == id && value.size() == length)
-                .findAny()
+    private static NewValue uploaded(long id, long length, Map<Long, UploadedValue> uploads) {
+        return Optional.ofNullable(uploads.get(id))
+                .filter(value -> value.size() == length)
                 .orElseThrow(() -> new InvalidRequestException(
                         InvalidRequestException.Reason.UPLOAD_CLOSED,
                         "the value has not reached the leader whole: upload it again"));
