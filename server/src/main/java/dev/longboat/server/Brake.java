@@ -84,6 +84,7 @@ final class Brake extends ChannelDuplexHandler {
         if (!waiting.isEmpty()) {
             passSlices(context);
             context.fireChannelReadComplete();
+            Remainders.trim(context.channel());
         }
         context.channel().config().setAutoRead(!isResting);
     }
