@@ -50,6 +50,7 @@ final class FirstBytes extends ChannelInboundHandlerAdapter {
         if ((first == TLS_HANDSHAKE) == encrypted) {
             explainFailure(ctx.channel());
             TlsAnswers.limit(ctx.channel());
+            TlsRecords.limit(ctx.channel());
             ctx.pipeline().addFirst(new Remainders());
             ctx.pipeline().remove(this);
             ctx.fireChannelRead(message);

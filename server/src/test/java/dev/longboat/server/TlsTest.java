@@ -291,7 +291,13 @@ final class TlsTest {
                 assertThat(isAnswered(socket)).isTrue();
             }
             plain.isHoarding = true;
-            for (int i = 0; i < 1000; i++) {
+            for (int i = 0; i < 5000; i++) {
+                socket.getOutputStream().write(' '); // Records with data have no limit.
+            }
+            plain.isHoarding = false;
+            assertThat(isAnswered(socket)).isTrue();
+            plain.isHoarding = true;
+            for (int i = 0; i < 100; i++) {
                 socket.startHandshake();
             }
             plain.isHoarding = false;
