@@ -189,7 +189,7 @@ final class TextConnection extends ChannelInboundHandlerAdapter {
             quiet = ctx.executor()
                     .schedule(
                             () -> endIfQuiet(ctx),
-                            framing.bytesWaiting() < LONG_BYTES ? QUIET_MS : QUIET_LONG_MS,
+                            framing.bytesCome() < LONG_BYTES ? QUIET_MS : QUIET_LONG_MS,
                             TimeUnit.MILLISECONDS);
         }
     }

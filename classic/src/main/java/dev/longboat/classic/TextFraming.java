@@ -25,6 +25,9 @@ final class TextFraming {
     private int end;
     private boolean lines;
 
+    /// The bytes that have arrived since [#rest] was last called.
+    private long bytesCome;
+
     /// Why the command that is arriving is dropped, if it is.
     private @Nullable Failure dropping;
 
@@ -48,6 +51,11 @@ final class TextFraming {
         return end - start;
     }
 
+    /// Returns how many bytes of a command without a newline have arrived, even if it is dropped.
+    long bytesCome() {
+        return bytesCome;
+    }
+
     /// Returns the bytes of memory that the framing holds.
     int bytesHeld() {
         return bytes.length;
@@ -59,6 +67,7 @@ final class TextFraming {
         makeRoom(count);
         came.readBytes(bytes, end, count);
         end += count;
+        bytesCome += count;
     }
 
     /// Returns the next complete line, if there is one.
@@ -84,6 +93,7 @@ final class TextFraming {
             return Optional.empty();
         }
         TextFrame rest = frame(end);
+        bytesCome = 0;
         start = end;
         scanned = end;
         return Optional.of(rest);

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.api.Key;
+import dev.longboat.grpc.Account;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -67,6 +68,26 @@ final class FirstCommandTest {
         channel.unsafe().outboundBuffer().setUserDefinedWritability(1, true);
         channel.runPendingTasks();
         assertThat(channel.outboundMessages()).isEmpty();
+        channel.finishAndReleaseAll();
+    }
+
+    /// Or each part would get an answer, and later commands would be told these.
+    @Test
+    void longCommandThatIsDropped_hasOneAnswer() {
+        EmbeddedChannel channel = new EmbeddedChannel(server.text);
+        channel.freezeTime();
+        try (Account others = server.resources.budget().open()) {
+            others.take(server.resources.budget().bytesMax());
+            channel.writeInbound(Unpooled.copiedBuffer("POST k ", UTF_8));
+            for (int part = 0; part < 3; part++) {
+                channel.writeInbound(Unpooled.copiedBuffer("v".repeat(30_000), UTF_8));
+                channel.advanceTimeBy(20, TimeUnit.MILLISECONDS);
+                channel.runPendingTasks();
+            }
+        }
+        channel.advanceTimeBy(1, TimeUnit.SECONDS);
+        channel.runPendingTasks();
+        assertThat(channel.outboundMessages()).hasSize(1);
         channel.finishAndReleaseAll();
     }
 
