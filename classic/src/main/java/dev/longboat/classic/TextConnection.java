@@ -74,6 +74,7 @@ final class TextConnection extends ChannelInboundHandlerAdapter {
     private int bytesWaiting;
     private int bytesCounted;
     private int begunInTurn;
+    private long writes;
     private boolean reading;
     private boolean inputEnded;
     private boolean stopping;
@@ -113,6 +114,12 @@ final class TextConnection extends ChannelInboundHandlerAdapter {
     @Override
     public void channelActive(ChannelHandlerContext ctx) {
         context = ctx;
+        account.begin(new TextProgress(
+                ctx.channel(),
+                account,
+                () -> reads.bytesRead() + writes,
+                () -> isIdle() && framing.hasPart(),
+                why -> cutOff(ctx, why)));
         door.opened(this);
         advance();
     }
@@ -163,6 +170,7 @@ final class TextConnection extends ChannelInboundHandlerAdapter {
     /// Updates the bytes that the account counts for this connection. If there is no room for them,
     /// a long command that is arriving is dropped. Whole commands stay, and are counted anyway.
     private void count() {
+        framing.loosen();
         int held = bytesToCount();
         if (held > bytesCounted && !account.tryTake(held - bytesCounted)) {
             if (waiting.size() < COMMANDS_WAITING_MAX && framing.bytesWaiting() > BYTES_UNCOUNTED) {
@@ -246,6 +254,18 @@ final class TextConnection extends ChannelInboundHandlerAdapter {
         var _ = ctx.close();
     }
 
+    /// Ends the connection of a client that stands still. If it has left a command unfinished, it
+    /// is told why.
+    private void cutOff(ChannelHandlerContext ctx, Failure why) {
+        boolean tells = !closing && isIdle() && framing.hasPart();
+        closing = true;
+        if (tells) {
+            send(ctx, TextOperations.shown(why));
+            ctx.flush();
+        }
+        close(ctx);
+    }
+
     /// Lets the connection end: the client gets its answers, and is then told that the server is
     /// stopping.
     void stop() {
@@ -269,6 +289,9 @@ final class TextConnection extends ChannelInboundHandlerAdapter {
             Waiting next = waiting.remove();
             bytesWaiting -= next.bytes();
             takeLines();
+            if (next.bytes() > BYTES_UNCOUNTED) {
+                count(); // The command takes its own room when it begins.
+            }
             if (++begunInTurn == TURN_COMMANDS) {
                 awaitTurn(ctx);
             }
@@ -396,11 +419,13 @@ final class TextConnection extends ChannelInboundHandlerAdapter {
         if (answer.length <= BYTES_UNCOUNTED) {
             write(ctx, bytes);
         } else {
+            writes++;
             var _ = ctx.write(bytes).addListener(_ -> account.give(answer.length));
         }
     }
 
-    private static void write(ChannelHandlerContext ctx, ByteBuf bytes) {
+    private void write(ChannelHandlerContext ctx, ByteBuf bytes) {
+        writes++;
         var _ = ctx.write(bytes, ctx.voidPromise());
     }
 

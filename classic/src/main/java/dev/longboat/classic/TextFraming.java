@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// loop.
 final class TextFraming {
     private static final int LEAST_BYTES = 512;
+    private static final int LONG_BYTES = 256 << 10;
     private static final byte NEWLINE = '\n';
     private static final byte RETURN = '\r';
 
@@ -107,6 +108,13 @@ final class TextFraming {
         shrink();
     }
 
+    /// Gives up the buffer if it is empty, or long and mostly empty.
+    void loosen() {
+        if (start == end || (bytes.length > LONG_BYTES && end - start < bytes.length / 4)) {
+            trim();
+        }
+    }
+
     /// Gives up the memory that the bytes which are left do not need.
     void trim() {
         int held = end - start;
@@ -162,7 +170,8 @@ final class TextFraming {
             return;
         }
         int held = end - start;
-        byte[] target = held + count <= bytes.length ? bytes : new byte[Math.max(held + count, 2 * bytes.length)];
+        int doubled = Math.min(2 * bytes.length, commandBytesMax + LONG_BYTES);
+        byte[] target = held + count <= bytes.length ? bytes : new byte[Math.max(held + count, doubled)];
         System.arraycopy(bytes, start, target, 0, held);
         bytes = target;
         scanned -= start;

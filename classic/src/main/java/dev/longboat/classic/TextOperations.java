@@ -145,7 +145,9 @@ final class TextOperations {
             when found.pair().value().size() <= PROMPT_BYTES_MAX -> answer.accept(shown(found.pair(), line));
             case Lookup.Absent _ -> answer.accept(NULL);
             case Lookup.Found _, Lookup.OnDisk _ -> {
+                account.take(key.size()); // It was counted with its command until now.
                 if (!resources.readers().tryExecute(account, () -> getFromDisk(key, line, answer))) {
+                    account.give(key.size());
                     throw new RefusedException(resources.readers().refusal());
                 }
             }
@@ -160,6 +162,7 @@ final class TextOperations {
     }
 
     private void getFromDisk(Key key, boolean line, Consumer<byte[]> answer) {
+        account.give(key.size());
         byte[] shown;
         try {
             GuardedStore now = store.get();

@@ -29,6 +29,10 @@ final class TextReads extends DefaultMaxMessagesRecvByteBufAllocator {
         return account.room() >= ROOM_FACTOR * BYTES_MIN;
     }
 
+    long bytesRead() {
+        return bytesRead;
+    }
+
     /// Reads from the socket at once, and returns whether anything was there.
     boolean readNow(Channel channel) {
         long before = bytesRead;

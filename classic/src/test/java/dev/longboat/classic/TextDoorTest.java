@@ -75,6 +75,15 @@ final class TextDoorTest {
         }
     }
 
+    @Test
+    void longestValue_findsRoomInTheBudgetOfASmallHeap() throws IOException {
+        try (ClassicServer server = new ClassicServer(0, 86 << 20);
+                Socket socket = open(server)) {
+            assertThat(ask(socket, "GET k\nPOST k " + "z".repeat(TextDoor.VALUE_BYTES_MAX) + "\n", 8))
+                    .isEqualTo("NULL\nOK\n");
+        }
+    }
+
     /// N2.
     @Test
     void tenThousandPipelinedCommands_areAnsweredInOrder() throws IOException {
