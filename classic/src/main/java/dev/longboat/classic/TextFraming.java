@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// loop.
 final class TextFraming {
     private static final int LEAST_BYTES = 512;
+    private static final int LONG_BYTES = 256 << 10;
     private static final byte NEWLINE = '\n';
     private static final byte RETURN = '\r';
 
@@ -24,6 +25,9 @@ final class TextFraming {
     private int scanned;
     private int end;
     private boolean lines;
+
+    /// The bytes that have arrived since [#rest] was last called.
+    private long bytesCome;
 
     /// Why the command that is arriving is dropped, if it is.
     private @Nullable Failure dropping;
@@ -48,6 +52,11 @@ final class TextFraming {
         return end - start;
     }
 
+    /// Returns how many bytes of a command without a newline have arrived, even if it is dropped.
+    long bytesCome() {
+        return bytesCome;
+    }
+
     /// Returns the bytes of memory that the framing holds.
     int bytesHeld() {
         return bytes.length;
@@ -59,6 +68,7 @@ final class TextFraming {
         makeRoom(count);
         came.readBytes(bytes, end, count);
         end += count;
+        bytesCome += count;
     }
 
     /// Returns the next complete line, if there is one.
@@ -84,6 +94,7 @@ final class TextFraming {
             return Optional.empty();
         }
         TextFrame rest = frame(end);
+        bytesCome = 0;
         start = end;
         scanned = end;
         return Optional.of(rest);
@@ -95,6 +106,13 @@ final class TextFraming {
         start = end;
         scanned = end;
         shrink();
+    }
+
+    /// Gives up the buffer if it is empty, or long and mostly empty.
+    void loosen() {
+        if (start == end || (bytes.length > LONG_BYTES && end - start < bytes.length / 4)) {
+            trim();
+        }
     }
 
     /// Gives up the memory that the bytes which are left do not need.
@@ -152,7 +170,8 @@ final class TextFraming {
             return;
         }
         int held = end - start;
-        byte[] target = held + count <= bytes.length ? bytes : new byte[Math.max(held + count, 2 * bytes.length)];
+        int doubled = Math.min(2 * bytes.length, commandBytesMax + LONG_BYTES);
+        byte[] target = held + count <= bytes.length ? bytes : new byte[Math.max(held + count, doubled)];
         System.arraycopy(bytes, start, target, 0, held);
         bytes = target;
         scanned -= start;
