@@ -95,6 +95,7 @@ final class Allowance {
     private static final int READ_BYTES_MIN = 4096;
 
     private Limit limit = Limit.WHOLE;
+    private long rowsMax = ROWS_MAX;
     private long rows;
     private long rowsMet;
     private long bytes;
@@ -105,12 +106,18 @@ final class Allowance {
     /// Begins the next transaction of the batch.
     void begin(Limit next) {
         limit = next;
+        rowsMax = ROWS_MAX;
         batchRows += rows;
         batchRowsMet += rowsMet;
         batchBytes += bytes;
         rows = 0;
         rowsMet = 0;
         bytes = 0;
+    }
+
+    /// Lets the transaction pass any number of rows. They still decide in which lane it runs.
+    void liftRows() {
+        rowsMax = Long.MAX_VALUE;
     }
 
     /// Returns whether the batch has cost so much that it should be committed now.
@@ -140,7 +147,7 @@ final class Allowance {
 
     private void pass(int more) {
         rows += more;
-        if (rows > ROWS_MAX) {
+        if (rows > rowsMax) {
             throw tooLarge("looks at more than " + ROWS_MAX + " rows: keys, ended ones too, and their versions");
         }
     }

@@ -235,11 +235,14 @@ final class Lineage {
 
     /// Searches the puts and deletes beside a key, from an ordinal down to the floor.
     Optional<Held> findBeside(Key key, long ordinalMax, Search search) throws IOException {
-        KeyRange shelf = new SiteKeys(key).shelf(SiteKeys.Shelf.VERSIONS, 0, ordinalMax);
+        Optional<Rank> floor = floor(key);
+        // What has been purged below the floor still has rows, which may be very many.
+        long ordinalMin = Math.min(floor.map(Rank::ordinal).orElse(0L), Math.max(0, ordinalMax));
+        KeyRange shelf = new SiteKeys(key).shelf(SiteKeys.Shelf.VERSIONS, ordinalMin, ordinalMax);
         try (ScanCursor entries = keys(shelf, Order.DESCENDING)) {
             while (entries.next()) {
                 Held held = beside(entries.key()).orElseThrow();
-                if (floor(key).filter(floor -> floor.beats(held.rank())).isPresent()) {
+                if (floor.filter(it -> it.beats(held.rank())).isPresent()) {
                     break;
                 }
                 if (search.isFound(held)) {

@@ -5,6 +5,7 @@ import dev.longboat.table.RowCursor;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 import java.util.NavigableSet;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -68,6 +69,30 @@ final class MemtableCursor implements RowCursor {
         } else {
             current = ahead(rows, rows.ceiling(Memtable.Row.probe(key, revision)));
         }
+    }
+
+    /// Ordinals and stamps grow with the revisions of a key, so this halves the revisions in
+    /// question until one is left.
+    @Override
+    public void seekAtMost(byte[] key, long revision, long ordinal, long stamp) throws IOException {
+        NavigableSet<Memtable.Row> rows = heap();
+        if (rows == null) {
+            table().seekAtMost(key, revision, ordinal, stamp);
+            return;
+        }
+        long within = 0; // No row up to this revision exceeds the bounds.
+        long beyond = revision;
+        long tried = revision;
+        do {
+            Memtable.Row row = rows.ceiling(Memtable.Row.probe(key, tried));
+            if (row != null && (row.ordinal() > ordinal || row.stamp() > stamp) && Arrays.equals(row.key(), key)) {
+                beyond = row.revision();
+            } else {
+                within = tried;
+            }
+            tried = within + (beyond - within) / 2;
+        } while (beyond - within > 1);
+        seek(key, within);
     }
 
     @Override

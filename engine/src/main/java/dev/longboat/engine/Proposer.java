@@ -71,11 +71,20 @@ final class Proposer {
     /// @throws IOException when the applied state cannot be read
     Outcome evaluate(Transaction transaction, Allowance.Limit limit) throws IOException {
         view.allowance().begin(limit);
+        if (isSingleMerge(transaction)) {
+            view.allowance().liftRows();
+        }
         try {
             return evaluate(transaction);
         } catch (Allowance.TakesLongException e) {
             return new Outcome.TakesLong(e.needed());
         }
+    }
+
+    /// Whether a transaction merges one update of another site. Nobody can narrow it, and all later
+    /// updates of that site wait for it, so it is not refused for the rows that it looks at.
+    private static boolean isSingleMerge(Transaction transaction) {
+        return transaction.then().size() == 1 && transaction.then().getFirst() instanceof Operation.Merge;
     }
 
     private Outcome evaluate(Transaction transaction) throws IOException {

@@ -7,6 +7,7 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
+import dev.longboat.api.Rank;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.Update;
 import dev.longboat.api.Value;
@@ -22,6 +23,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// Shows E24 by examples. The simulation of the room `mesh` shows it at length.
 final class SiteStoreTest {
@@ -130,6 +133,45 @@ final class SiteStoreTest {
         try (Snapshot now = oslo.store().snapshot()) {
             assertThat(now.history(KEY, Long.MAX_VALUE, 2000)).hasSize(1100);
         }
+    }
+
+    /// This takes minutes if each late version walks through the newer ones in the memtable.
+    @Test
+    void lateVersionsOfAHotKey_findTheirRivals() {
+        SiteStore busy = site("busy", StoreOptions.defaults());
+        IntStream.range(0, 20_000).forEach(_ -> put(busy, "often"));
+        IntStream.range(0, 5000).forEach(_ -> put(oslo, "late"));
+
+        send(oslo, busy);
+
+        assertThat(rivals(busy.store())).hasSize(2 * 5000);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ERASE", "TRIM"})
+    void conflictAfterManyLosersWereRemoved_isMerged(Update.Kind removal) {
+        int losers = 30_000;
+        SiteStore ship =
+                site("ship", StoreOptions.builder().memtableRowsMax(10 * losers).build());
+        merge(ship, Update.Kind.PUT, IntStream.of(losers + 1), "gone");
+        merge(ship, Update.Kind.PUT, IntStream.rangeClosed(1, losers), "gone");
+        IntStream removed = removal == Update.Kind.TRIM ? IntStream.of(losers + 1) : IntStream.rangeClosed(1, losers);
+        merge(ship, removal, removed, "gone");
+        var _ = ship.tidy();
+
+        merge(ship, Update.Kind.PUT, IntStream.of(losers + 1), "later");
+        merge(ship, Update.Kind.PUT, IntStream.of(losers + 1), "late");
+
+        assertThat(rivals(ship.store())).hasSize(3);
+    }
+
+    private static void merge(SiteStore site, Update.Kind kind, IntStream ordinals, String origin) {
+        ordinals.forEach(ordinal -> {
+            Update update = new Update(KEY, kind, new Rank(ordinal, ordinal, origin, 1), "");
+            site.store()
+                    .commit(Transaction.of(new Operation.Merge(update, NewValue.of(new byte[0]), 0))
+                            .by(SiteStore.authorOf(update, origin)));
+        });
     }
 
     @Test
