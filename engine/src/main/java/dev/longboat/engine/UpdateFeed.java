@@ -35,8 +35,8 @@ public final class UpdateFeed {
     /// How many keys of the first of these revisions have been told.
     private int told;
 
-    /// What the erases among these keys have uncovered. It is told last, so that it does not part
-    /// the updates of a transaction.
+    /// The puts and deletes that the removals among these keys have uncovered. They are told last,
+    /// so that they do not part the updates of a transaction.
     private final List<Held> uncovered = new ArrayList<>();
 
     /// The revision up to which keys have been found.
@@ -119,7 +119,8 @@ public final class UpdateFeed {
                 if (change.isPresent()
                         && !isSkipped(key, lineage.lender(change.get().at()), skipsLender)) {
                     Optional<Held> held = lineage.held(key, change.get());
-                    held.filter(it -> it.lender().filter(skipsLender).isEmpty()).ifPresent(updates::add);
+                    held.filter(it -> it.lender().filter(skipsLender).isEmpty())
+                            .ifPresent(it -> (isDeleteBeside(key, it) ? uncovered : updates).add(it));
                     if (held.isPresent() && held.get().update().kind() == Update.Kind.ERASE) {
                         uncoveredBy(held.get(), lineage).ifPresent(uncovered::add);
                     }
@@ -133,6 +134,10 @@ public final class UpdateFeed {
             }
         }
         return updates;
+    }
+
+    private static boolean isDeleteBeside(Key key, Held held) {
+        return key.isIn(Keyspace.SITES) && held.update().kind() == Update.Kind.DELETE;
     }
 
     /// Returns the version that is the newest again after an erase. Another site may lack it,

@@ -1,6 +1,7 @@
 package dev.longboat.mesh;
 
 import dev.longboat.api.Commit;
+import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.Key;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
@@ -61,7 +62,7 @@ final class Merger implements AutoCloseable {
             commitQuickly(transactions, mark);
         } catch (StoreException | CompletionException _) { // Perhaps it was only too much at once.
             office.links().save();
-            transactions.forEach(this::commitOneByOne);
+            transactions.forEach(this::commitPatiently);
         }
         mark.ifPresent(it -> link.advance(it, office.millis()));
         while (uploads.size() > (offset == 0 ? 0 : 1)) {
@@ -96,9 +97,14 @@ final class Merger implements AutoCloseable {
         underWay.forEach(CompletableFuture::join);
     }
 
-    private void commitOneByOne(Transaction transaction) {
-        for (Operation merge : transaction.then()) {
-            var _ = store.commit(Transaction.of(merge).by(transaction.author()));
+    /// Only a transaction that is itself too much for this store is taken apart.
+    private void commitPatiently(Transaction transaction) {
+        try {
+            var _ = store.commit(transaction);
+        } catch (InvalidRequestException _) {
+            for (Operation merge : transaction.then()) {
+                var _ = store.commit(Transaction.of(merge).by(transaction.author()));
+            }
         }
     }
 
@@ -118,7 +124,7 @@ final class Merger implements AutoCloseable {
             if (first != null && !joins(item, first, together)) {
                 transactions.add(transaction(first, together));
             }
-            first = together.isEmpty() ? item : first;
+            first = first == null || together.isEmpty() || isRemoval(first.update()) ? item : first;
             together.put(key, new Operation.Merge(item.update(), value.get(), ordinals.getOrDefault(key, 0L)));
             ordinals.put(key, item.update().rank().ordinal());
         }
@@ -128,15 +134,24 @@ final class Merger implements AutoCloseable {
         return transactions;
     }
 
+    /// Puts and deletes have the site and the epoch of their ranks from the author of their
+    /// transaction. Removals keep their ranks themselves, so they can join any.
+    ///
+    /// @param first the first put or delete that has been gathered, or else a removal
     private static boolean joins(Item item, Item first, Map<Key, Operation> together) {
         Update one = item.update();
         Update other = first.update();
+        boolean isOfSameEpoch = one.rank().epoch() == other.rank().epoch()
+                && one.rank().site().equals(other.rank().site());
         return item.revision() == first.revision()
-                && one.rank().epoch() == other.rank().epoch()
-                && one.rank().site().equals(other.rank().site())
+                && (isOfSameEpoch || isRemoval(one) || isRemoval(other))
                 && one.author().equals(other.author())
                 && !together.containsKey(one.key())
                 && together.size() < UPDATES_TOGETHER_MAX;
+    }
+
+    private static boolean isRemoval(Update update) {
+        return update.kind() == Update.Kind.ERASE || update.kind() == Update.Kind.TRIM;
     }
 
     /// Takes out the operations that have been gathered.
