@@ -26,6 +26,7 @@ final class CompactionJob {
     private final Compaction compaction;
     private final TableFiles files;
     private final Reach reach;
+    private final boolean isSite;
     private final HistoryFilter.Above above;
     private final OwnRows own;
     private final Relocation relocation;
@@ -49,6 +50,7 @@ final class CompactionJob {
             Compaction compaction,
             TableFiles files,
             Reach reach,
+            boolean isSite,
             HistoryFilter.Above above,
             OwnRows own,
             Relocation relocation,
@@ -59,6 +61,7 @@ final class CompactionJob {
         this.compaction = compaction;
         this.files = files;
         this.reach = reach;
+        this.isSite = isSite;
         this.above = above;
         this.own = own;
         this.relocation = relocation;
@@ -80,7 +83,7 @@ final class CompactionJob {
     /// @throws UnreadableException when an input is damaged, or holds rows that make no sense
     List<ManifestState.TableEntry> run() throws IOException {
         try (RowCursor rows = rows()) {
-            HistoryFilter filter = new HistoryFilter(reach, compaction.bottom(), above, this::move);
+            HistoryFilter filter = new HistoryFilter(reach, compaction.bottom(), isSite, above, this::move);
             HistoryFilter.Sink sink = this::write;
             Step next = rows::next;
             for (read(rows::seekFirst); rows.valid(); read(next)) {

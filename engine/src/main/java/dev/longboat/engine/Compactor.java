@@ -212,6 +212,7 @@ final class Compactor {
                     compaction,
                     files,
                     reach,
+                    SiteStore.mayBeSite(whole),
                     whole.hasRemovals() ? key -> newestRemoval(whole, key) : _ -> 0,
                     new OwnRows(
                             reach,

@@ -83,10 +83,10 @@ final class FileWalk {
         }
     }
 
-    private FileWalk(OpenStore store, OpenStore.Beginning read) {
+    private FileWalk(OpenStore store, OpenStore.Beginning read) throws IOException {
         this.store = store;
         this.read = read;
-        this.filter = new HistoryFilter(read.reach(), true, _ -> 0, (_, _, _) -> {});
+        this.filter = new HistoryFilter(read.reach(), true, SiteStore.mayBeSite(read.set()), _ -> 0, (_, _, _) -> {});
     }
 
     /// Does what [Store#files] says.

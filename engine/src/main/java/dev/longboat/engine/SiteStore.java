@@ -10,6 +10,7 @@ import dev.longboat.api.Rank;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.Update;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
@@ -32,6 +33,16 @@ public final class SiteStore {
     /// Returns the name of the site that a store is; empty if it has never been one.
     public static Optional<String> nameOf(Store store) {
         return store.get(SiteKeys.SELF).map(pair -> Lineage.Epoch.of(pair).site());
+    }
+
+    /// Whether some rows are those of a site. If damage hides this, they may be.
+    static boolean mayBeSite(TableSet rows) throws IOException {
+        try {
+            return UnreadableException.unlessDamaged(() -> rows.find(SiteKeys.SELF.stored(), Long.MAX_VALUE))
+                    .isPresent();
+        } catch (UnreadableException _) {
+            return true;
+        }
     }
 
     /// Begins a new epoch, which ends the one before. The store is a site from now on.

@@ -26,12 +26,15 @@ final class Clerk {
             Stream.of("a", "a\0", "ab", "b", "c").map(Key::of).toList();
 
     private static final int NAME_BYTES = 6;
+    private static final String FILLER = "a filler";
+    private static final int FILLER_PUTS = 50;
 
     private final World world;
     private final Samples samples;
     private final Ledger ledger;
     private final List<Deed> deeds = new ArrayList<>(List.of(Deed.PUT, Deed.PUT, Deed.PUT));
     private final List<Key> keys;
+    private final boolean renews;
     private int puts;
 
     /// What a program may do. Each seed has only some of these, so that those come often.
@@ -48,7 +51,9 @@ final class Clerk {
         FORGET
     }
 
-    Clerk(World world, Ledger ledger) {
+    /// @param renews whether each put may be that of [#renew]
+    Clerk(World world, Ledger ledger, boolean renews) {
+        this.renews = renews;
         this.world = world;
         this.samples = world.samples();
         this.ledger = ledger;
@@ -60,7 +65,7 @@ final class Clerk {
 
     /// Whether sites may move their horizons.
     boolean forgets() {
-        return deeds.contains(Deed.FORGET);
+        return renews || deeds.contains(Deed.FORGET);
     }
 
     /// Returns the beginning of a value, after it has checked the rest.
@@ -76,7 +81,13 @@ final class Clerk {
         Store store = site.store();
         world.note("deeds: " + deed, site.name() + " " + key);
         switch (deed) {
-            case PUT -> put(site, List.of(key), samples.oneOf(1, 10));
+            case PUT -> {
+                if (renews && samples.oneIn(4)) {
+                    renew(site, key);
+                } else {
+                    put(site, List.of(key), samples.oneOf(1, 10));
+                }
+            }
             case LONG_PUT -> put(site, List.of(key), samples.oneOf(100, 1000));
             case PUT_ALL -> put(site, keys, 1);
             case DELETE -> delete(site, key);
@@ -115,6 +126,19 @@ final class Clerk {
                     .forEach(it -> ledger.wrote(
                             new Ledger.Written(site.name(), key, it.ordinal(), it.stampMs(), Optional.empty())));
         }
+    }
+
+    /// Deletes a key and puts it again, with the horizon in between. Then it writes so much that
+    /// tables are merged, and may erase the put.
+    private void renew(SiteStore site, Key key) {
+        Store store = site.store();
+        delete(site, key);
+        store.trimTo(store.put(FILLER, "").revision());
+        put(site, List.of(key), 1);
+        for (int i = 0; i < FILLER_PUTS; i++) {
+            var _ = store.put(FILLER, "");
+        }
+        store.get(key).filter(_ -> samples.oneIn(2)).ifPresent(version -> erase(site, version));
     }
 
     /// Leaves a key with an ordinal far above that of its newest version.

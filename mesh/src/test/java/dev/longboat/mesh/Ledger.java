@@ -93,10 +93,23 @@ final class Ledger {
                 () -> key + " is " + newest + ", but the winner is " + best);
     }
 
+    /// Checks that no acknowledged change beats the put that a key shows at the end, unless somebody
+    /// has removed that change. This holds whatever the sites have forgotten.
+    void checkUnbeaten(Written winner) {
+        for (Written change : written) {
+            world.require(
+                    !change.key().equals(winner.key()) || !change.beats(winner) || mayBeRemoved(change),
+                    () -> winner + " has won against " + change);
+        }
+    }
+
+    private boolean mayBeRemoved(Written change) {
+        return change.ordinal() <= trimmedUpTo.getOrDefault(change.key(), 0L)
+                || change.value().filter(erased::contains).isPresent();
+    }
+
     private void checkKept(Written change, List<Written> kept, boolean keepsAll) {
-        boolean mayBeRemoved = change.ordinal() <= trimmedUpTo.getOrDefault(change.key(), 0L)
-                || change.value().filter(erased::contains).isPresent()
-                || (!keepsAll && erasedKeys.contains(change.key()));
+        boolean mayBeRemoved = mayBeRemoved(change) || (!keepsAll && erasedKeys.contains(change.key()));
         boolean isOutlived = !keepsAll && kept.stream().anyMatch(it -> !change.beats(it));
         world.require(mayBeRemoved || isOutlived || kept.contains(change), () -> change + " is missing");
     }

@@ -16,6 +16,7 @@ import dev.longboat.engine.Snapshot;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.UpdateScan;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -68,6 +69,19 @@ final class Sights {
                 updates(site, KeyRange.only(key)).stream()
                         .filter(held -> !held.update().author().contains(" again ")),
                 key);
+    }
+
+    /// Returns the best put of a key that exists. A reprise has the ordinal of its original.
+    static Ledger.Written winner(SiteStore site, Key key) {
+        Held best = updates(site, KeyRange.only(key)).stream()
+                .filter(held -> held.value().isPresent())
+                .max(Comparator.comparing(held -> held.update().rank()))
+                .orElseThrow();
+        Rank rank = best.update().rank();
+        String author = best.update().author();
+        long ordinal = author.contains(" again ") ? Long.parseLong(author.split(" ", -1)[1]) : rank.ordinal();
+        return new Ledger.Written(
+                rank.site(), key, ordinal, rank.stampMs(), best.value().map(Clerk::nameOf));
     }
 
     private static List<Ledger.Written> changes(Stream<Held> updates, Key key) {

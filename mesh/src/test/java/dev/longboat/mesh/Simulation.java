@@ -30,6 +30,10 @@ final class Simulation {
     private final Ledger ledger;
     private final Clerk clerk;
     private final Station.Habits habits;
+
+    /// What the sites keep, in turn.
+    private final List<Retention> retentions = new ArrayList<>();
+
     private final List<Blow> blows = new ArrayList<>();
     private final boolean keepsAll;
 
@@ -53,15 +57,21 @@ final class Simulation {
         samples = world.samples();
         air = new Air(world, stations);
         ledger = new Ledger(world);
-        clerk = new Clerk(world, ledger);
+        // These two modes are not drawn, so that the seeds which are kept tell their old stories.
+        boolean renews = Math.floorMod(seed, 6) == 1;
+        boolean mixesRetentions = Math.floorMod(seed, 12) == 2;
+        clerk = new Clerk(world, ledger, renews);
         Retention retention = samples.oneIn(10) ? new Retention.Versions(1 + samples.below(2)) : Retention.all();
-        keepsAll = !clerk.forgets() && retention.equals(Retention.all());
+        retentions.add(retention);
+        if (mixesRetentions) {
+            retentions.add(new Retention.Versions(1 + samples.below(2)));
+        }
+        keepsAll = !clerk.forgets() && retentions.equals(List.of(Retention.all()));
         StoreOptions store = StoreOptions.tiny().toBuilder()
                 .memoryBytes(1 << 20)
                 .zeroAheadBytes(0)
                 .ballastBytes(0)
-                .memtableRowsMax(samples.oneOf(24, 100, 1000, 1000))
-                .retention(retention)
+                .memtableRowsMax(renews ? 24 : samples.oneOf(24, 100, 1000, 1000))
                 .build();
         habits = new Station.Habits(
                 store, new Sizes(samples.oneOf(400, 8000), samples.oneOf(300, 4000), 8000, samples.oneOf(4, 50), 3));
@@ -108,7 +118,11 @@ final class Simulation {
     }
 
     private void addSite() {
-        Station station = new Station("s" + world.millis() + "-" + stations.size(), world, air, habits);
+        StoreOptions store = habits.store().toBuilder()
+                .retention(retentions.get(stations.size() % retentions.size()))
+                .build();
+        Station station = new Station(
+                "s" + world.millis() + "-" + stations.size(), world, air, new Station.Habits(store, habits.sizes()));
         stations.add(station);
         station.start();
     }
@@ -231,6 +245,9 @@ final class Simulation {
             List<Ledger.Written> originals = Sights.originals(site, key);
             ledger.check(key, kept, keepsAll);
             ledger.checkWinner(key, keepsAll && !originals.isEmpty() ? originals : kept, newest);
+            if (newest.isPresent()) {
+                ledger.checkUnbeaten(Sights.winner(site, key));
+            }
             if (originals.size() < kept.size()) {
                 world.note("keys with reprises", key);
             }

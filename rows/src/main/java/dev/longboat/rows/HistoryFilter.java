@@ -33,6 +33,7 @@ public final class HistoryFilter {
 
     private final Reach reach;
     private final boolean bottom;
+    private final boolean isSite;
     private final Above above;
     private final Sink sink;
 
@@ -55,10 +56,13 @@ public final class HistoryFilter {
     private boolean hasOlder;
 
     /// @param bottom whether no older table holds a row of any of the keys
+    /// @param isSite whether other sites may hold older rows. A delete then stays although it has
+    ///     nothing left to hide here, because an erase could uncover those rows there
     /// @param above its answers must be at least as new as `reach`
-    public HistoryFilter(Reach reach, boolean bottom, Above above, Sink sink) {
+    public HistoryFilter(Reach reach, boolean bottom, boolean isSite, Above above, Sink sink) {
         this.reach = reach;
         this.bottom = bottom;
+        this.isSite = isSite;
         this.above = above;
         this.sink = sink;
     }
@@ -131,7 +135,7 @@ public final class HistoryFilter {
         if (reach.isBeyond(change.at(), lastOrdinal) && firstLeft > 0 && !isRemovedAbove(rowKey, firstLeft)) {
             return false;
         }
-        return !(bottom && reach.leavesOut(change));
+        return !(bottom && !isSite && reach.leavesOut(change));
     }
 
     private boolean isRemoved(Change change) {

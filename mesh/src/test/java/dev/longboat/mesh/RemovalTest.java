@@ -1,0 +1,150 @@
+package dev.longboat.mesh;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.Operation;
+import dev.longboat.api.Retention;
+import dev.longboat.api.Transaction;
+import dev.longboat.engine.Store;
+import dev.longboat.engine.StoreOptions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Shows by examples what erases, trims and purges do among sites.
+final class RemovalTest {
+    private static final StoreOptions ROOMY = StoreOptions.tiny().toBuilder()
+            .memoryBytes(16 << 20)
+            .segmentBytes(8 << 20)
+            .frameBytesMax(2 << 20)
+            .memtableRowsMax(10_000)
+            .build();
+
+    private static final Key A = Key.of("a");
+
+    private final World world = new World(1);
+    private final List<Station> stations = new ArrayList<>();
+    private final Air air = new Air(world, stations);
+
+    private Station station(String name, StoreOptions options) {
+        stations.add(new Station(name, world, air, new Station.Habits(options, Sizes.USUAL)));
+        return stations.getLast();
+    }
+
+    private void meet() {
+        stations.forEach(Station::start);
+        world.pass(3000);
+    }
+
+    @AfterEach
+    void stop() {
+        stations.forEach(Station::cutPower);
+    }
+
+    private static Store store(Station station) {
+        return station.site().orElseThrow().store();
+    }
+
+    private static void commit(Station station, Operation... operations) {
+        store(station).commit(Transaction.of(operations));
+    }
+
+    private static String text(Station station, Key key) {
+        return store(station).get(key).map(pair -> pair.value().text()).orElse("nothing");
+    }
+
+    private static void eraseNewest(Station station) {
+        commit(station, new Operation.Erase(A, revision(station, "a")));
+    }
+
+    private static long revision(Station station, String key) {
+        return store(station).get(key).orElseThrow().version().revision();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"purge", "purge of what is deleted", "trim", "erase"})
+    void transactionWithARemoval_arrivesAsOne(String removal) {
+        Station bergen = station("bergen", ROOMY);
+        Station oslo = station("oslo", ROOMY);
+        meet();
+        store(bergen).put("a", "1");
+        long second = store(bergen).put("a", "2").revision();
+        if (removal.endsWith("deleted")) {
+            store(bergen).delete("a");
+        }
+        bergen.cutPower(); // The removal then names another epoch than the puts.
+        meet();
+
+        commit(
+                bergen,
+                Operation.put("b", "debit"),
+                switch (removal) {
+                    case "trim" -> new Operation.Trim(KeyRange.only(A), 1);
+                    case "erase" -> new Operation.Erase(A, second);
+                    default -> new Operation.Purge(KeyRange.only(A));
+                },
+                Operation.put("c", "credit"));
+        world.pass(3000);
+
+        assertThat(revision(oslo, "b")).isEqualTo(revision(oslo, "c"));
+    }
+
+    @Test
+    void transactionBehindOneThatIsTooLarge_arrivesAsOne() {
+        Station bergen = station("bergen", ROOMY);
+        Station oslo = station("oslo", ROOMY.toBuilder().frameBytesMax(32 << 10).build());
+        meet();
+
+        commit(
+                bergen,
+                IntStream.range(0, 60)
+                        .mapToObj(i -> Operation.put("k".repeat(1000) + i, ""))
+                        .toArray(Operation[]::new));
+        commit(bergen, Operation.put("b", "debit"), Operation.put("c", "credit"));
+        world.pass(3000);
+
+        assertThat(revision(oslo, "b")).isEqualTo(revision(oslo, "c"));
+    }
+
+    @Test
+    void deleteBehindTheHorizon_isNotUndoneByAnErase() {
+        Station bergen = station("bergen", StoreOptions.tiny());
+        Station oslo = station("oslo", StoreOptions.tiny());
+        meet();
+        store(bergen).put("a", "deleted");
+        world.pass(1000);
+        air.cut(oslo);
+        store(bergen).delete("a");
+        store(bergen).trimTo(store(bergen).put("b", "").revision());
+        store(bergen).put("a", "a mistake");
+        IntStream.range(0, 500).forEach(i -> store(bergen).put("a" + i, ""));
+        world.pass(1000);
+        air.mend();
+        world.pass(10_000);
+
+        eraseNewest(bergen);
+        world.pass(10_000);
+
+        assertThat(stations).extracting(it -> text(it, A)).containsOnly("nothing");
+    }
+
+    @Test
+    void eraseOfAllThatOneSiteKeeps_endsTheKeyEverywhere() {
+        Station bergen = station("bergen", ROOMY);
+        station("ship", ROOMY.toBuilder().retention(Retention.newest()).build());
+        meet();
+        store(bergen).put("a", "good");
+        store(bergen).put("a", "a mistake");
+        world.pass(3000);
+        eraseNewest(bergen);
+        world.pass(5000);
+
+        assertThat(stations).extracting(it -> text(it, A)).containsOnly("nothing");
+    }
+}
