@@ -102,10 +102,17 @@ final class LeaseEvaluation {
     /// Attaches a key to its lease again, if the lease still exists, when `version` becomes the
     /// newest one again.
     void attachAgain(KeyVersion version) {
-        if (version.lease() != 0
-                && find(version.lease()).filter(lease -> lease.holds(version)).isPresent()) {
-            attach(version.lease(), version.key());
-        }
+        attach(holding(version), version.key());
+    }
+
+    /// Returns the lease of a version; 0 if it has none, or if that has ended.
+    long holding(KeyVersion version) {
+        return version.lease() == 0
+                ? 0
+                : find(version.lease())
+                        .filter(lease -> lease.holds(version))
+                        .map(Lease::id)
+                        .orElse(0L);
     }
 
     /// Returns the keys that a revocation ends. The result is empty when something in flight

@@ -228,6 +228,14 @@ final class Lineage {
                 .filter(row -> row.rank().equals(rank));
     }
 
+    /// Returns the version that one of the rows has put; empty for a delete.
+    Optional<KeyVersion> version(Held row) throws IOException {
+        byte[] key = row.update().key().stored();
+        return new VersionReader(set, reach, reader.began(), View.at(row.revision()))
+                .find(key)
+                .map(put -> values.pair(key, put).version());
+    }
+
     /// Returns the row with the highest rank that a view sees.
     Optional<Held> topRow(Key key, View view) throws IOException {
         return findRow(key, view, _ -> true);

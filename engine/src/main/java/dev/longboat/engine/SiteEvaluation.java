@@ -137,7 +137,9 @@ final class SiteEvaluation {
         Moment last = before.last();
         Moment at = evaluation.moment(last, rank.ordinal(), rank.stampMs(), last.removalRevision());
         if (merge.update().kind() == Update.Kind.PUT) {
-            var _ = evaluation.put(merge.key(), before, at, merge.value(), 0);
+            long lease = leaseOfOriginal(merge.update());
+            evaluation.leases().attach(lease, merge.key());
+            var _ = evaluation.put(merge.key(), before, at, merge.value(), lease);
             if (rank.ordinal() == last.ordinal()) {
                 note(keys.contested(rank.ordinal()));
             }
@@ -150,6 +152,15 @@ final class SiteEvaluation {
         if (at.stamp() != rank.stampMs()) {
             keep(keys.stamp(at.ordinal(), at.revision()), NewValue.of(SiteKeys.u64(rank.stampMs())));
         }
+    }
+
+    /// Returns the lease that holds the original of a reprise at this site; 0 for none.
+    private long leaseOfOriginal(Update update) throws IOException {
+        Optional<Rank> original = Reprise.originalOf(update);
+        Optional<Held> row = original.isPresent() ? lineage.rowOf(update.key(), original.get()) : Optional.empty();
+        return row.isEmpty()
+                ? 0
+                : lineage.version(row.get()).map(evaluation.leases()::holding).orElse(0L);
     }
 
     /// Merges a put or a delete that is not plainly the newest.
@@ -202,8 +213,7 @@ final class SiteEvaluation {
     }
 
     private boolean mergeTrim(Key key, Rank floor, Moment last) throws IOException {
-        Optional<Held> below =
-                lineage.findRow(key, View.NEWEST.ordinalMax(floor.ordinal()), row -> floor.beats(row.rank()));
+        Optional<Held> below = rowBelow(key, floor);
         if (below.isPresent()) {
             evaluation.removeUpTo(key, below.get().revision(), evaluation.momentOfRemoval(floor, last));
         } else {
@@ -231,14 +241,37 @@ final class SiteEvaluation {
     /// @param at the moment of the removal
     void trimmed(Key key, long keptRevision, Moment at) throws IOException {
         if (concerns(key)) {
-            raiseFloor(
-                    key,
-                    keptRevision == at.revision()
-                            ? floorOfPurge(at)
-                            : lineage.topRow(key, View.at(keptRevision))
-                                    .orElseThrow()
-                                    .rank());
+            raiseFloor(key, keptRevision == at.revision() ? floorOfPurge(at) : floorOfTrim(key, keptRevision));
         }
+    }
+
+    /// Returns the last revision whose row a trim or a purge removes from a key.
+    ///
+    /// @param at the moment of the removal
+    long lastRemoved(Key key, long keptRevision, Moment at) throws IOException {
+        if (!concerns(key) || keptRevision == at.revision()) {
+            return keptRevision - 1;
+        }
+        Rank floor = floorOfTrim(key, keptRevision);
+        return floor.equals(rankAt(key, keptRevision))
+                ? keptRevision - 1
+                : rowBelow(key, floor).map(Held::revision).orElse(1L);
+    }
+
+    /// If the newest row is a reprise, a trim keeps its original. It could not compete otherwise.
+    private Rank floorOfTrim(Key key, long keptRevision) throws IOException {
+        Rank kept = rankAt(key, keptRevision);
+        return Reprise.standsFor(lineage.topRow(key, View.NEWEST).orElseThrow(), lineage)
+                .filter(kept::beats)
+                .orElse(kept);
+    }
+
+    private Rank rankAt(Key key, long revision) throws IOException {
+        return lineage.topRow(key, View.at(revision)).orElseThrow().rank();
+    }
+
+    private Optional<Held> rowBelow(Key key, Rank floor) throws IOException {
+        return lineage.findRow(key, View.NEWEST.ordinalMax(floor.ordinal()), row -> floor.beats(row.rank()));
     }
 
     private Rank floorOfPurge(Moment at) throws IOException {
@@ -262,7 +295,7 @@ final class SiteEvaluation {
         if (!concerns(key)) {
             return;
         }
-        Rank rank = lineage.topRow(key, View.at(revision)).orElseThrow().rank();
+        Rank rank = rankAt(key, revision);
         eraseBeside(key, rank);
         keepDelete(key, lineage.findRow(key, View.NEWEST, row -> row.revision() != revision));
         if (hides) {
