@@ -163,6 +163,10 @@ final class Merger implements AutoCloseable {
 
     /// @return empty while parts of the value are missing
     private Optional<NewValue> valueOf(Item item) {
+        if (item.offset() == 0 && offset != 0) { // The rest of the last value is damaged.
+            uploads.removeLast().close();
+            offset = 0;
+        }
         if (item.offset() != offset) {
             throw new IllegalArgumentException(link.name() + " has sent the parts of a value out of order");
         }

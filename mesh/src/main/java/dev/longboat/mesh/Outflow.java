@@ -1,5 +1,6 @@
 package dev.longboat.mesh;
 
+import dev.longboat.api.CorruptionException;
 import dev.longboat.api.Key;
 import dev.longboat.api.Value;
 import dev.longboat.engine.Held;
@@ -18,6 +19,7 @@ import java.util.function.Predicate;
 /// revision is very long, so a transaction arrives whole. Long values go in parts, so memory does
 /// not grow with them. Confined to the thread `mesh`.
 final class Outflow implements AutoCloseable {
+    private static final System.Logger LOGGER = System.getLogger(Outflow.class.getName());
     private static final byte[] NOTHING = {};
 
     /// After so many calls of the source that bring nothing, a parcel goes out as it is.
@@ -55,8 +57,12 @@ final class Outflow implements AutoCloseable {
         while (!waiting.isEmpty() && (size < bytes || (continues(items) && size < bytes + revisionBytesMax))) {
             // A value in parts would end the parcel in the middle of its revision.
             long room = !items.isEmpty() && continues(items) ? bytes + revisionBytesMax - size : bytes;
-            items.add(nextItem(Math.toIntExact(Math.max(bytes, room))));
-            size += items.getLast().size();
+            try {
+                items.add(nextItem(Math.toIntExact(Math.max(bytes, room))));
+                size += items.getLast().size();
+            } catch (CorruptionException e) {
+                passBy(e);
+            }
             if (waiting.isEmpty() && !source.isDrained()) {
                 refill();
             }
@@ -95,6 +101,17 @@ final class Outflow implements AutoCloseable {
             waiting.removeFirst();
         }
         return item;
+    }
+
+    /// Leaves out the first waiting update, whose value is damaged. It would hold up all others.
+    private void passBy(CorruptionException damage) {
+        LOGGER.log(
+                System.Logger.Level.WARNING,
+                "a damaged version of {0} cannot be sent to other sites; write the key again: {1}",
+                waiting.removeFirst().update().key(),
+                damage.getMessage());
+        piece = ByteBuffer.wrap(NOTHING);
+        offset = 0;
     }
 
     private byte[] nextPart(Value value, int bytesMax) {

@@ -4,11 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
+import dev.longboat.api.Rank;
 import dev.longboat.api.Retention;
 import dev.longboat.api.Transaction;
+import dev.longboat.api.Update;
+import dev.longboat.engine.SiteStore;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -132,6 +138,76 @@ final class RemovalTest {
         world.pass(10_000);
 
         assertThat(stations).extracting(it -> text(it, A)).containsOnly("nothing");
+    }
+
+    @Test
+    void trimDownToAReprise_letsNoWorseOneWin() {
+        Station bergen = station("bergen", ROOMY);
+        Station oslo = station("oslo", ROOMY);
+        meet();
+        store(bergen).put("a", "1");
+        merge(bergen, new Rank(6, 3, "gone", 1), "version 3 again (gone)", "better");
+        world.pass(3000);
+
+        commit(bergen, new Operation.Trim(KeyRange.only(A), 1));
+        merge(oslo, new Rank(7, 2, "gone", 1), "version 2 again (gone)", "worse");
+        world.pass(10_000);
+
+        assertThat(stations).extracting(it -> text(it, A)).containsOnly("better");
+    }
+
+    /// Gives a site a put from one that is gone.
+    private static void merge(Station station, Rank rank, String author, String text) {
+        Update update = new Update(A, Update.Kind.PUT, rank, author);
+        NewValue value = NewValue.of(text.getBytes(StandardCharsets.UTF_8));
+        store(station)
+                .commit(Transaction.of(new Operation.Merge(update, value, 0)).by(SiteStore.authorOf(update, "gone")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void repriseOfAKeyWithALease_endsWithTheLease(boolean endsDuringTheCut) {
+        Station bergen = station("bergen", ROOMY);
+        Station oslo = station("oslo", ROOMY);
+        meet();
+        air.cut(oslo);
+        for (int i = 0; i < 2; i++) {
+            store(oslo).put("a", "erased");
+            eraseNewest(oslo);
+        }
+        long lease = store(bergen).grant(Duration.ofMinutes(10)).id();
+        commit(bergen, new Operation.Put(A, NewValue.of(new byte[1]), lease, 0));
+        if (endsDuringTheCut) {
+            store(bergen).revoke(lease);
+        }
+        air.mend();
+        world.pass(8000);
+
+        if (!endsDuringTheCut) {
+            store(bergen).revoke(lease);
+        }
+        world.pass(5000);
+
+        assertThat(stations).extracting(it -> text(it, A)).containsOnly("nothing");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {5000, 600_000})
+    void rottenValue_holdsUpNoOther(int length) {
+        Station bergen = station("bergen", StoreOptions.tiny());
+        Station oslo = station("oslo", StoreOptions.tiny());
+        meet();
+        air.cut(oslo);
+        store(bergen).put("a", "x".repeat(length) + "rotten" + "x".repeat(100));
+        store(bergen).put("b", "y".repeat(length));
+        IntStream.range(0, 100).forEach(i -> store(bergen).put("c" + i, "z".repeat(3000)));
+        bergen.rot("rotten");
+
+        air.mend();
+        world.pass(20_000);
+
+        assertThat(text(oslo, A)).isEqualTo("nothing");
+        assertThat(text(oslo, Key.of("b"))).isEqualTo("y".repeat(length));
     }
 
     @Test

@@ -7,11 +7,13 @@ import dev.longboat.engine.SiteStore;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.engine.StorePorts;
+import dev.longboat.testkit.AtRest;
 import dev.longboat.testkit.CrashChoice;
 import dev.longboat.testkit.CrashMoment;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
 import dev.longboat.testkit.SimulatedCrash;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -125,6 +127,17 @@ final class Station implements Clock {
     void cutPower() {
         disk.cutPower();
         goOnWith(disk.crash(CrashChoice.random(randomness.nextLong())));
+    }
+
+    /// Damages the first byte of a text, wherever the disk has it.
+    void rot(String text) {
+        AtRest stored = disk.atRest();
+        for (String file : stored.files()) {
+            int at = new String(stored.bytes(file), StandardCharsets.ISO_8859_1).indexOf(text);
+            if (at >= 0) {
+                stored.flipBit(file, (long) Byte.SIZE * at);
+            }
+        }
     }
 
     /// Ends the site for good.
