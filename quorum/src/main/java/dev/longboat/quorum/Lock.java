@@ -2,10 +2,9 @@ package dev.longboat.quorum;
 
 import dev.longboat.api.Condition;
 import dev.longboat.api.LeaseRights;
-import dev.longboat.api.Operation;
 import dev.longboat.api.StoreException;
-import dev.longboat.api.Transaction;
 import dev.longboat.disk.Clock;
+import dev.longboat.engine.Store;
 import dev.longboat.raft.Node;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -114,12 +113,14 @@ public final class Lock implements AutoCloseable {
         }
     }
 
-    /// A lease outlives its key if somebody deletes that, or reverts the store.
+    /// A lease outlives its key if somebody deletes that, or reverts the store. This is a read,
+    /// because a transaction would wait behind the large values of others.
     private boolean hasKey() throws ExecutionException, TimeoutException, InterruptedException {
-        return node.store()
-                .commitAsync(Transaction.when(condition()).then(Operation.get(tenure.key())))
-                .get(remainingNanos(), TimeUnit.NANOSECONDS)
-                .succeeded();
+        Store store = node.store();
+        var _ = store.barrier().get(remainingNanos(), TimeUnit.NANOSECONDS);
+        return store.locally(() -> store.get(tenure.key()))
+                .filter(found -> found.version().createRevision() == tenure.revision())
+                .isPresent();
     }
 
     /// Releases the lock. If no leader can be told, it is free after its time to live.

@@ -3,6 +3,7 @@ package dev.longboat.quorum;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longboat.api.Key;
 import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.Operation;
 import dev.longboat.api.StoreClosedException;
@@ -52,6 +53,8 @@ final class QuorumTest {
     /// Without a backlog, a member that lags at all must copy the store.
     private volatile long backlogBytes = 1 << 20;
 
+    private volatile StoreOptions store = STORE;
+
     @TempDir
     Path folder;
 
@@ -68,8 +71,8 @@ final class QuorumTest {
     }
 
     private Quorum open(Entrance entrance) {
-        MemberOptions usual = MemberOptions.of(entrance, STORE);
-        NodeOptions node = new NodeOptions(STORE, backlogBytes, 1 << 20);
+        MemberOptions usual = MemberOptions.of(entrance, store);
+        NodeOptions node = new NodeOptions(store, backlogBytes, 1 << 20);
         try {
             Quorum quorum = Quorum.open(
                     folder.resolve(entrance.name()),
@@ -187,6 +190,22 @@ final class QuorumTest {
 
         Awaitility.await().atMost(Duration.ofSeconds(15)).until(first.lost()::isDone);
         assertThat(second.isHeld()).isTrue();
+    }
+
+    /// Each piece takes a round trip, so short ones make a value travel for long.
+    @Test
+    void lock_isKept_whileALargeValueHoldsUpAllWrites() throws InterruptedException {
+        store = STORE.toBuilder().extentBytes(4096).build();
+        String name = three().getFirst().member().here().getLeader();
+        Quorum leader = opened.stream()
+                .filter(each -> each.member().here().getName().equals(name))
+                .findAny()
+                .orElseThrow();
+        Lock lock = leader.lock("lead", Duration.ofSeconds(3));
+
+        leader.store().put(Key.of("large"), new byte[20 << 20]);
+
+        assertThat(lock.isHeld()).isTrue();
     }
 
     /// Opens the member c after it has missed some jobs. It is alone, so it keeps its old store.
