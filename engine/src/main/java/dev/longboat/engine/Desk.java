@@ -43,8 +43,17 @@ public final class Desk implements AutoCloseable {
         return item.get(item.position()) >= Request.TRANSACT;
     }
 
+    /// Returns the item that stands in place of a request which will not follow its parts.
+    public static ByteBuffer withdrawal() {
+        return ByteBuffer.wrap(new byte[] {Part.WITHDRAWAL});
+    }
+
     /// Writes a part to the journal. If there is no room for it, its request will be refused.
     public void takePart(ByteBuffer part) throws IOException {
+        if (part.get(part.position()) == Part.WITHDRAWAL) {
+            forgetParts();
+            return;
+        }
         refusal = refusal.or(store.space()::refusal);
         if (refusal.isPresent()) {
             return;
@@ -121,11 +130,16 @@ public final class Desk implements AutoCloseable {
         return ByteBuffer.wrap(answer.finish());
     }
 
-    @Override
-    public void close() {
+    private void forgetParts() {
+        refusal = Optional.empty();
         if (ahead != null) {
             ahead.close();
             ahead = null;
         }
+    }
+
+    @Override
+    public void close() {
+        forgetParts();
     }
 }

@@ -1,5 +1,6 @@
 package dev.longboat.engine;
 
+import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.Operation;
 import dev.longboat.api.StoreException;
@@ -22,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 /// Lifetime: whoever has taken it must end it in exactly one way: [#runHere()], [#settle],
 /// [#putBack()] or [#giveUp()].
 public final class Errand {
+    /// The longest request. With the items before it, it must fit into a letter of 128 MiB.
+    private static final int REQUEST_BYTES_MAX = 96 << 20;
+
     private final Errands errands;
     private final long turn;
     private final long number;
@@ -166,7 +170,14 @@ public final class Errand {
     private ByteBuffer request() {
         Packer target = new Packer();
         asked.request().pack(target);
-        return ByteBuffer.wrap(target.put(errands.seatOf(caller)).finish());
+        byte[] packed = target.put(errands.seatOf(caller)).finish();
+        if (packed.length > REQUEST_BYTES_MAX) {
+            throw new InvalidRequestException(
+                    InvalidRequestException.Reason.TRANSACTION_TOO_LARGE,
+                    "the request takes " + packed.length + " bytes, and one in a cluster may take "
+                            + REQUEST_BYTES_MAX);
+        }
+        return ByteBuffer.wrap(packed);
     }
 
     /// Gives the caller the leader's answer. This node should have applied what the leader had

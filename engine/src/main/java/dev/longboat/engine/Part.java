@@ -1,5 +1,6 @@
 package dev.longboat.engine;
 
+import dev.longboat.disk.Disk;
 import dev.longboat.rows.Piece;
 import dev.longboat.rows.Stored;
 import java.io.IOException;
@@ -20,23 +21,25 @@ import java.util.Optional;
 ///   1  a piece: compression u8 · length u32 · stored length u32 · its stored bytes
 ///   2  an upload without pieces: nothing
 ///   3  a sheet: its rows
+/// or, to a desk only: kind u8 = 4, which withdraws the parts before it
 /// ```
 @FunctionalInterface
 interface Part {
     byte PIECE = 1;
     byte EMPTY = 2;
     byte SHEET = 3;
+    byte WITHDRAWAL = 4;
     int HEAD_BYTES = 9;
     int PIECE_HEAD_BYTES = HEAD_BYTES + 9;
 
     ByteBuffer read() throws IOException;
 
-    /// Returns the parts of some large values. One with several pieces is no longer than an extent.
+    /// Returns the parts of some large values. One with several pieces weighs at most an extent.
     static List<Part> of(Collection<Stored.Uploaded> values, EntryLog log) {
         List<Bundle> bundles = new ArrayList<>();
         for (Stored.Uploaded value : values) {
             for (Bundle.Content content : Bundle.Content.of(value)) {
-                if (bundles.isEmpty() || bundles.getLast().bytes + content.bytes() > log.extentBytes()) {
+                if (bundles.isEmpty() || bundles.getLast().weight + content.weight() > log.extentBytes()) {
                     bundles.add(new Bundle(log));
                 }
                 bundles.getLast().add(content);
@@ -63,6 +66,7 @@ interface Part {
         private final EntryLog log;
         private final List<Content> contents = new ArrayList<>(1);
         private int bytes;
+        private int weight;
 
         /// @param piece empty for an upload that has none
         private record Content(long upload, Optional<Piece> piece) {
@@ -77,6 +81,11 @@ interface Part {
             int bytes() {
                 return piece.map(it -> PIECE_HEAD_BYTES + it.pointer().length()).orElse(HEAD_BYTES);
             }
+
+            /// However short it is, it costs a read of the disk, and so counts as a block.
+            int weight() {
+                return Math.max(bytes(), Disk.BLOCK_BYTES);
+            }
         }
 
         private Bundle(EntryLog log) {
@@ -86,6 +95,7 @@ interface Part {
         private void add(Content content) {
             contents.add(content);
             bytes += content.bytes();
+            weight += content.weight();
         }
 
         @Override

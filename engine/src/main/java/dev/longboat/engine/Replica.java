@@ -125,12 +125,9 @@ public final class Replica implements AutoCloseable {
         return parts.space().admits(bytes);
     }
 
-    /// Like [#hasRoomFor(long)], for the next part of an entry.
-    ///
-    /// @param bytes what must be written for it and for those before it
-    public boolean hasRoomFor(ByteBuffer part, long bytes) throws IOException {
-        return hasRoomFor(bytes)
-                && (part.get(part.position()) == Part.SHEET || parts.space().admitsPiece(bytes));
+    /// Whether a part for which there is room may take it, although its entry may never come.
+    public boolean mayKeep(ByteBuffer part) {
+        return part.get(part.position()) == Part.SHEET || parts.space().admitsPiece(part.remaining());
     }
 
     /// Has the ballast given up in time for a write of this many bytes.

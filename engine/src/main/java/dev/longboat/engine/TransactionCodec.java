@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /// Packs a transaction for the leader, and unpacks it there. `docs/formats/node.md` has the bytes.
 /// Immutable; holds no state.
 final class TransactionCodec {
-    /// A transaction that takes no more heap than this fits into a letter of 128 MiB.
+    /// The most heap that a transaction may take, so that it can be packed and unpacked quickly.
     private static final long HEAP_BYTES_MAX = 64L << 20;
 
     private enum Test {

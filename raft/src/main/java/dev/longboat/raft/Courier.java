@@ -53,9 +53,10 @@ final class Courier {
     private long awaitedBytes;
     private int awaitedRenewals;
 
-    /// The errand of which some items have been sent, and how many.
+    /// The errand of which some parts have been sent, and whose request is still to follow.
     private @Nullable Errand begun;
 
+    /// How many parts the desk has for a request. If none is to follow, they are withdrawn.
     private int begunItems;
 
     /// Whether the lead has ended, so that only answers are awaited.
@@ -211,16 +212,23 @@ final class Courier {
             if (renewal == null) {
                 break;
             }
-            renewal.item(0).ifPresent(item -> items.add(register(renewal, 0, item)));
+            renewal.item(0).ifPresent(item -> items.add(register(renewal, item)));
         }
         while (isOpen() && hasRoom()) {
+            if (begun == null && begunItems > 0) {
+                begunItems = 0;
+                items.add(number(Desk.withdrawal()));
+            }
             Errand errand = begun != null ? begun : gate.next(errands).orElse(null);
             if (errand == null) {
                 break;
             }
-            int place = begun != null ? begunItems : 0;
             begun = null;
-            errand.item(place).ifPresent(item -> items.add(register(errand, place, item)));
+            errand.item(begunItems).ifPresent(item -> {
+                begun = Desk.isRequest(item) ? null : errand;
+                begunItems = begun == null ? 0 : begunItems + 1;
+                items.add(register(errand, item));
+            });
         }
         if (!items.isEmpty()) {
             send(false, items);
@@ -236,7 +244,7 @@ final class Courier {
         return Math.max(untakenBytes, awaitedBytes) < windowBytes && awaited.size() - awaitedRenewals < AWAITED_MAX;
     }
 
-    private ByteBuffer register(Errand errand, int place, ByteBuffer item) {
+    private ByteBuffer register(Errand errand, ByteBuffer item) {
         if (Desk.isRequest(item)) {
             Sent sent = new Sent(errand, errand.isRenewal() ? 0 : item.remaining());
             awaited.put(next, sent);
@@ -250,10 +258,12 @@ final class Courier {
             if (errand.mayAnswerLong()) {
                 gate.enter();
             }
-        } else {
-            begun = errand;
-            begunItems = place + 1;
         }
+        return number(item);
+    }
+
+    /// Gives an item the next number, and keeps it until the desk has it.
+    private ByteBuffer number(ByteBuffer item) {
         untaken.addLast(item);
         untakenBytes += weigh(item);
         next++;

@@ -59,6 +59,10 @@ final class Following implements Closeable {
             this.parts = parts;
         }
 
+        Message.Entry entry() {
+            return append.entries().getFirst();
+        }
+
         Message.WantPart next() {
             return new Message.WantPart(append.term(), append.last().index(), count);
         }
@@ -100,8 +104,10 @@ final class Following implements Closeable {
         return noted(replica.hasRoomFor(bytes + Disk.BLOCK_BYTES));
     }
 
-    private boolean hasRoomFor(ByteBuffer part, ReplicaEntry.Parts earlier) throws IOException {
-        return noted(replica.hasRoomFor(part, earlier.unwrittenBytes() + part.remaining() + Disk.BLOCK_BYTES));
+    /// The entry counts with each of its parts, because it is written at once behind the last.
+    private boolean hasRoomFor(ByteBuffer part, Arrival awaited) throws IOException {
+        long bytes = awaited.parts.unwrittenBytes() + part.remaining() + Disk.BLOCK_BYTES;
+        return noted(replica.hasRoomFor(bytes + awaited.entry().payload().remaining()) && replica.mayKeep(part));
     }
 
     private boolean noted(boolean hasRoom) {
@@ -155,7 +161,7 @@ final class Following implements Closeable {
 
     void take(NodeId leader, Message.Part part) throws IOException {
         Arrival awaited = arrival;
-        if (awaited == null || !awaited.next().equals(part.wanted()) || !hasRoomFor(part.bytes(), awaited.parts)) {
+        if (awaited == null || !awaited.next().equals(part.wanted()) || !hasRoomFor(part.bytes(), awaited)) {
             return;
         }
         awaited.parts.add(part.bytes());
@@ -163,7 +169,7 @@ final class Following implements Closeable {
         boolean isNext = log.holds(append.previous()) && !log.holds(append.last());
         if (isNext && !prepare(leader, awaited)) {
             endArrival();
-        } else if (++awaited.count < append.entries().getFirst().partCount()) {
+        } else if (++awaited.count < awaited.entry().partCount()) {
             ask(leader, awaited);
         } else {
             deliver(leader, append, Optional.of(awaited.parts));
