@@ -94,6 +94,11 @@ final class Allowance {
     /// The least number of bytes that reading a value from the journal counts as.
     private static final int READ_BYTES_MIN = 4096;
 
+    /// After how many costs the pulse is run. Each may stand for a read of the disk.
+    private static final int PULSE_COSTS = 32;
+
+    private final Runnable pulse;
+    private long costs;
     private Limit limit = Limit.WHOLE;
     private long rows;
     private long rowsMet;
@@ -101,6 +106,11 @@ final class Allowance {
     private long batchRows;
     private long batchRowsMet;
     private long batchBytes;
+
+    /// @param pulse is run now and then while the work goes on
+    Allowance(Runnable pulse) {
+        this.pulse = pulse;
+    }
 
     /// Begins the next transaction of the batch.
     void begin(Limit next) {
@@ -139,6 +149,9 @@ final class Allowance {
     }
 
     private void pass(int more) {
+        if (++costs % PULSE_COSTS == 0) {
+            pulse.run();
+        }
         rows += more;
         if (rows > ROWS_MAX) {
             throw tooLarge("looks at more than " + ROWS_MAX + " rows: keys, ended ones too, and their versions");

@@ -195,7 +195,8 @@ final class Committer {
         OptionalLong term = replicator.term();
         TableSet set = state.hold();
         try (InFlight inFlight = new InFlight(state.revision(), commitTime())) {
-            ProposalView view = new ProposalView(set, state, values, inFlight, revocations);
+            Allowance allowance = new Allowance(replicator::pulse);
+            ProposalView view = new ProposalView(set, state, values, inFlight, revocations, allowance);
             int leasesMax = state.settings().leasesMax();
             Proposer proposer = new Proposer(view, pins, space, payloadBytesLimit, leasesMax);
             for (Lane lane : lanes) {

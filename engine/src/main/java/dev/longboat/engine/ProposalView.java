@@ -32,7 +32,7 @@ final class ProposalView {
     /// may look at.
     private static final int HELD_LOOKS_MAX = 8 * Operation.Revoke.KEYS_MAX;
 
-    private final Allowance allowance = new Allowance();
+    private final Allowance allowance;
     private final TableSet tables;
     private final RowSource set;
     private final VersionReader newest;
@@ -49,7 +49,14 @@ final class ProposalView {
     /// be stepped over to find them, so this is done once for each key.
     private final Map<Key, Optional<Change.Put>> left = new HashMap<>();
 
-    ProposalView(TableSet set, AppliedState state, ValueReader values, InFlight inFlight, Revocations revocations) {
+    ProposalView(
+            TableSet set,
+            AppliedState state,
+            ValueReader values,
+            InFlight inFlight,
+            Revocations revocations,
+            Allowance allowance) {
+        this.allowance = allowance;
         this.revocations = revocations;
         this.tables = set;
         this.set = new CountedRows(set, allowance);

@@ -45,6 +45,10 @@ public final class Replica implements AutoCloseable {
         /// [NotLeadingException].
         CompletableFuture<?> barrier();
 
+        /// Is called now and then from within [Replica#propose()], which may take seconds. It must
+        /// not use the replica.
+        void pulse();
+
         /// Whether the calling thread is the one that runs the replica, and so must not wait for
         /// it.
         boolean isRunningHere();

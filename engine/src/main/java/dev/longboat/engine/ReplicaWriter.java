@@ -292,6 +292,11 @@ final class ReplicaWriter implements Writer, Replicator {
     }
 
     @Override
+    public void pulse() {
+        host.pulse();
+    }
+
+    @Override
     public void commit(EntryLog log) {
         proposed = Optional.of(ReplicaEntry.keepLast(log));
     }

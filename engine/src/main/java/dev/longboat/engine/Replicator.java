@@ -19,6 +19,9 @@ interface Replicator {
     /// state.
     OptionalLong term();
 
+    /// Is called now and then while transactions are evaluated, which may take seconds.
+    default void pulse() {}
+
     /// Commits and applies the last entry of the log, which is not durable here yet. The payload of
     /// the entry is lent. An implementation that does not commit the entry before anything else is
     /// appended must call [EntryLog#keepLast] first.

@@ -506,7 +506,7 @@ final class StoreRevertTest {
             store.parts.settle();
             Set<Integer> segments = StoredValue.of(
                             store.get(key(1), View.at(then)).orElseThrow())
-                    .segments(new Allowance());
+                    .segments(new Allowance(() -> {}));
             assertThat(segments).noneMatch(store.parts.pins()::isPinned);
             long before = store.statistics().journalBytes();
 

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 
 /// What the leader of one term knows of the other nodes, and what it sends them. Confined to the
@@ -27,6 +28,14 @@ final class Followers {
     private final long begunMillis;
     private final Witnesses witnesses;
     private final Map<NodeId, Progress> known = new HashMap<>();
+
+    /// The last message to each node, without its entries.
+    private final Map<NodeId, Message.Append> beats = new TreeMap<>();
+
+    /// When a message was last made, and when one was last made or repeated.
+    private long madeMillis;
+
+    private long sentMillis;
 
     /// The highest index and round that a node has confirmed, and when it last answered.
     private record Progress(long index, long round, long heardMillis) {
@@ -60,6 +69,25 @@ final class Followers {
     ///
     /// @param guess the index that it is taken to have reached until it has answered
     Message.Append append(NodeId to, Message.Echo echo, long guess) throws IOException {
+        Message.Append append = next(to, echo, guess);
+        beats.put(to, append.with(append.previous(), List.of()));
+        madeMillis = post.millis();
+        sentMillis = madeMillis;
+        return append;
+    }
+
+    /// Repeats the last messages if a beat is overdue. The network may do so too, so this is safe.
+    /// It ends after some seconds, because a leader with a slow disk should be replaced.
+    void repeatBeats() {
+        long now = post.millis();
+        if (now - sentMillis >= 2 * Post.BEAT_MILLIS && now - madeMillis < Post.PATIENCE_MILLIS) {
+            sentMillis = now;
+            beats.keySet().retainAll(log.lastNote().members().all());
+            beats.forEach(post::send);
+        }
+    }
+
+    private Message.Append next(NodeId to, Message.Echo echo, long guess) throws IOException {
         long committed = log.applied().index();
         witnesses.sent(to, committed);
         Progress progress = known.get(to);

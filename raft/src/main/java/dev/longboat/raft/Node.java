@@ -309,6 +309,11 @@ public final class Node implements AutoCloseable {
         }
 
         @Override
+        public void pulse() {
+            peer.pulse();
+        }
+
+        @Override
         public boolean isRunningHere() {
             return runner.isRunningHere();
         }

@@ -112,6 +112,11 @@ final class Peer implements Closeable {
         return more ? 0 : raft.millisToNext();
     }
 
+    /// Keeps the others from missing their leader while it works out a batch.
+    void pulse() {
+        raft.repeatBeats();
+    }
+
     private void read(NodeId from, Message message) throws IOException {
         switch (message) {
             case Message.Append append -> following.take(from, append);

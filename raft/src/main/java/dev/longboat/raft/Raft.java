@@ -210,6 +210,13 @@ final class Raft implements Transport {
         fuse.check();
     }
 
+    /// Sends beats from within a long step, in which MicroRaft cannot run.
+    void repeatBeats() {
+        if (leadsIn(term()) && term() != silentTerm) {
+            followers().repeatBeats();
+        }
+    }
+
     private void sendHeld() throws IOException {
         held.values().removeIf(message -> !leadsIn(message.getTerm()) || message.getTerm() == silentTerm);
         for (Iterator<Map.Entry<NodeId, RaftMessage>> all = held.entrySet().iterator(); all.hasNext(); ) {

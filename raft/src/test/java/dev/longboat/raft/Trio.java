@@ -170,6 +170,14 @@ final class Trio implements Runner, AutoCloseable {
         }
     }
 
+    /// Lets time pass for the others, from within a step of a node.
+    void keepBusy(NodeId busy, Duration time) {
+        boolean wasInStep = isInStep;
+        clock.advance(time);
+        nodes.values().stream().filter(node -> !node.id().equals(busy)).forEach(this::step);
+        isInStep = wasInStep;
+    }
+
     /// Lets the nodes take steps while the clock stands still.
     void stepWithoutTime(int rounds) {
         for (int i = 0; i < rounds; i++) {
