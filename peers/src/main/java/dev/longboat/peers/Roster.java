@@ -78,7 +78,8 @@ record Roster(
             return Optional.of(both + " are the same node, or one has a copy of the other's directory");
         }
         if (census.isPresent() && other.census().isPresent()) {
-            return Optional.of(both + " belong to different clusters; a node enters another only with an empty directory")
+            return Optional.of(
+                            both + " belong to different clusters; a node enters another only with an empty directory")
                     .filter(_ -> !cluster().equals(other.census().map(Census::cluster)));
         }
         return plan.isPresent() && plan.equals(other.plan())

@@ -465,7 +465,8 @@ final class DiskTroubleTest {
             trio.disk(follower).clearFaults();
             trio.catchUp(follower, leader);
 
-            assertThat(Values.nameOf(trio.store(follower).get("old").orElseThrow().value()))
+            assertThat(Values.nameOf(
+                            trio.store(follower).get("old").orElseThrow().value()))
                     .isEqualTo("1x10000");
         }
     }

@@ -75,7 +75,8 @@ final class LargeTransactionTest {
         assertThat(trio.disk(leader).calls() - calls).isLessThan(200);
         for (NodeId id : trio.followers()) {
             for (int i = 0; i < 2200; i += 99) {
-                assertThat(Values.nameOf(trio.store(id).get("key/" + i).orElseThrow().value()))
+                assertThat(Values.nameOf(
+                                trio.store(id).get("key/" + i).orElseThrow().value()))
                         .isEqualTo(i + "x2000");
             }
         }

@@ -85,10 +85,11 @@ final class MosquittoTest {
                 %4$s
                 """.formatted(
                         port, folder, System.getProperty("user.name"), settings));
-        brokers.add(new ProcessBuilder(Installed.program("mosquitto", "mosquitto").toString(), "-c", file.toString())
-                .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("mosquitto.log").toFile())
-                .start());
+        brokers.add(
+                new ProcessBuilder(Installed.program("mosquitto", "mosquitto").toString(), "-c", file.toString())
+                        .redirectErrorStream(true)
+                        .redirectOutput(folder.resolve("mosquitto.log").toFile())
+                        .start());
     }
 
     private ServerConfig config(String site, String directory, Map<Setting, String> more) throws Exception {
@@ -168,8 +169,7 @@ final class MosquittoTest {
         startBroker("");
         RunningServer bergen = site("bergen", Map.of(Setting.SITE_KEYS, folder + "/b", Setting.SHARE, "a/,b/"));
         RunningServer oslo = site("oslo", Map.of(Setting.SITE_KEYS, folder + "/o", Setting.SHARE, "b/x/,c/"));
-        Stream.of("a/1", "b/1", "c/1", "b/x/1")
-                .forEach(key -> bergen.store().put(key, ""));
+        Stream.of("a/1", "b/1", "c/1", "b/x/1").forEach(key -> bergen.store().put(key, ""));
         await(() -> status(oslo).getStrangers(0).getName().equals("bergen"));
         assertThat(oslo.store().statistics().keys()).isZero();
 
