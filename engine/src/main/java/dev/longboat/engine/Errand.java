@@ -4,6 +4,7 @@ import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.Operation;
 import dev.longboat.api.StoreException;
+import dev.longboat.api.Transaction;
 import dev.longboat.disk.Packer;
 import dev.longboat.disk.Unpacker;
 import dev.longboat.rows.Stored;
@@ -87,6 +88,27 @@ public final class Errand {
         return asked.request() instanceof Request.Transact(var transaction)
                 && TransactionCodec.operations(transaction)
                         .anyMatch(each -> each instanceof Operation.Write put && put.value() instanceof UploadedValue);
+    }
+
+    /// How many results its answer may have; at least one.
+    public int operationCount() {
+        return asked.request() instanceof Request.Transact(var transaction)
+                ? Math.max(1, operationCount(transaction))
+                : 1;
+    }
+
+    private static int operationCount(Transaction transaction) {
+        return Math.max(operationCount(transaction.then()), operationCount(transaction.otherwise()));
+    }
+
+    private static int operationCount(List<Operation> side) {
+        int count = side.size();
+        for (Operation operation : side) {
+            if (operation instanceof Operation.Nested(var nested)) {
+                count += operationCount(nested);
+            }
+        }
+        return count;
     }
 
     /// Whether its answer may be very long. That of a revert or an undo names only a few keys.

@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 /// - It is *over*, because the lead has ended, and only waits for the last answers.
 ///   They come from the desk, or from the [Fates] if the leader has died.
 final class Courier {
-    /// The most renewals that may lack their answers, and the most other requests.
+    /// The most renewals that may lack their answers, and the most other operations. The leader
+    /// keeps those answers, and each may be fifty times as long as its operation.
     private static final int AWAITED_MAX = 4096;
 
     /// The most parts that fit into the window, however short. The leader syncs each of them.
@@ -52,6 +53,7 @@ final class Courier {
     private long untakenBytes;
     private long awaitedBytes;
     private int awaitedRenewals;
+    private int awaitedOperations;
 
     /// The errand of which some parts have been sent, and whose request is still to follow.
     private @Nullable Errand begun;
@@ -69,8 +71,8 @@ final class Courier {
     /// The items below this number had been sent at the last look at the time.
     private long overdueBelow;
 
-    /// @param bytes how much of the window it takes
-    private record Sent(Errand errand, int bytes) {}
+    /// An errand, and how much of the window it takes.
+    private record Sent(Errand errand, int bytes, int operations) {}
 
     /// Asks for a desk.
     Courier(Post post, Lead lead, Log log, long windowBytes) {
@@ -164,6 +166,7 @@ final class Courier {
             return Optional.empty();
         }
         awaitedBytes -= sent.bytes();
+        awaitedOperations -= sent.operations();
         if (sent.errand().isRenewal()) {
             awaitedRenewals--;
         }
@@ -241,14 +244,17 @@ final class Courier {
     }
 
     private boolean hasRoom() {
-        return Math.max(untakenBytes, awaitedBytes) < windowBytes && awaited.size() - awaitedRenewals < AWAITED_MAX;
+        return Math.max(untakenBytes, awaitedBytes) < windowBytes && awaitedOperations < AWAITED_MAX;
     }
 
     private ByteBuffer register(Errand errand, ByteBuffer item) {
         if (Desk.isRequest(item)) {
-            Sent sent = new Sent(errand, errand.isRenewal() ? 0 : item.remaining());
+            Sent sent = errand.isRenewal()
+                    ? new Sent(errand, 0, 0)
+                    : new Sent(errand, item.remaining(), errand.operationCount());
             awaited.put(next, sent);
             awaitedBytes += sent.bytes();
+            awaitedOperations += sent.operations();
             if (errand.isRenewal()) {
                 awaitedRenewals++;
             }

@@ -1,0 +1,64 @@
+package dev.longboat.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longboat.api.Operation;
+import dev.longboat.api.Transaction;
+import dev.longboat.engine.Caller;
+import dev.longboat.engine.Store;
+import dev.longboat.engine.StoreOptions;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/// Shows that short requests with long answers do not fill the leader's memory, or a letter (RA9).
+final class LongAnswersTest {
+    private final NodeOptions options = NodeOptions.of(
+            StoreOptions.defaults().toBuilder().memoryBytes(64 << 20).build());
+    private final Trio trio = new Trio(options);
+
+    LongAnswersTest() throws IOException {}
+
+    @AfterEach
+    void close() {
+        trio.close();
+    }
+
+    @Test
+    void answersToManyGets_thatAreLostForAWhile_takeNoMoreThanTheWindow() {
+        Store store = trio.store(trio.followers().getFirst());
+        String author = "a".repeat(Transaction.AUTHOR_BYTES_MAX);
+        store.commit(Transaction.of(Operation.put("k", "")).by(author));
+        AtomicBoolean isAway = new AtomicBoolean(true);
+        AtomicLong longest = new AtomicLong();
+        trio.lose(letter -> {
+            if (!(letter.message() instanceof Message.Answers told)) {
+                return false;
+            }
+            long bytes = told.answers().stream()
+                    .mapToLong(it -> it.bytes().remaining())
+                    .sum();
+            longest.accumulateAndGet(bytes, Math::max);
+            return isAway.get();
+        });
+        Caller caller = Caller.accounted();
+        Transaction gets = new Transaction(List.of(), Collections.nCopies(128, Operation.get("k")), List.of());
+
+        CompletableFuture<?>[] each = new CompletableFuture<?>[400];
+        Arrays.setAll(each, _ -> store.commitAsync(gets, caller));
+        CompletableFuture<?> all = CompletableFuture.allOf(each);
+        trio.pass(Duration.ofSeconds(2));
+        isAway.set(false);
+        trio.await(all);
+
+        assertThat(longest.get()).isLessThan(options.windowBytes());
+        assertThat(all).isCompleted();
+    }
+}
