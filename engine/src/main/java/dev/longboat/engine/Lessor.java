@@ -18,6 +18,7 @@ import java.util.OptionalLong;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Knows when leases are due, and revokes those that are. It uses only the monotonic clock, and
@@ -29,6 +30,10 @@ final class Lessor implements Leases.Listener {
     private static final long NANOS_PER_MILLI = 1_000_000;
     private static final long RETRY_NANOS = 500 * NANOS_PER_MILLI;
     private static final long RETRY_NANOS_MAX = 3_600_000 * NANOS_PER_MILLI;
+
+    /// How much of a time in which no lease can be renewed counts nevertheless. So leases end even
+    /// if one such time follows the other.
+    private static final long DEAF_NANOS_MAX = 500 * NANOS_PER_MILLI;
 
     /// The most leases that are revoked at once.
     private static final int BATCH = 256;
@@ -83,9 +88,31 @@ final class Lessor implements Leases.Listener {
     @GuardedBy("this")
     private long restartNanos;
 
+    /// How much time has not counted for the leases.
+    @GuardedBy("this")
+    private long excusedNanos;
+
     Lessor(Clock clock, Writer writer) {
         this.clock = clock;
         this.writer = writer;
+    }
+
+    /// The time by which leases are counted down.
+    private synchronized long nanos() {
+        return clock.monotonicNanos() - excusedNanos;
+    }
+
+    /// Does work during which no lease can be renewed. If it takes long, the leases get most of
+    /// that time back.
+    <T> T withoutRenewals(Supplier<T> work) {
+        long begunNanos = clock.monotonicNanos();
+        T result = work.get();
+        excuse(clock.monotonicNanos() - begunNanos - DEAF_NANOS_MAX);
+        return result;
+    }
+
+    private synchronized void excuse(long moreNanos) {
+        excusedNanos += Math.max(0, moreNanos);
     }
 
     /// Sets what runs when a new lease must be looked at before all others.
@@ -99,7 +126,7 @@ final class Lessor implements Leases.Listener {
         synchronized (this) {
             ended(lease.id());
             Countdown countdown = new Countdown(lease);
-            countdown.dueNanos = clock.monotonicNanos() + lease.ttl().toNanos();
+            countdown.dueNanos = nanos() + lease.ttl().toNanos();
             countdown.restarts = restarts;
             countdowns.put(lease.id(), countdown);
             look(countdown, countdown.dueNanos);
@@ -131,7 +158,7 @@ final class Lessor implements Leases.Listener {
     /// of it when it is next used.
     synchronized void restart() {
         restarts++;
-        restartNanos = clock.monotonicNanos();
+        restartNanos = nanos();
     }
 
     /// Whether the time of a lease is up, after it has learnt of the last restart.
@@ -150,7 +177,7 @@ final class Lessor implements Leases.Listener {
     /// @return the time to live in milliseconds; empty when the lease has ended or is due
     synchronized OptionalLong renew(long id) {
         Countdown countdown = countdowns.get(id);
-        long now = clock.monotonicNanos();
+        long now = nanos();
         if (countdown == null || isUp(countdown, now)) {
             return OptionalLong.empty();
         }
@@ -161,7 +188,7 @@ final class Lessor implements Leases.Listener {
     /// How many milliseconds a lease has left; 0 when it is due.
     synchronized long remainingMillis(Lease lease) {
         Countdown countdown = countdowns.get(lease.id());
-        long now = clock.monotonicNanos();
+        long now = nanos();
         return countdown == null || isUp(countdown, now) ? 0 : (countdown.dueNanos - now) / NANOS_PER_MILLI;
     }
 
@@ -169,7 +196,7 @@ final class Lessor implements Leases.Listener {
     synchronized OptionalLong untilNextNanos() {
         return looks.isEmpty()
                 ? OptionalLong.empty()
-                : OptionalLong.of(Math.max(0, looks.first().lookNanos - clock.monotonicNanos()));
+                : OptionalLong.of(Math.max(0, looks.first().lookNanos - nanos()));
     }
 
     /// Revokes leases that are due.
@@ -210,7 +237,7 @@ final class Lessor implements Leases.Listener {
 
     private synchronized List<Countdown> takeDue() {
         List<Countdown> due = new ArrayList<>();
-        long now = clock.monotonicNanos();
+        long now = nanos();
         int left = LOOKS_MAX;
         while (left > 0 && due.size() < BATCH && !looks.isEmpty() && looks.first().lookNanos - now <= 0) {
             left--;
@@ -241,7 +268,7 @@ final class Lessor implements Leases.Listener {
         }
         synchronized (this) {
             if (countdowns.get(countdown.lease.id()) == countdown) {
-                look(countdown, clock.monotonicNanos() + pauseNanos);
+                look(countdown, nanos() + pauseNanos);
             }
         }
     }
@@ -249,7 +276,7 @@ final class Lessor implements Leases.Listener {
     /// Returns a pause that doubles each time, because damage seldom passes, and each attempt costs
     /// the writers something.
     private synchronized long pauseAfterDamage(Countdown countdown) {
-        return Math.clamp(clock.monotonicNanos() - countdown.dueNanos, RETRY_NANOS, RETRY_NANOS_MAX);
+        return Math.clamp(nanos() - countdown.dueNanos, RETRY_NANOS, RETRY_NANOS_MAX);
     }
 
     /// Whether a revocation failed because the lease no longer exists.

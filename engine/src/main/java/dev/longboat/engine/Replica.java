@@ -263,7 +263,7 @@ public final class Replica implements AutoCloseable {
         if (parts.lessor().stepWithoutWaiting()) {
             wake();
         }
-        Optional<Batch> batch = writer.nextBatch();
+        Optional<Batch> batch = parts.lessor().withoutRenewals(writer::nextBatch);
         if (batch.isPresent() && batch.get() instanceof Batch.Changing changing) {
             foresee(changing.entry().payload().remaining()); // It is written by the next sync.
         }

@@ -3,15 +3,19 @@ package dev.longboat.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.api.Commit;
+import dev.longboat.api.LeaseRights;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
+import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.testkit.CallKind;
 import dev.longboat.testkit.Fault;
 import dev.longboat.testkit.FaultEffect;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -29,6 +33,7 @@ final class LongEvaluationTest {
     private final NodeId leader = trio.leader();
     private final NodeId follower = trio.followers().getFirst();
     private final long term = trio.node(leader).status().term();
+    private Runnable everySecond = () -> {};
 
     LongEvaluationTest() throws IOException {}
 
@@ -64,10 +69,29 @@ final class LongEvaluationTest {
         assertThat(trio.node(follower).status().term()).isGreaterThan(term);
     }
 
+    @Test
+    void leaseThatIsRenewedInTime_outlastsTheLookups() {
+        Store store = trio.store(follower);
+        long lease = store.grant(Duration.ofSeconds(3)).id();
+        List<CompletableFuture<Optional<Duration>>> renewals = new ArrayList<>();
+        everySecond = () -> renewals.add(store.renewAsync(lease, LeaseRights.ALL));
+
+        var _ = lookUpFor(Duration.ofMillis(3500));
+
+        assertThat(trio.node(follower).status().term()).isEqualTo(term);
+        assertThat(renewals).isNotEmpty().allMatch(renewal -> renewal.join().isPresent());
+        assertThat(store.lease(lease)).isPresent();
+        trio.pass(Duration.ofSeconds(3));
+        assertThat(store.lease(lease)).isEmpty();
+    }
+
     private CompletableFuture<Commit> lookUpFor(Duration time) {
         AtomicInteger left = new AtomicInteger(Math.toIntExact(time.dividedBy(READ)));
         Runnable slowly = () -> {
             if (left.decrementAndGet() >= 0) {
+                if (left.get() % 100 == 0) {
+                    everySecond.run();
+                }
                 trio.keepBusy(leader, READ);
             }
         };
