@@ -35,6 +35,15 @@ final class Logbook {
         deleted.add(put);
     }
 
+    /// Whether some sites have the same newest versions of these keys.
+    boolean lookAlike(List<SiteServer> sites) {
+        return sites.stream()
+                        .map(site -> Portrait.newest(site.channel(), prefix))
+                        .distinct()
+                        .count()
+                == 1;
+    }
+
     /// Reads these keys at some sites, and returns the portraits by the names of the sites.
     Map<String, Portrait> portraits(List<SiteServer> sites) {
         List<Portrait> all = sites.parallelStream()

@@ -61,11 +61,16 @@ record Portrait(Map<Long, Set<Put>> views, Set<List<Put>> conflicts, Set<Put> ke
         }
         conflicts.forEach(kept::addAll);
         Map<Long, Set<Put>> views = new HashMap<>();
-        views.put(NEWEST, range(site, prefix, ReadView.newBuilder()));
+        views.put(NEWEST, newest(site, prefix));
         LongStream.rangeClosed(1, kept.stream().mapToLong(Put::ordinal).max().orElse(0))
                 .forEach(n ->
                         views.put(n, range(site, prefix, ReadView.newBuilder().setOrdinalMax(n))));
         return new Portrait(views, conflicts, kept);
+    }
+
+    /// Reads only the newest versions, which takes one call and not thousands.
+    static Set<Put> newest(Channel site, String prefix) {
+        return range(site, prefix, ReadView.newBuilder());
     }
 
     private static Set<Put> range(Channel site, String prefix, ReadView.Builder view) {

@@ -155,6 +155,11 @@ final class SitesLab implements Callable<Integer> {
     /// @return how long that took, including the last reading
     private Duration settle(List<SiteServer> sites, Logbook logbook) throws InterruptedException {
         long healed = System.nanoTime();
+        // A whole reading takes seconds, which would count if it began too early.
+        while (!logbook.lookAlike(sites) && System.nanoTime() - healed < PATIENCE.toNanos()) {
+            Thread.sleep(POLL);
+        }
+        findings.time("from a healing until the newest versions are equal", Duration.ofNanos(System.nanoTime() - healed));
         while (true) {
             Map<String, Portrait> portraits = logbook.portraits(sites);
             Duration took = Duration.ofNanos(System.nanoTime() - healed);
