@@ -38,7 +38,8 @@ public final class Desk implements AutoCloseable {
         this.store = errands.store();
     }
 
-    /// Whether an item is a request, which gets an answer. A part gets none.
+    /// Whether an item is a request, which gets an answer. A part gets none. The first byte tells:
+    /// parts have lower kinds than requests.
     public static boolean isRequest(ByteBuffer item) {
         return item.get(item.position()) >= Request.TRANSACT;
     }
@@ -48,7 +49,8 @@ public final class Desk implements AutoCloseable {
         return ByteBuffer.wrap(new byte[] {Part.WITHDRAWAL});
     }
 
-    /// Writes a part to the journal. If there is no room for it, its request will be refused.
+    /// Writes a part to the journal. If there is no room for it, its request will be refused. A
+    /// [#withdrawal()] comes here too, and drops the parts before it.
     public void takePart(ByteBuffer part) throws IOException {
         if (part.get(part.position()) == Part.WITHDRAWAL) {
             forgetParts();

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// parts of its large values, and then the request. Confined to the store-journal thread.
 ///
 /// Lifetime: whoever has taken it must end it in exactly one way: [#runHere()], [#settle],
-/// [#putBack()] or [#giveUp()].
+/// [#putBack()] or [#giveUp()]. It has also ended if [#item] returns nothing.
 public final class Errand {
     /// The longest request. With the items before it, it must fit into a letter of 128 MiB.
     private static final int REQUEST_BYTES_MAX = 96 << 20;

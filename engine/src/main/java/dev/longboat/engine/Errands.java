@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The errands of a [Replica]'s callers that wait for a leader. Those of one caller keep their
 /// order, and callers take turns: a new errand has the turn after the last one of its caller, and
-/// after the last one that has ended. Renewals of leases wait apart, so that they can pass all.
+/// after the last one that has ended. Renewals of leases wait apart, so that they can overtake
+/// all others.
 ///
 /// Safe for concurrent use by those who ask; the public methods belong to the store-journal thread.
 public final class Errands {
@@ -115,12 +116,12 @@ public final class Errands {
         return waiting.isEmpty() && renewals.isEmpty();
     }
 
-    /// Takes the errand whose turn it is, of those that are no renewals.
+    /// Takes the errand whose turn it is. Renewals are left to [#takeRenewal()].
     public synchronized Optional<Errand> take() {
         return Optional.ofNullable(waiting.poll());
     }
 
-    /// Takes the renewal of a lease that came first.
+    /// Takes the renewal whose turn it is.
     public synchronized Optional<Errand> takeRenewal() {
         return Optional.ofNullable(renewals.poll());
     }

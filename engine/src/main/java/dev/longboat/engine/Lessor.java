@@ -31,8 +31,8 @@ final class Lessor implements Leases.Listener {
     private static final long RETRY_NANOS = 500 * NANOS_PER_MILLI;
     private static final long RETRY_NANOS_MAX = 3_600_000 * NANOS_PER_MILLI;
 
-    /// How much of a time in which no lease can be renewed counts nevertheless. So leases end even
-    /// if one such time follows the other.
+    /// While no renewal can be taken, at most this much time counts against the leases. Some must
+    /// count, or no lease would end while one long batch follows another.
     private static final long DEAF_NANOS_MAX = 500 * NANOS_PER_MILLI;
 
     /// The most leases that are revoked at once.
@@ -81,10 +81,11 @@ final class Lessor implements Leases.Listener {
     @GuardedBy("this")
     private Runnable signal = () -> {};
 
-    /// How often all leases were given their whole time again, and when that was last done.
+    /// How often all leases were given their whole time again.
     @GuardedBy("this")
     private int restarts;
 
+    /// When that was last done, by [#nanos()].
     @GuardedBy("this")
     private long restartNanos;
 
@@ -161,7 +162,8 @@ final class Lessor implements Leases.Listener {
         restartNanos = nanos();
     }
 
-    /// Whether the time of a lease is up, after it has learnt of the last restart.
+    /// Whether the time of a lease is up. If the countdown has missed a restart, it is first given
+    /// its whole time from that restart on.
     @GuardedBy("this")
     private boolean isUp(Countdown countdown, long now) {
         if (countdown.restarts != restarts) {
@@ -219,6 +221,8 @@ final class Lessor implements Leases.Listener {
     }
 
     /// Like [#step()], for the thread that commits, which cannot wait for the revocations.
+    ///
+    /// @return whether more leases must be looked at now
     boolean stepWithoutWaiting() {
         for (Countdown countdown : takeDue()) {
             CompletableFuture<Commit> revocation = revoke(countdown);

@@ -34,7 +34,8 @@ interface Part {
 
     ByteBuffer read() throws IOException;
 
-    /// Returns the parts of some large values. One with several pieces weighs at most an extent.
+    /// Returns the parts of some large values. Pieces share a part as long as they weigh no more
+    /// than an extent together.
     static List<Part> of(Collection<Stored.Uploaded> values, EntryLog log) {
         List<Bundle> bundles = new ArrayList<>();
         for (Stored.Uploaded value : values) {

@@ -45,8 +45,8 @@ public final class Replica implements AutoCloseable {
         /// [NotLeadingException].
         CompletableFuture<?> barrier();
 
-        /// Is called now and then from within [Replica#propose()], which may take seconds. It must
-        /// not use the replica.
+        /// Lets the host tell the others that this node is alive. It is called now and then from
+        /// within [Replica#propose()], which may take seconds, and must not change the replica.
         void pulse();
 
         /// Whether the calling thread is the one that runs the replica, and so must not wait for
@@ -129,12 +129,13 @@ public final class Replica implements AutoCloseable {
         return parts.space().admits(bytes);
     }
 
-    /// Whether a part for which there is room may take it, although its entry may never come.
+    /// Whether a part may be written, once [#hasRoomFor] has allowed it. Pieces of large values
+    /// must leave more room free, because their entry may never come. Sheets need not.
     public boolean mayKeep(ByteBuffer part) {
         return part.get(part.position()) == Part.SHEET || parts.space().admitsPiece(part.remaining());
     }
 
-    /// Has the ballast given up in time for a write of this many bytes.
+    /// Gives up the ballast beforehand if a write of this many bytes would nearly fill the disk.
     private void foresee(long bytes) throws IOException {
         JournalStatistics written = log.journal().statistics();
         parts.space().foresee(written.payloadBytes() + written.paddingBytes(), bytes);
@@ -181,8 +182,8 @@ public final class Replica implements AutoCloseable {
     }
 
     /// Prepares for an entry of another replica. If it adopts a draft, the values that it brings
-    /// back are looked up here, as far as its parts have come. To be called after each part, since
-    /// all at once can take seconds.
+    /// back are looked up here, as far as its parts have come. To be called after each part,
+    /// because looking up all of them at once can take seconds.
     ///
     /// @param previous the index of the entry before it, which this log must have
     /// @return false when they cannot be read, so that the entry cannot be appended

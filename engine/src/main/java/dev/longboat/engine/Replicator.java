@@ -19,7 +19,8 @@ interface Replicator {
     /// state.
     OptionalLong term();
 
-    /// Is called now and then while transactions are evaluated, which may take seconds.
+    /// Lets a leader tell the other nodes that it is alive. It is called now and then while
+    /// transactions are evaluated, which may take seconds.
     default void pulse() {}
 
     /// Commits and applies the last entry of the log, which is not durable here yet. The payload of
@@ -66,8 +67,8 @@ interface Replicator {
         return reads.get();
     }
 
-    /// Waits until a read of a revision gets the same answer here as on every other node, but for
-    /// versions that a later entry has removed.
+    /// Waits until a read of a revision gets the same answer here as on every other node, except
+    /// for versions that a later entry has removed.
     ///
     /// @throws dev.longboat.api.NotLeadingException when this node cannot tell
     default void awaitRevision(long revision) {}

@@ -146,8 +146,9 @@ final class SpaceGuard {
         return refusalBelow(bytesNeededFor(bytes));
     }
 
-    /// A write may take a quarter of what is kept for merges. Another replica [#admits] one that
-    /// takes half, so it has room for whatever its leader accepts on an equal disk.
+    /// Returns how much must be free for a write. The write may use up a quarter of what is kept
+    /// for merges. A follower [#admits] one that uses up half, so on an equal disk it has room for
+    /// whatever its leader accepts.
     private long bytesNeededFor(long written) {
         long kept = bytesKeptForMerges();
         return kept + Math.max(0, written - kept / 4);

@@ -54,8 +54,8 @@ final class TransactionCodec {
 
     private TransactionCodec() {}
 
-    /// Returns why a transaction cannot travel; empty when it can. The leader would refuse nearly
-    /// all of these, but they would not reach it.
+    /// Returns why a transaction cannot travel; empty when it can. This must be checked before
+    /// it is packed, because such a transaction would not reach the leader to be refused there.
     static Optional<StoreException> refusal(Transaction transaction) {
         Bulk bulk = Bulk.of(transaction);
         if (bulk.depth() > Transaction.DEPTH_MAX) {

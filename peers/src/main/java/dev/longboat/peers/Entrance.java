@@ -50,9 +50,10 @@ public sealed interface Entrance {
         }
     }
 
-    /// The node shows a ticket to the member that has issued it.
+    /// The node shows a ticket to the member that has issued it. A front without TLS shows a blank
+    /// ticket, which any member accepts.
     ///
-    /// @param members those that are asked in turn. A front without a ticket may ask any of them
+    /// @param members those that are asked in turn; exactly one, unless the ticket is blank
     record Invited(List<Address> members, Ticket ticket, boolean isFront) implements Entrance {
         public Invited {
             members = List.copyOf(members);
@@ -79,7 +80,7 @@ public sealed interface Entrance {
             return new Invited(Address.parse(text.substring(at + 1)), ticket);
         }
 
-        /// The member that is asked first.
+        /// The member that has issued the ticket. With a blank ticket, the one that is asked first.
         public Address issuer() {
             return members.getFirst();
         }

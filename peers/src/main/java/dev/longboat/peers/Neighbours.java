@@ -31,7 +31,7 @@ final class Neighbours implements Network {
         answering.values().removeIf(neighbour -> neighbour.outgoing().equals(outgoing));
     }
 
-    /// Notes how a hello to an address has ended: with the reason for a refusal, or otherwise.
+    /// Notes why a hello to an address was refused. An empty reason forgets the last refusal.
     void noteRefusal(Address address, Optional<String> reason) {
         refusals.compute(address, (_, _) -> reason.orElse(null));
     }

@@ -113,8 +113,9 @@ public final class Lock implements AutoCloseable {
         }
     }
 
-    /// A lease outlives its key if somebody deletes that, or reverts the store. This is a read,
-    /// because a transaction would wait behind the large values of others.
+    /// Whether the key is still that of this lock. The lease outlives the key if somebody deletes
+    /// the key or reverts the store. This is a read, because a transaction would wait behind the
+    /// large values of others.
     private boolean hasKey() throws ExecutionException, TimeoutException, InterruptedException {
         Store store = node.store();
         var _ = store.barrier().get(remainingNanos(), TimeUnit.NANOSECONDS);

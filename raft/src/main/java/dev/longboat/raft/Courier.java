@@ -19,14 +19,17 @@ import org.jspecify.annotations.Nullable;
 /// some were lost. The desk takes each of them once and in order, so an errand is never done twice.
 /// Confined to the store-journal thread.
 ///
+/// Its *window* limits what is under way: the bytes that the desk has not taken, the bytes of the
+/// requests that have no answer, and the number of their operations.
+///
 /// A courier is in one of three states, in this order:
 /// - It *asks* for a desk, and has sent no item.
 /// - It is *open*, and sends items.
 /// - It is *over*, because the lead has ended, and only waits for the last answers.
 ///   They come from the desk, or from the [Fates] if the leader has died.
 final class Courier {
-    /// The most renewals that may lack their answers, and the most other operations. The leader
-    /// keeps those answers, and each may be fifty times as long as its operation.
+    /// How many operations may lack their answers. The leader keeps those answers, and each may be
+    /// fifty times as long as its operation. Renewals are counted apart, against the same limit.
     private static final int AWAITED_MAX = 4096;
 
     /// The most parts that fit into the window, however short. The leader syncs each of them.
@@ -58,7 +61,8 @@ final class Courier {
     /// The errand of which some parts have been sent, and whose request is still to follow.
     private @Nullable Errand begun;
 
-    /// How many parts the desk has for a request. If none is to follow, they are withdrawn.
+    /// How many parts have been sent for the next request. If this is above 0 while no errand is
+    /// begun, that request will not come, and the parts are withdrawn before the next errand.
     private int begunItems;
 
     /// Whether the lead has ended, so that only answers are awaited.

@@ -32,9 +32,10 @@ final class Followers {
     /// The last message to each node, without its entries.
     private final Map<NodeId, Message.Append> beats = new TreeMap<>();
 
-    /// When a message was last made, and when one was last made or repeated.
+    /// When a message was last made.
     private long madeMillis;
 
+    /// When a message was last made or repeated.
     private long sentMillis;
 
     /// The highest index and round that a node has confirmed, and when it last answered.
@@ -76,8 +77,9 @@ final class Followers {
         return append;
     }
 
-    /// Repeats the last messages if a beat is overdue. The network may do so too, so this is safe.
-    /// It ends after some seconds, because a leader with a slow disk should be replaced.
+    /// Repeats the last messages if a beat is overdue. This is safe, because the network may
+    /// duplicate messages too. It stops after some seconds without a new message, because a leader
+    /// with a slow disk should be replaced.
     void repeatBeats() {
         long now = post.millis();
         if (now - sentMillis >= 2 * Post.BEAT_MILLIS && now - madeMillis < Post.PATIENCE_MILLIS) {
@@ -150,7 +152,7 @@ final class Followers {
         return members.voters().stream().filter(this::answers).count() >= members.majority();
     }
 
-    /// Whether a majority of these voters answers without this node.
+    /// Whether a majority of these voters answers without this node, which must be one of them.
     boolean hasMajorityOfOthers(Members members) {
         return members.voters().stream().filter(this::answers).count() > members.majority();
     }

@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 ///
 /// - If they do not follow its log, it answers with what it has applied, and the leader goes on
 ///   from there.
-/// - If the leader no longer has those entries, it begins a [Copy]. So it does if an entry brings
-///   back values that it cannot read.
+/// - If the leader no longer has those entries, it begins a [Copy]. It also does so if an entry
+///   brings back values that it cannot read.
 /// - If an entry has parts, it asks for one after the other before it takes the entry. So no
 ///   message is longer than a frame, and the node goes on to answer meanwhile.
-/// - If its disk has no room for them, it answers without taking them, and they come again. If
+/// - If its disk has no room for entries or parts, it does not take them, and they come again. If
 ///   that lasts, the node gives up the large values of its own callers, which may hold the room.
 final class Following implements Closeable {
     private static final System.Logger LOGGER = System.getLogger("dev.longboat.raft");
@@ -37,7 +37,7 @@ final class Following implements Closeable {
     /// Whether the copy is made because the next entry cannot be taken.
     private boolean isStuck;
 
-    /// Until when the log is not told again that there is no room.
+    /// Until when the warning of a full disk is not repeated.
     private long quietUntil = Long.MIN_VALUE;
 
     private @Nullable Shortage shortage;
@@ -96,6 +96,7 @@ final class Following implements Closeable {
         }
     }
 
+    /// Whether there is room for these entries. If there is not, the shortage is noted.
     private boolean hasRoomFor(List<Message.Entry> entries) throws IOException {
         long bytes = 0;
         for (Message.Entry entry : entries) {
@@ -104,7 +105,8 @@ final class Following implements Closeable {
         return noted(replica.hasRoomFor(bytes + Disk.BLOCK_BYTES));
     }
 
-    /// The entry counts with each of its parts, because it is written at once behind the last.
+    /// Whether there is room for a part and also for its entry, which is written as soon as the
+    /// last part has come. If there is not, the shortage is noted.
     private boolean hasRoomFor(ByteBuffer part, Arrival awaited) throws IOException {
         long bytes = awaited.parts.unwrittenBytes() + part.remaining() + Disk.BLOCK_BYTES;
         return noted(replica.hasRoomFor(bytes + awaited.entry().payload().remaining()) && replica.mayKeep(part));
@@ -117,6 +119,8 @@ final class Following implements Closeable {
         return hasRoom;
     }
 
+    /// Warns of a full disk. If the same entry has waited for long, this also ends the errands with
+    /// large values.
     private void noteShortage() {
         if (post.millis() >= quietUntil) {
             quietUntil = post.millis() + QUIET_MILLIS;
@@ -177,6 +181,8 @@ final class Following implements Closeable {
         }
     }
 
+    /// Prepares the store for an entry, and begins a copy if it cannot read what the entry needs.
+    ///
     /// @return false when the entry cannot be taken with these parts
     private boolean prepare(NodeId leader, Arrival awaited) throws IOException {
         try {

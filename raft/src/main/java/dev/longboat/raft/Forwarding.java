@@ -9,7 +9,7 @@ import java.util.Deque;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Brings the errands of this node's callers to the leader, in their turns. If that is this node,
+/// Brings the errands of this node's callers to the leader, each in its turn. If this node leads,
 /// they are run here. Otherwise a [Courier] takes them. Those that an old leader has not done wait
 /// for the next one, and none goes to the next before the fate of all earlier ones is settled.
 /// Confined to the store-journal thread.

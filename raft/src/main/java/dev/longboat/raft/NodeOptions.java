@@ -29,7 +29,8 @@ public record NodeOptions(StoreOptions store, long backlogBytes, int messageByte
     }
 
     /// Returns options with messages of 1 MiB, and a backlog of 512 MiB or a quarter of this
-    /// process's heap, whichever is less. So it never takes more than an eighth of the heap.
+    /// process's heap, whichever is less. Most of the backlog is on the disk: even at eight times
+    /// that size, it takes no more than an eighth of the heap.
     public static NodeOptions of(StoreOptions store) {
         return of(store, Runtime.getRuntime().maxMemory());
     }

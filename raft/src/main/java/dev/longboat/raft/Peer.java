@@ -112,7 +112,7 @@ final class Peer implements Closeable {
         return more ? 0 : raft.millisToNext();
     }
 
-    /// Keeps the others from missing their leader while it works out a batch.
+    /// Repeats the beats while this node works out a batch, so that the others elect no new leader.
     void pulse() {
         raft.repeatBeats();
     }

@@ -11,7 +11,8 @@ record Post(Cluster cluster, NodeId self, NodePorts ports) {
     /// After how long a silent leader or follower counts as gone.
     static final long SILENCE_MILLIS = 6 * BEAT_MILLIS;
 
-    /// After how long a read or a copy that makes no progress is given up.
+    /// After how long something that makes no progress is given up: a read, a copy, an errand, or
+    /// the wait for room on the disk. Several other limits are derived from it.
     static final long PATIENCE_MILLIS = 5000;
 
     void send(NodeId to, Message message) {

@@ -21,14 +21,15 @@ final class Standstill {
         this.movedMillis = post.millis();
     }
 
-    /// Notes that a node has asked for a part.
+    /// Notes that a node has asked for a part. Asking for the same one again is no progress.
     void note(NodeId from, Message.WantPart wanted) {
         if (wanted.index() > appliedIndex && !wanted.equals(lastWanted.put(from, wanted))) {
             movedMillis = post.millis();
         }
     }
 
-    /// Whether an entry with parts has got no further for long. To be called in every step.
+    /// Whether an entry with parts has made no progress for too long. This must be called in every
+    /// step, because it also restarts the time while no such entry waits.
     boolean hasLasted(boolean leads) {
         long applied = log.applied().index();
         boolean waits = leads && log.after(applied).stream().anyMatch(entry -> entry.partCount() > 0);

@@ -1,15 +1,18 @@
 /// The cluster: several nodes hold the same store, and Raft puts its entries in order.
 ///
-/// **Nouns.** A [Node] has a store, and reaches the other [Members] of its [Cluster] through a
-/// [Network], in [Letter]s. A [Reform] changes the members or the leader. While it has one store, a
-/// node is a [Peer], which is [Leading] or [Following]. Its [Log] is the journal of that store, in
-/// which a [Note] begins each term and says who the members are. [Raft] is MicroRaft, with its
-/// [Agenda], [Storage] and [Dialect]; no other type knows the library. [Followers] says what each
-/// node is sent. Reads wait at [Barriers], for [Witnesses]. A node that lags too far makes a [Copy]
-/// of an image from the leader's [Loans]. [Forwarding] brings what callers ask for to the [Lead],
-/// by a [Courier] to one of its [Desks], and through the [LongAnswerGate] if the answer may be
-/// long. If the leader dies, the [Fates] tell what has become of it, by [Slips]. A [Retirement]
-/// prepares a planned end.
+/// **Nouns.**
+/// - A [Node] has a store, and reaches the other [Members] of its [Cluster] through a [Network], in
+///   [Letter]s. A [Reform] changes the members or the leader, and a [Retirement] prepares a planned
+///   end. While it has one store, a node is a [Peer], which is [Leading] or [Following].
+/// - Its [Log] is the journal of that store, in which a [Note] begins each term and says who the
+///   members are. [Raft] is MicroRaft, with its [Agenda], [Storage] and [Dialect]; no other type
+///   knows the library.
+/// - [Followers] says what each node is sent, and [Standstill] notices a large entry that too few
+///   of them take. A node that lags too far makes a [Copy] of an image from the leader's [Loans].
+/// - Reads wait at [Barriers], for [Witnesses].
+/// - [Forwarding] brings what callers ask for to the [Lead], by a [Courier] to one of its [Desks],
+///   and through the [LongAnswerGate] if the answer may be long. If the leader dies, the [Fates]
+///   tell from the [Slips] what has become of it.
 ///
 /// **Files.** `NODE`, and the data directory `store-N` that it names. They are described in
 /// `docs/formats/node.md`, with notes and letters.
@@ -26,7 +29,8 @@
 /// - RA6. A copy takes the place of a store at once and whole, and loses no committed entry.
 /// - RA7. A watch that goes on at another node misses nothing and repeats nothing.
 /// - RA8. A lease does not end before its time, whichever nodes have led.
-/// - RA9. While a majority of the voters reach each other, the store works. Every call is answered.
+/// - RA9. While a majority of the voters reach each other and have room on their disks, the store
+///   works. Every call is answered.
 /// - RA10. A change is made at most once, and after the earlier ones of its caller that were
 ///   acknowledged, at whichever node it was asked for. A hand-over fails none, and the death of the
 ///   leader none of the transactions of another node, as far as their slips are known.
