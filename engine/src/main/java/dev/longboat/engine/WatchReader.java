@@ -88,15 +88,22 @@ final class WatchReader {
     private boolean isHidden(byte[] storedKey, long revision, boolean beyond) throws IOException {
         Removals removals = new Removals();
         try (RowCursor rows = set.cursor(Interest.changedFrom(revision))) {
-            for (rows.seek(storedKey, began);
-                    rows.valid() && rows.revision() > revision && Arrays.equals(rows.key(), storedKey);
-                    rows.next()) {
+            rows.seek(storedKey, began);
+            while (!removals.cover(revision)
+                    && rows.valid()
+                    && rows.revision() > revision
+                    && Arrays.equals(rows.key(), storedKey)) {
                 Change newer = VersionReader.changeAt(rows);
                 if (newer instanceof Change.Removal removal) {
                     removals.add(removal);
                 } else if ((beyond || reach.endsAt(newer))
                         && !removals.cover(newer.at().revision())) {
                     return true;
+                }
+                if (newer instanceof Change.Removal || reach.limitsVersions()) {
+                    rows.next();
+                } else { // Only removals matter, and each row names the one before it.
+                    rows.seek(storedKey, Math.clamp(newer.at().openRemoval(), revision, rows.revision() - 1));
                 }
             }
         }

@@ -147,6 +147,24 @@ final class SiteStoreTest {
         assertThat(rivals(busy.store())).hasSize(2 * 5000);
     }
 
+    /// This takes minutes if each version walks through the newer ones to find the removals.
+    @Test
+    void feedOfAHotKeyWithAnErase_tellsTheOtherVersions() {
+        SiteStore busy = site("busy", StoreOptions.defaults());
+        UpdateFeed feed = busy.follow(busy.begun());
+        IntStream.range(0, 30_000).forEach(_ -> put(busy, "often"));
+        busy.store().commit(Transaction.of(new Operation.Erase(KEY, busy.store().revision() - 1)));
+
+        List<Held> told = new ArrayList<>();
+        UpdateFeed.Batch batch;
+        do {
+            batch = feed.next(256, _ -> false);
+            told.addAll(batch.updates());
+        } while (batch.through() < batch.newest());
+
+        assertThat(told).filteredOn(Held::isPut).hasSize(30_000 - 1);
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"ERASE", "TRIM"})
     void conflictAfterManyLosersWereRemoved_isMerged(Update.Kind removal) {
