@@ -227,8 +227,7 @@ final class Evaluation {
             if (kept.isPresent()) {
                 KeyState before = view.state(key);
                 Moment at = momentOfRemoval(before.last());
-                removeUpTo(key, site().lastRemoved(key, kept.getAsLong(), at), at);
-                site().trimmed(key, kept.getAsLong(), at);
+                site().trim(key, kept.getAsLong(), at);
                 before.live().ifPresent(previous::add);
                 keys++;
             }

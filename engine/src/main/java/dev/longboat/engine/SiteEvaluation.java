@@ -154,10 +154,21 @@ final class SiteEvaluation {
         }
     }
 
-    /// Returns the lease that holds the original of a reprise at this site; 0 for none.
+    /// Returns the lease that holds the original of a reprise at this site; 0 for none. If the
+    /// original has been forgotten, an earlier reprise of it may have the lease.
     private long leaseOfOriginal(Update update) throws IOException {
         Optional<Rank> original = Reprise.originalOf(update);
-        Optional<Held> row = original.isPresent() ? lineage.rowOf(update.key(), original.get()) : Optional.empty();
+        if (original.isEmpty()) {
+            return 0;
+        }
+        Optional<Held> row = lineage.findRow(
+                        update.key(),
+                        View.NEWEST,
+                        it -> !Reprise.is(it) || Reprise.originalOf(it.update()).equals(original))
+                .filter(Reprise::is);
+        if (row.isEmpty()) {
+            row = lineage.rowOf(update.key(), original.get());
+        }
         return row.isEmpty()
                 ? 0
                 : lineage.version(row.get()).map(evaluation.leases()::holding).orElse(0L);
@@ -236,34 +247,35 @@ final class SiteEvaluation {
         return key.isIn(Keyspace.DATA) && lineage.isSite();
     }
 
-    /// Notes that the transaction has removed what a key had before a revision.
+    /// Removes what a key had before a revision. A site also raises the floor of the key.
     ///
     /// @param at the moment of the removal
-    void trimmed(Key key, long keptRevision, Moment at) throws IOException {
-        if (concerns(key)) {
-            raiseFloor(key, keptRevision == at.revision() ? floorOfPurge(at) : floorOfTrim(key, keptRevision));
+    void trim(Key key, long keptRevision, Moment at) throws IOException {
+        if (!concerns(key)) {
+            evaluation.removeUpTo(key, keptRevision - 1, at);
+        } else if (keptRevision == at.revision() || keepsOnlyARepriseOfADelete(key, keptRevision)) {
+            evaluation.removeUpTo(key, at.revision() - 1, at);
+            raiseFloor(key, floorOfPurge(at));
+        } else {
+            // If the newest row is a reprise, its original stays. It could not compete otherwise.
+            Rank kept = rankAt(key, keptRevision);
+            Optional<Rank> original = Reprise.standsFor(newestRow(key), lineage).filter(kept::beats);
+            long last = original.isEmpty()
+                    ? keptRevision - 1
+                    : rowBelow(key, original.get()).map(Held::revision).orElse(1L);
+            evaluation.removeUpTo(key, last, at);
+            raiseFloor(key, original.orElse(kept));
         }
     }
 
-    /// Returns the last revision whose row a trim or a purge removes from a key.
-    ///
-    /// @param at the moment of the removal
-    long lastRemoved(Key key, long keptRevision, Moment at) throws IOException {
-        if (!concerns(key) || keptRevision == at.revision()) {
-            return keptRevision - 1;
-        }
-        Rank floor = floorOfTrim(key, keptRevision);
-        return floor.equals(rankAt(key, keptRevision))
-                ? keptRevision - 1
-                : rowBelow(key, floor).map(Held::revision).orElse(1L);
+    /// Such a row cannot be the floor, and values may lie between it and its original.
+    private boolean keepsOnlyARepriseOfADelete(Key key, long keptRevision) throws IOException {
+        Held newest = newestRow(key);
+        return newest.revision() <= keptRevision && !newest.isPut() && Reprise.is(newest);
     }
 
-    /// If the newest row is a reprise, a trim keeps its original. It could not compete otherwise.
-    private Rank floorOfTrim(Key key, long keptRevision) throws IOException {
-        Rank kept = rankAt(key, keptRevision);
-        return Reprise.standsFor(lineage.topRow(key, View.NEWEST).orElseThrow(), lineage)
-                .filter(kept::beats)
-                .orElse(kept);
+    private Held newestRow(Key key) throws IOException {
+        return lineage.topRow(key, View.NEWEST).orElseThrow();
     }
 
     private Rank rankAt(Key key, long revision) throws IOException {
@@ -299,7 +311,9 @@ final class SiteEvaluation {
         eraseBeside(key, rank);
         keepDelete(key, lineage.findRow(key, View.NEWEST, row -> row.revision() != revision));
         if (hides) {
-            Rank after = new Rank(rank.ordinal(), rank.stampMs() + 1, rank.site(), rank.epoch());
+            // No change lies between the two ranks, and no site has drawn this epoch.
+            long epoch = Math.min(rank.epoch() + 1, Rank.NUMBER_MAX);
+            Rank after = new Rank(rank.ordinal(), rank.stampMs(), rank.site(), epoch);
             note(new SiteKeys(key).beside(Update.Kind.DELETE, after));
         }
     }

@@ -1,6 +1,7 @@
 package dev.longboat.engine;
 
 import dev.longboat.api.Condition;
+import dev.longboat.api.CorruptionException;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
@@ -25,6 +26,7 @@ import java.util.Optional;
 ///
 /// Confined to one thread.
 record Tidying(SiteStore site) {
+    private static final System.Logger LOGGER = System.getLogger(Tidying.class.getName());
     private static final int KEYS_MAX = 64;
 
     /// What a key needs.
@@ -33,7 +35,11 @@ record Tidying(SiteStore site) {
     /// @param ordinal that of its last row
     /// @param liveRevision that of its newest version; 0 if it does not exist
     private record Chore(
-            KeyValue note, Optional<Rank> floor, Optional<Reprise> reprise, long ordinal, long liveRevision) {}
+            KeyValue note, Optional<Rank> floor, Optional<Reprise> reprise, long ordinal, long liveRevision) {
+        Chore withoutReprise() {
+            return new Chore(note, floor, Optional.empty(), ordinal, liveRevision);
+        }
+    }
 
     /// Tidies some keys, and returns whether more may wait.
     boolean step() {
@@ -45,6 +51,13 @@ record Tidying(SiteStore site) {
                 finish(keys.key(), chore);
             } catch (RevisionException _) {
                 // The winner has been removed meanwhile, and the key is looked at again.
+            } catch (CorruptionException e) { // It would hold up all later keys.
+                LOGGER.log(
+                        System.Logger.Level.WARNING,
+                        "a damaged version of {0} cannot become the newest; write the key again: {1}",
+                        keys.key(),
+                        e.getMessage());
+                finish(keys.key(), chore.withoutReprise());
             }
         }
         return chores.size() == KEYS_MAX;

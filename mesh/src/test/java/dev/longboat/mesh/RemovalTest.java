@@ -10,13 +10,16 @@ import dev.longboat.api.Rank;
 import dev.longboat.api.Retention;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.Update;
+import dev.longboat.engine.Held;
 import dev.longboat.engine.SiteStore;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.engine.UpdateScan;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -31,6 +34,9 @@ final class RemovalTest {
             .frameBytesMax(2 << 20)
             .memtableRowsMax(10_000)
             .build();
+
+    private static final StoreOptions KEEPS_NEWEST =
+            ROOMY.toBuilder().retention(Retention.newest()).build();
 
     private static final Key A = Key.of("a");
 
@@ -213,7 +219,7 @@ final class RemovalTest {
     @Test
     void eraseOfAllThatOneSiteKeeps_endsTheKeyEverywhere() {
         Station bergen = station("bergen", ROOMY);
-        station("ship", ROOMY.toBuilder().retention(Retention.newest()).build());
+        station("ship", KEEPS_NEWEST);
         meet();
         store(bergen).put("a", "good");
         store(bergen).put("a", "a mistake");
@@ -222,5 +228,135 @@ final class RemovalTest {
         world.pass(5000);
 
         assertThat(stations).extracting(it -> text(it, A)).containsOnly("nothing");
+    }
+
+    private static List<Held> held(Station station) {
+        List<Held> all = new ArrayList<>();
+        try (UpdateScan scan = station.site().orElseThrow().scan(KeyRange.only(A))) {
+            for (Optional<Held> next = scan.next(); next.isPresent(); next = scan.next()) {
+                all.add(next.get());
+            }
+        }
+        return all;
+    }
+
+    @Test
+    void purgeOfAKeyThatARepriseHasDeleted_leavesNoValue() {
+        Station bergen = station("bergen", ROOMY);
+        Station oslo = station("oslo", ROOMY);
+        Station ship = station("ship", ROOMY);
+        meet();
+        air.cut(oslo);
+        for (int i = 0; i < 2; i++) {
+            store(oslo).put("a", "erased");
+            eraseNewest(oslo);
+        }
+        store(bergen).put("a", "secret");
+        world.pass(1000);
+        air.mend();
+        air.cut(ship);
+        store(ship).delete("a");
+        world.pass(8000);
+        air.mend();
+        world.pass(8000);
+
+        commit(bergen, new Operation.Purge(KeyRange.only(A)));
+        world.pass(8000);
+        assertThat(stations).flatExtracting(RemovalTest::held).noneMatch(it -> it.value().isPresent());
+
+        merge(oslo, new Rank(9, 2, "gone", 1), "version 1 again (gone)", "purged");
+        world.pass(8000);
+        assertThat(stations).extracting(it -> text(it, A)).containsOnly("nothing");
+    }
+
+    @Test
+    void secondReprise_endsWithTheLeaseOfItsForgottenOriginal() {
+        Station bergen = station("bergen", KEEPS_NEWEST);
+        station("oslo", ROOMY);
+        meet();
+        long lease = store(bergen).grant(Duration.ofMinutes(10)).id();
+        commit(bergen, new Operation.Put(A, NewValue.of(new byte[] {'1'}), lease, 0));
+        Rank original = held(bergen).getFirst().update().rank();
+        for (int ordinal : List.of(3, 5)) {
+            Rank rank = new Rank(ordinal, original.stampMs(), original.site(), original.epoch());
+            merge(bergen, rank, "version 1 again (bergen)", "1");
+        }
+        world.pass(3000);
+
+        store(bergen).revoke(lease);
+        world.pass(5000);
+
+        assertThat(stations).extracting(it -> text(it, A)).containsOnly("nothing");
+    }
+
+    /// Begins the key with a stamp that is ahead, so that each later one is the last plus 1.
+    private void beginAhead(Station station) {
+        merge(station, new Rank(1, station.wallMillis() + 60_000, "gone", 1), "(gone)", "1");
+        world.pass(1000);
+    }
+
+    @Test
+    void deleteInPlaceOfAnErasedVersion_sparesWhatHasBeatenThatVersion() {
+        Station bergen = station("bergen", KEEPS_NEWEST);
+        Station oslo = station("oslo", ROOMY);
+        meet();
+        beginAhead(oslo);
+        air.cut(oslo);
+        store(bergen).put("a", "a mistake");
+        eraseNewest(bergen);
+        store(oslo).put("a", "good");
+
+        air.mend();
+        world.pass(10_000);
+
+        assertThat(stations).extracting(it -> text(it, A)).containsOnly("good");
+    }
+
+    @Test
+    void repriseOfADeleteInPlaceOfAnErasedVersion_isNotTakenForTheNextPut() {
+        Station bergen = station("bergen", ROOMY);
+        Station oslo = station("oslo", ROOMY);
+        Station ship = station("ship", KEEPS_NEWEST);
+        meet();
+        beginAhead(bergen);
+        air.cut(oslo);
+        store(bergen).put("a", "2");
+        world.pass(1000);
+        air.mend();
+        air.cut(bergen);
+        store(bergen).put("a", "3");
+        merge(oslo, new Rank(2, oslo.wallMillis() + 120_000, "gone", 1), "(gone)", "a mistake");
+        eraseNewest(ship);
+        world.pass(5000);
+        ship.retire();
+        eraseNewest(oslo);
+        world.pass(3000);
+
+        air.mend();
+        world.pass(20_000);
+
+        assertThat(List.of(bergen, oslo)).extracting(it -> text(it, A)).containsOnly("3");
+    }
+
+    @Test
+    void rottenValueThatNeedsAReprise_holdsUpNoOther() {
+        Station bergen = station("bergen", StoreOptions.tiny());
+        Station oslo = station("oslo", StoreOptions.tiny());
+        meet();
+        air.cut(oslo);
+        store(bergen).put("a", "x".repeat(5000) + "rotten");
+        store(bergen).put("b", "good");
+        List<String> keys = List.of("a", "a", "b", "b");
+        keys.forEach(key -> store(oslo).put(key, "a mistake"));
+        air.mend();
+        world.pass(5000);
+        air.cut(oslo);
+        IntStream.range(0, 100).forEach(i -> store(oslo).put("c" + i, "z".repeat(3000)));
+        oslo.rot("rotten");
+
+        keys.forEach(key -> commit(oslo, new Operation.Erase(Key.of(key), revision(oslo, key))));
+        world.pass(5000);
+
+        assertThat(text(oslo, Key.of("b"))).isEqualTo("good");
     }
 }
