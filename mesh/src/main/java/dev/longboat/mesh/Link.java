@@ -35,6 +35,9 @@ final class Link {
     private long movedMillis;
     private long clockAheadMillis;
 
+    /// How long a page from there may be. It is lowered until a pull has come to its end.
+    private int pageBytesMax = Integer.MAX_VALUE;
+
     /// When the other site last said that it hears this one, or could not have said so yet.
     private long answeredMillis;
 
@@ -123,6 +126,14 @@ final class Link {
 
     void compared(Comparison next) {
         comparison = Optional.of(next);
+    }
+
+    int pageBytesMax() {
+        return pageBytesMax;
+    }
+
+    void limitPages(int bytesMax) {
+        pageBytesMax = bytesMax;
     }
 
     void hold(Letter news) {

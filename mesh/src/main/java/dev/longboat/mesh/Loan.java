@@ -1,5 +1,6 @@
 package dev.longboat.mesh;
 
+import dev.longboat.api.Rank;
 import dev.longboat.api.RevisionException;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +32,11 @@ final class Loan implements AutoCloseable {
 
     boolean isFor(Message.Want other) {
         return want.pull() == other.pull();
+    }
+
+    /// Whether a want of the same epoch belongs to an earlier pull. Their numbers wrap around.
+    boolean isAfter(Message.Want other) {
+        return ((other.pull() - want.pull()) & Rank.NUMBER_MAX) > Rank.NUMBER_MAX / 2;
     }
 
     boolean isAbandoned() {

@@ -6,10 +6,10 @@ import dev.longboat.engine.SiteStore;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /// Keeps a site in step with the others. It has no thread, no socket and no clock of its own, so a
 /// simulation can run it. Confined to the thread `mesh`.
@@ -20,7 +20,7 @@ final class Mesh implements AutoCloseable {
     private final Office office;
     private final Links links;
     private final Herald herald;
-    private final Map<String, Loan> loans = new TreeMap<>();
+    private final Map<Asker, Loan> loans = new LinkedHashMap<>();
 
     /// A site pulls from one lender at a time, since that one usually has what the others have too.
     private Optional<Pull> pull = Optional.empty();
@@ -31,6 +31,9 @@ final class Mesh implements AutoCloseable {
     private long lastNumber;
     private long nextTickMillis = Long.MIN_VALUE;
     private long nextTidyMillis = Long.MIN_VALUE;
+
+    /// A site in one of its epochs. These have no order, so each has a loan of its own.
+    private record Asker(String name, long epoch) {}
 
     Mesh(SiteStore site, Share share, Post post, Clock clock, Sizes sizes) {
         this.links = new Links(site, share, this::dropOmissions);
@@ -59,7 +62,7 @@ final class Mesh implements AutoCloseable {
             }
             case Message.Want want -> {
                 acknowledge(link, want.has());
-                lend(link, want);
+                lend(link, letter.at().epoch(), want);
             }
             case Message.Page page -> takePage(link, letter.at(), page);
         }
@@ -82,15 +85,20 @@ final class Mesh implements AutoCloseable {
         }
     }
 
-    private void lend(Link link, Message.Want want) {
-        Loan loan = loans.remove(link.name());
+    /// An old want ends no loan, because anybody who can publish can repeat it.
+    private void lend(Link link, long epoch, Message.Want want) {
+        Asker asker = new Asker(link.name(), epoch);
+        if (loans.containsKey(asker) && loans.get(asker).isAfter(want)) {
+            return;
+        }
+        Loan loan = loans.remove(asker);
         if (loan == null || !loan.isFor(want)) {
             Optional.ofNullable(loan).ifPresent(Loan::close);
             loan = new Loan(office, nextNumber(), link.name(), link.standing().share(), want);
         }
         try {
             loan.answer(want);
-            loans.put(link.name(), loan);
+            loans.put(asker, loan);
         } catch (RuntimeException e) {
             loan.close();
             throw e;
@@ -192,7 +200,9 @@ final class Mesh implements AutoCloseable {
         if (now >= nextTickMillis) {
             nextTickMillis = now + Herald.TICK_MILLIS;
             herald.tick();
-            pull.ifPresent(Pull::repeatIfLost);
+            if (pull.isPresent() && !pull.get().repeatIfLost()) {
+                endPull(false);
+            }
             pullIfBehind();
             keepHouse(now);
         }

@@ -81,12 +81,24 @@ final class Pull implements AutoCloseable {
 
     /// Asks again if the want or its page has been lost. A slow line causes no repeat, because the
     /// lender's signs of life queue behind the page.
-    void repeatIfLost() {
-        if (link.heardMillis().orElse(askedMillis) - askedMillis >= ANSWER_MILLIS) {
-            repeats++;
-            bytes = office.sizes().pageBytesMin();
-            ask();
+    ///
+    /// The lender repeats a page as it was. So if a long one is lost again and again, only another
+    /// pull can get shorter ones.
+    ///
+    /// @return whether the pull goes on
+    boolean repeatIfLost() {
+        if (link.heardMillis().orElse(askedMillis) - askedMillis < ANSWER_MILLIS) {
+            return true;
         }
+        repeats++;
+        if (repeats >= REPEATS_MAX && bytes > office.sizes().pageBytesMin()) {
+            link.limitPages(Math.max(bytes / 2, office.sizes().pageBytesMin()));
+            if (repeats > 2 * REPEATS_MAX) {
+                return false;
+            }
+        }
+        ask();
+        return true;
     }
 
     /// Whether other sites should have their turn.
@@ -122,9 +134,12 @@ final class Pull implements AutoCloseable {
         if (hasMore) {
             boolean wasQuick = office.millis() - askedMillis < ANSWER_MILLIS / 2;
             bytes = wasQuick ? Math.min(2 * bytes, office.sizes().pageBytesMax()) : bytes;
+            bytes = Math.min(bytes, link.pageBytesMax());
             page++;
             repeats = 0;
             ask();
+        } else {
+            link.limitPages(Integer.MAX_VALUE);
         }
         if (query instanceof Message.Compare(List<Digest> digests)) {
             merger.merge(at, answer.parcel().items(), Optional.empty());

@@ -360,4 +360,49 @@ final class PullTest {
                         .distinct())
                 .hasSize(1);
     }
+
+    @ParameterizedTest
+    @CsvSource({"false", "true"})
+    void oldWantThatAStrangerRepeats_endsNoLoan(boolean isOfAnEarlierStart) {
+        List<Letter> wants = new ArrayList<>();
+        air.sieve((letter, receiver) -> {
+            if (letter.message() instanceof Message.Want && receiver.equals(bergen)) {
+                wants.add(letter);
+            }
+            return true;
+        });
+        stations.forEach(Station::start);
+        world.pass(3000);
+        if (isOfAnEarlierStart) {
+            oslo.cutPower();
+            oslo.start();
+            world.pass(3000);
+        }
+        Letter old = wants.getFirst();
+        long oldPull = ((Message.Want) old.message()).pull();
+        air.sieve((letter, _) -> {
+            if (letter.message() instanceof Message.Page page && page.pull() != oldPull) {
+                bergen.take(old);
+            }
+            return true;
+        });
+
+        store(bergen).put("a", "x".repeat(600_000));
+        world.pass(20_000);
+
+        assertThat(store(oslo).get("a")).isPresent();
+    }
+
+    @Test
+    void lineThatLosesAllLongPages_getsShorterOnes() {
+        stations.forEach(Station::start);
+        world.pass(3000);
+        air.sieve((letter, _) -> !(letter.message() instanceof Message.Page page)
+                || page.parcel().size() < 100_000);
+
+        store(bergen).put("a", "x".repeat(600_000));
+        world.pass(30_000);
+
+        assertThat(store(oslo).get("a")).isPresent();
+    }
 }
