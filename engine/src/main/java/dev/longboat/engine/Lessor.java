@@ -196,9 +196,7 @@ final class Lessor implements Leases.Listener {
 
     /// How many nanoseconds are left until a lease must be looked at; empty when there is none.
     synchronized OptionalLong untilNextNanos() {
-        return looks.isEmpty()
-                ? OptionalLong.empty()
-                : OptionalLong.of(Math.max(0, looks.first().lookNanos - nanos()));
+        return looks.isEmpty() ? OptionalLong.empty() : OptionalLong.of(Math.max(0, looks.first().lookNanos - nanos()));
     }
 
     /// Revokes leases that are due.

@@ -159,7 +159,8 @@ final class SitesLab implements Callable<Integer> {
         while (!logbook.lookAlike(sites) && System.nanoTime() - healed < PATIENCE.toNanos()) {
             Thread.sleep(POLL);
         }
-        findings.time("from a healing until the newest versions are equal", Duration.ofNanos(System.nanoTime() - healed));
+        findings.time(
+                "from a healing until the newest versions are equal", Duration.ofNanos(System.nanoTime() - healed));
         while (true) {
             Map<String, Portrait> portraits = logbook.portraits(sites);
             Duration took = Duration.ofNanos(System.nanoTime() - healed);

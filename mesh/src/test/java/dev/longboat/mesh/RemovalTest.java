@@ -262,7 +262,9 @@ final class RemovalTest {
 
         commit(bergen, new Operation.Purge(KeyRange.only(A)));
         world.pass(8000);
-        assertThat(stations).flatExtracting(RemovalTest::held).noneMatch(it -> it.value().isPresent());
+        assertThat(stations)
+                .flatExtracting(RemovalTest::held)
+                .noneMatch(it -> it.value().isPresent());
 
         merge(oslo, new Rank(9, 2, "gone", 1), "version 1 again (gone)", "purged");
         world.pass(8000);
