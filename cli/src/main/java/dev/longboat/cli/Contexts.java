@@ -7,7 +7,6 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -104,7 +103,7 @@ final class Contexts {
     /// leads to plaintext. Empty if none is known.
     String authority(Optional<LoginContext> chosen, Servers servers) {
         return Stream.concat(chosen.stream(), all.values().stream())
-                .filter(context -> !Collections.disjoint(context.servers().all(), servers.all()))
+                .filter(context -> context.isForSomeOf(servers))
                 .map(LoginContext::authority)
                 .filter(authority -> !authority.isEmpty())
                 .findFirst()

@@ -144,7 +144,8 @@ final class GlobalOptions {
         }
         Optional<LoginContext> login =
                 chosen.filter(known -> known.isFor(servers) && !known.token().isEmpty());
-        return new Target(servers, authority, login.map(LoginContext::token).orElse(""), certified, login);
+        Optional<LoginContext> partial = chosen.filter(known -> !known.isFor(servers) && known.isForSomeOf(servers));
+        return new Target(servers, authority, login.map(LoginContext::token).orElse(""), certified, login, partial);
     }
 
     /// Returns whether a token or a certificate of the environment says who the user is, instead of

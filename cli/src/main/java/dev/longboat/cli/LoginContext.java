@@ -1,6 +1,7 @@
 package dev.longboat.cli;
 
 import dev.longboat.client.Login;
+import java.util.Collections;
 
 /// A server, and who the user is there. Immutable.
 ///
@@ -21,6 +22,11 @@ record LoginContext(String name, Servers servers, String authority, String user,
     /// Returns whether the login named all of these servers.
     boolean isFor(Servers others) {
         return servers.all().containsAll(others.all());
+    }
+
+    /// Returns whether the login named any of these servers.
+    boolean isForSomeOf(Servers others) {
+        return !Collections.disjoint(servers.all(), others.all());
     }
 
     LoginContext loggedOut() {

@@ -13,10 +13,21 @@ import java.util.Optional;
 /// @param token     the token that is sent with each call; empty for none
 /// @param certified whether the client has a certificate of its own
 /// @param context   the context from which the token comes; empty if it does not come from one
-record Target(Servers servers, String authority, String token, boolean certified, Optional<LoginContext> context) {
+/// @param partial   the context in use, if its login has named only some of the servers
+record Target(
+        Servers servers,
+        String authority,
+        String token,
+        boolean certified,
+        Optional<LoginContext> context,
+        Optional<LoginContext> partial) {
     /// Stands for no server. Runs that use only this machine have it.
     static final Target NONE =
             new Target(Servers.of(new Endpoint("localhost", Endpoint.PORT_DEFAULT)), "", "", false, Optional.empty());
+
+    Target(Servers servers, String authority, String token, boolean certified, Optional<LoginContext> context) {
+        this(servers, authority, token, certified, context, Optional.empty());
+    }
 
     /// Returns these options for a client that trusts no other server, and says who the user is.
     ClientOptions known(ClientOptions options) {
@@ -29,6 +40,11 @@ record Target(Servers servers, String authority, String token, boolean certified
         if (token.isEmpty() && certified) { // TLS silently leaves out a certificate of a foreign authority.
             return Phrase.of(
                     "LONGBOAT_CERT does not log you in; it must be a valid certificate from an authority of this server");
+        }
+        if (partial.isPresent()) {
+            return Phrase.of(
+                    "your login is only for %s; to use all of these servers: lbclient login longboat://%s@%s",
+                    partial.get().servers(), partial.get().user(), servers);
         }
         if (token.isEmpty()) {
             return Phrase.of("log in first: lbclient login USER; programs set LONGBOAT_TOKEN");

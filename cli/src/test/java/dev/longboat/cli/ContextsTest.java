@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -56,6 +57,15 @@ final class ContextsTest {
         try (var files = Files.list(file.resolveSibling(""))) {
             assertThat(files).containsExactly(file);
         }
+    }
+
+    @Test
+    void loginThatLacksSomeOfTheServers_isNamedAsTheReason() {
+        Map<String, String> both = new HashMap<>(env);
+        both.put("LONGBOAT_URL", "longboat://[::1]:7,[::1]:8");
+
+        assertThat(Words.ENGLISH.told(target(both).unknownUser()))
+                .contains("only for [::1]:7", "lbclient login longboat://ada@[::1]:7,[::1]:8");
     }
 
     /// Some people keep their settings elsewhere and link to them.
