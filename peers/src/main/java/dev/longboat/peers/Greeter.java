@@ -126,7 +126,7 @@ final class Greeter {
     Optional<String> doubt() {
         long now = clock.monotonicNanos();
         if (now - begunNanos < TimeUnit.MILLISECONDS.toNanos(Founding.LISTENING_MILLIS)) {
-            return Optional.of("listens for the nodes of an earlier cluster");
+            return Optional.of("makes sure that there is no cluster yet");
         }
         return refused.filter(other -> now - other.heardNanos() <= GUEST_NANOS)
                 .map(Guest::contact)

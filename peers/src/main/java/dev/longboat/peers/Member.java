@@ -213,13 +213,28 @@ public final class Member implements Membership, Closeable {
                 if (book.roster().isDismissed()) {
                     throw Reforms.refusal(book.roster().self().name() + " is no member: ask another node");
                 }
-                changed.complete(
-                        change.hasAdd() ? invite(change.getAdd(), change.getAsLearner()) : reforms.ask(change));
+                changed.complete(change.hasAdd() ? invite(change.getAdd(), change.getAsLearner()) : reform(change));
             } catch (RuntimeException e) {
                 changed.completeExceptionally(e);
             }
         });
         return changed;
+    }
+
+    /// The removal of a name that no member has withdraws the tickets of this node for it.
+    private ClusterChanged reform(ClusterChange change) {
+        String name = change.getRemove();
+        try {
+            if (book.roster().member(name).isEmpty() && tickets.withdraw(name)) {
+                return ClusterChanged.newBuilder()
+                        .setMessage("The ticket of " + name + " has been withdrawn.")
+                        .setLeader(here().getLeader())
+                        .build();
+            }
+        } catch (IOException e) {
+            throw Reforms.refusal(String.valueOf(e.getMessage()));
+        }
+        return reforms.ask(change);
     }
 
     private ClusterChanged invite(String name, boolean staysLearner) {

@@ -46,6 +46,16 @@ final class Tickets {
         return new Entrance.Invited(roster.self().address(), ticket);
     }
 
+    /// Makes the unused tickets for a name worthless, and returns whether there were any.
+    boolean withdraw(String name) throws IOException {
+        if (valid(book.roster()).noneMatch(each -> each.name().equals(name))) {
+            return false;
+        }
+        Roster _ = book.update(known -> known.withInvitations(
+                valid(known).filter(each -> !each.name().equals(name)).toList()));
+        return true;
+    }
+
     /// Takes a ticket, and returns what its node needs, but for the hello.
     ///
     /// @throws IOException with the reason why it is refused
@@ -61,7 +71,8 @@ final class Tickets {
         Invitation invitation = invitations.stream()
                 .filter(each -> each.hash().equals(hash) && each.isClaimedBy(node))
                 .findFirst()
-                .orElseThrow(() -> new IOException("the ticket has been used, has expired, or is from another node"));
+                .orElseThrow(() ->
+                        new IOException("the ticket has been used or withdrawn, has expired, or is from another node"));
         Welcome.Builder welcome = Welcome.newBuilder().setStaysLearner(invitation.staysLearner());
         Optional<Authority> authority = authority();
         try {

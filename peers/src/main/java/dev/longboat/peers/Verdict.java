@@ -54,14 +54,13 @@ final class Verdict {
     private static ClusterStatus.Builder judged(ClusterStatus.Builder status, List<NodeState> nodes) {
         int voters = names(nodes, NodeState::getVoter).size();
         int majority = voters / 2 + 1;
-        if (status.getLeader().isEmpty()) {
-            int answering =
-                    names(nodes, node -> node.getVoter() && answers(node)).size();
+        int answering = names(nodes, node -> node.getVoter() && answers(node)).size();
+        if (answering < majority || status.getLeader().isEmpty()) {
             String why = answering >= majority
                     ? "The voters have not elected a leader yet."
                     : "There is no leader: " + majority + " of the " + voters + " voters must answer, but " + answering
                             + (answering == 1 ? " does." : " do.");
-            return status.setHealth(ClusterStatus.Health.DOWN).setVerdict("Down. " + why);
+            return status.clearLeader().setHealth(ClusterStatus.Health.DOWN).setVerdict("Down. " + why);
         }
         int spare = Math.max(
                 0, names(nodes, node -> node.getVoter() && node.getReady()).size() - majority);

@@ -163,7 +163,7 @@ final class MemberTest {
 
         three.get(0).close();
         awaitVerdict(n2, "Down. There is no leader: 2 of the 3 voters must answer, but 1 does.");
-        assertThat(n2.here().getTrouble()).isEqualTo("n2 knows of no leader; n1 and n3 do not answer.");
+        await(() -> n2.here().getTrouble().equals("n2 knows of no leader; n1 and n3 do not answer."));
     }
 
     /// The thread of the store stands still as in a sync that does not return, and all others run.
@@ -224,6 +224,10 @@ final class MemberTest {
         assertThat(status.getNodes(1).getPeerAddress())
                 .isEqualTo(moved.address().toString());
         assertThat(change(moved, asking().setPromote("n4")).getMessage()).isEqualTo("n4 has a vote now.");
+
+        String withdrawn = change(founder, asking().setAdd("n6")).getJoinCommand();
+        assertThat(change(founder, asking().setRemove("n6")).getMessage()).contains("withdrawn");
+        assertThatThrownBy(() -> invited("n6", withdrawn).node().join()).hasMessageContaining("withdrawn");
 
         String late = change(founder, asking().setAdd("n5")).getJoinCommand();
         ahead.put("n1", Tickets.LIFE);
