@@ -20,11 +20,10 @@ record NodeConfig(Entrance entrance, Optional<Address> address) {
     }
 
     /// Returns how many ports after the usual one this node begins to look for a free one. That is
-    /// the number of nodes of the same machine that come before it in the list. A node that joins
-    /// on the loopback leaves room for a whole list.
+    /// the number of nodes of the same machine that come before it in the list.
     int placeOnMachine() {
-        if (entrance instanceof Entrance.Invited invited && host().isEmpty()) {
-            return isLoopback(invited.issuer()) ? Members.VOTERS_MAX : 0;
+        if (entrance instanceof Entrance.Invited invited) {
+            return placeBeside(invited.issuer());
         }
         return entrance instanceof Entrance.Listed listed
                 ? (int) listed.plan().places().stream()
@@ -33,5 +32,18 @@ record NodeConfig(Entrance entrance, Optional<Address> address) {
                                 host().equals(Optional.of(place.address().host())))
                         .count()
                 : 0;
+    }
+
+    /// A node with a ticket has no list. If its port for other nodes closely follows that of the
+    /// issuer, so does that for clients. Otherwise it leaves room for a whole list on the loopback.
+    private int placeBeside(Address issuer) {
+        int distance = address.or(entrance::address)
+                .filter(own -> own.host().equals(issuer.host()))
+                .map(own -> own.port() - issuer.port())
+                .orElse(0);
+        if (distance > 0 && distance < Members.VOTERS_MAX) {
+            return distance;
+        }
+        return isLoopback(issuer) ? Members.VOTERS_MAX : 0;
     }
 }

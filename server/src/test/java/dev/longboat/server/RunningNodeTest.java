@@ -9,6 +9,9 @@ import dev.longboat.client.Freshness;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
 import dev.longboat.client.Spreading;
+import dev.longboat.peers.Address;
+import dev.longboat.peers.Entrance;
+import dev.longboat.peers.Ticket;
 import dev.longboat.proto.kvs.ChaveValor;
 import dev.longboat.proto.kvs.KVSGrpc;
 import dev.longboat.proto.v1.ClusterChange;
@@ -346,6 +349,15 @@ final class RunningNodeTest {
         await(() -> folder.resolve("n2/PEERS").toFile().exists());
         stop.complete(null);
         assertThat(waiting.join()).isEmpty();
+    }
+
+    @Test
+    void invitedNodesOfOneMachine_lookForTheirPortsInTheOrderOfTheList() {
+        Address issuer = Address.parse("127.0.0.1:7001");
+        Ticket third = new Ticket("n3", Optional.of(Address.parse("127.0.0.1:7003")), Optional.empty(), "secret");
+
+        assertThat(new NodeConfig(new Entrance.Invited(issuer, third), Optional.empty()).placeOnMachine())
+                .isEqualTo(2);
     }
 
     @Test
