@@ -5,7 +5,8 @@
 ///
 /// **Files.** [EmbeddedStore] and [Lighthouse] keep their data in a directory that they are given.
 ///
-/// **Threads.** Each example runs on the main thread. [Lighthouse] also has a listener.
+/// **Threads.** Each example runs on the main thread. [Lighthouse] also has a listener, and
+/// a hook for the end of its process.
 ///
 /// **Invariants.**
 /// - X1. Every example is compiled in the build and run by a test, which checks its output.

@@ -93,8 +93,8 @@ final class Ledger {
                 () -> key + " is " + newest + ", but the winner is " + best);
     }
 
-    /// Checks that no acknowledged change beats the put that a key shows at the end, unless somebody
-    /// has removed that change. This holds whatever the sites have forgotten.
+    /// Checks that no acknowledged change beats the put that a key shows at the end, unless
+    /// somebody has removed that change. This holds whatever the sites have forgotten.
     void checkUnbeaten(Written winner) {
         for (Written change : written) {
             world.require(

@@ -58,8 +58,21 @@ final class GateTest {
     void skippedTest_isRed() throws Exception {
         shell.write("disk/target/surefire-reports/TEST-a.xml", report(5, 0, 0, 1, "<testcase><skipped/></testcase>"));
         Shell.Ended ended = count("0");
-        assertThat(ended.output()).contains("1 tests were skipped").contains("TEST-a.xml");
+        assertThat(ended.output()).contains("Tests were skipped").contains("TEST-a.xml");
         assertThat(ended.code()).isEqualTo(1);
+    }
+
+    @Test
+    void testThatLacksAProgram_isNamed_andNotCountedAsPassed() throws Exception {
+        String skipped =
+                "<testcase><skipped><![CDATA[org.opentest4j.TestAbortedException: not run: there is no broker\n"
+                        + "]]></skipped></testcase>";
+        shell.write("disk/target/surefire-reports/TEST-a.xml", report(5, 0, 0, 1, skipped));
+        Shell.Ended ended = count("0");
+        assertThat(ended.output())
+                .contains("Not run (1): there is no broker")
+                .endsWith("4 passed, 0 failed, 1 skipped\n");
+        assertThat(ended.code()).isZero();
     }
 
     @Test

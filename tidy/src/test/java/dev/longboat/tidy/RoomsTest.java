@@ -27,7 +27,8 @@ final class RoomsTest {
     /// The rooms that may use files, clocks and threads directly. `testkit` is one of them because
     /// it reads golden files, and because its simulated machine replaces the real one. `certs` is one
     /// because its keys are files of the operator, and no part of a store.
-    private static final Set<String> FREE = Set.of("disk", "testkit", "certs", "server", "cli", "rig", "labs", "bench");
+    private static final Set<String> FREE =
+            Set.of("disk", "testkit", "certs", "server", "cli", "rig", "labs", "bench", "examples");
 
     /// The classes that let their holder do everything to every key.
     private static final Set<String> WHOLE_STORE =
