@@ -221,20 +221,30 @@ public final class Member implements Membership, Closeable {
         return changed;
     }
 
-    /// The removal of a name that no member has withdraws the tickets of this node for it.
+    /// A removal also withdraws the tickets that this node has issued for the name.
     private ClusterChanged reform(ClusterChange change) {
         String name = change.getRemove();
-        try {
-            if (book.roster().member(name).isEmpty() && tickets.withdraw(name)) {
-                return ClusterChanged.newBuilder()
-                        .setMessage("The ticket of " + name + " has been withdrawn.")
-                        .setLeader(here().getLeader())
-                        .build();
-            }
-        } catch (IOException e) {
-            throw Reforms.refusal(String.valueOf(e.getMessage()));
+        String withdrawn = "The ticket of " + name + " has been withdrawn.";
+        if (book.roster().member(name).isEmpty() && withdraw(name)) {
+            return ClusterChanged.newBuilder()
+                    .setMessage(withdrawn)
+                    .setLeader(here().getLeader())
+                    .build();
         }
-        return reforms.ask(change);
+        ClusterChanged changed = reforms.ask(change);
+        return withdraw(name)
+                ? changed.toBuilder()
+                        .setMessage(changed.getMessage() + " " + withdrawn)
+                        .build()
+                : changed;
+    }
+
+    private boolean withdraw(String name) {
+        try {
+            return tickets.withdraw(name);
+        } catch (IOException e) {
+            throw Reforms.refusal("the ticket of " + name + " cannot be withdrawn: " + e.getMessage());
+        }
     }
 
     private ClusterChanged invite(String name, boolean staysLearner) {

@@ -298,6 +298,20 @@ final class MemberTest {
     }
 
     @Test
+    void removalOfAMember_withdrawsTheTicketOfItsSuccessor() throws IOException {
+        List<Member> three = three();
+        Member n1 = three.getFirst();
+        three.getLast().retire().join();
+        three.getLast().close();
+        awaitVerdict(n1, "Degraded: n3 does not answer. If one more voter fails, the store stops.");
+        String command = change(n1, asking().setAdd("n3")).getJoinCommand();
+
+        assertThat(change(n1, asking().setRemove("n3")).getMessage()).contains("removed", "withdrawn");
+
+        assertThatThrownBy(() -> invited("new", command).node().join()).hasMessageContaining("withdrawn");
+    }
+
+    @Test
     void frontOfAFormerCluster_saysWhyItIsTurnedAway() throws IOException {
         Entrance founder = new Entrance.Listed("n1", new Plan(plan.places().subList(0, 1)), false);
         Member former = open("former", founder, Optional.empty());
