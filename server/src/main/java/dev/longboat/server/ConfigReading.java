@@ -315,7 +315,8 @@ final class ConfigReading {
 
     private void fault(Setting setting, String what) {
         Given value = given.get(setting);
-        faults.add((value == null ? setting.option() : value.source()) + ": " + setting.key() + " " + what);
+        String source = value == null ? setting.option() : value.source();
+        faults.add((source.equals(setting.option()) ? source : source + ": " + setting.key()) + " " + what);
     }
 
     private static String quoted(String text) {

@@ -136,20 +136,20 @@ final class CommandLineTest {
         assertThat(told().lines())
                 .containsExactly(
                         "lbserver: LB_PORT: port is \"65536\", not a number from 0 to 65535",
-                        "lbserver: --listen: listen needs at least one address",
+                        "lbserver: --listen needs at least one address",
                         "lbserver: " + file + ":2: memory is \"5zz\", not a size such as 512MiB",
                         "lbserver: " + file
                                 + ":3: log-level is \"wran\", not one of error, warn, info, debug, trace; did you mean"
                                 + " warn?",
                         "lbserver: " + file + ":1: readers is \"0\", not a number from 1 to 256",
                         "lbserver: LB_CALL_BUDGET: call-budget is 1k, at least 16MiB is needed",
-                        "lbserver: --drain-seconds: drain-seconds is \"-1\", not a number from 0 to 3600");
+                        "lbserver: --drain-seconds is \"-1\", not a number from 0 to 3600");
     }
 
     @Test
     void moreMemoryThanThereIs_isRefused() {
         assertThat(run(Map.of(), "config", "check", "--memory=900TiB")).isEqualTo(ExitCode.USAGE);
-        assertThat(told()).contains("--memory: memory is 900TiB, the machine has ");
+        assertThat(told()).contains("--memory is 900TiB, the machine has ");
     }
 
     @Test
@@ -200,7 +200,7 @@ final class CommandLineTest {
                         "lbserver: there is no option --prot; did you mean --port?",
                         "lbserver: there is no option --drain-secnods; did you mean --drain-seconds?",
                         "lbserver: " + file + ":1: there is no setting foo",
-                        "lbserver: --port: port is \"99999\", not a number from 0 to 65535",
+                        "lbserver: --port is \"99999\", not a number from 0 to 65535",
                         "lbserver: " + file + ":2: memory is \"lots\", not a size such as 512MiB",
                         "lbserver: LB_LOG_LEVEL: log-level is \"wran\", not one of error, warn, info, debug, trace;"
                                 + " did you mean warn?",
