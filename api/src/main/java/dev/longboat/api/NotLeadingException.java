@@ -14,7 +14,7 @@ public final class NotLeadingException extends StoreException {
 
     /// Returns the exception for a request that was not begun.
     public static NotLeadingException before() {
-        return new NotLeadingException("no leader can be reached from this node; nothing was done", false);
+        return new NotLeadingException("no leader can be reached from this node", false);
     }
 
     /// Returns the exception for a request during which the lead was lost.

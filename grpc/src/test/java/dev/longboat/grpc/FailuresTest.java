@@ -18,6 +18,15 @@ final class FailuresTest {
         assertThat(failure.reason()).hasToString(reason.name());
     }
 
+    /// Clients say in their own words what `applied` means, so the message would repeat them.
+    @Test
+    void missingLeader_leavesTheOutcomeToTheDetails() {
+        Failure failure = Failures.ofWrite(NotLeadingException.before());
+
+        assertThat(failure.status().getDescription()).isEqualTo("no leader can be reached from this node");
+        assertThat(failure.metadata()).containsEntry("applied", "no");
+    }
+
     /// G4. A door that writes in several steps translates a failure more than once.
     @Test
     void lostLeader_saysWhetherTheWriteMayBeDone_howeverOftenItIsTranslated() {
