@@ -13,6 +13,7 @@ record ClusterPage(ClusterStatus status) {
     ExitCode show(Call call) throws IOException {
         if (call.format() == OutputFormat.table) {
             call.report().records(new Facts(), brief());
+            showInvitations(call);
             call.paper().line(ShownText.of(status.verdict()));
             call.paper().flush();
             adviseAllNodes(call);
@@ -52,6 +53,15 @@ record ClusterPage(ClusterStatus status) {
         return rows;
     }
 
+    private void showInvitations(Call call) throws IOException {
+        for (NodeState node : status.nodes()) {
+            for (String name : node.invited()) {
+                Phrase line = Phrase.of("%s has invited %s; the ticket has not been used yet.", node.name(), name);
+                call.paper().line(ShownText.of(call.here().words().told(line)));
+            }
+        }
+    }
+
     private Facts summary() {
         return new Facts()
                 .text("health", status.health().name().toLowerCase(Locale.ROOT))
@@ -76,7 +86,8 @@ record ClusterPage(ClusterStatus status) {
                 "voter",
                 "ready",
                 "revision",
-                "server_version");
+                "server_version",
+                "invited");
         for (NodeState node : status.nodes()) {
             rows.row(
                     node.name(),
@@ -90,7 +101,8 @@ record ClusterPage(ClusterStatus status) {
                     node.voter(),
                     node.ready(),
                     known(node, node.revision()),
-                    node.serverVersion());
+                    node.serverVersion(),
+                    String.join(" ", node.invited()));
         }
         return rows;
     }

@@ -19,6 +19,9 @@ record Failure(ExitCode code, Phrase phrase) {
 
     private static final String NO_LEADER = "NO_LEADER";
 
+    /// What the client says of a server with TLS for which it has no authority.
+    private static final String SPEAKS_TLS = "the server speaks TLS";
+
     /// Returns the failure that an exception stands for.
     ///
     /// @param target the server
@@ -26,6 +29,9 @@ record Failure(ExitCode code, Phrase phrase) {
     static Failure of(Exception failure, Target target, Words words) {
         String said = String.valueOf(failure.getMessage());
         return switch (failure) {
+            case LongboatException.Unavailable _
+            when said.contains(SPEAKS_TLS) && target.otherLogin().isPresent() ->
+                new Failure(ExitCode.UNAVAILABLE, target.otherLogin().orElseThrow());
             case LongboatException known -> ofServer(known, meaning(known, target), target, words);
             case SweepStoppedException midway -> ofServer(midway.failure(), midway.phrase(), target, words);
             case CorruptionException _ -> new Failure(ExitCode.DAMAGED, Phrase.of("damaged: %s", said));
@@ -69,7 +75,7 @@ record Failure(ExitCode code, Phrase phrase) {
             case EXHAUSTED -> Phrase.of("no room, or a conflict; nothing was changed");
             case UNAVAILABLE ->
                 failure.reason().equals(NO_LEADER)
-                        ? Phrase.of("no leader was found; nothing was changed")
+                        ? Phrase.of("the cluster is not available; nothing was changed")
                         : Phrase.of("no answer from %s; nothing was changed", target.servers());
             case DEADLINE -> Phrase.of("the time was up; nothing was changed");
             case UNKNOWN_OUTCOME -> Phrase.of("the write was sent and not answered, so it may have been applied");

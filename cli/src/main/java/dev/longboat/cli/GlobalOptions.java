@@ -144,8 +144,8 @@ final class GlobalOptions {
         }
         Optional<LoginContext> login =
                 chosen.filter(known -> known.isFor(servers) && !known.token().isEmpty());
-        Optional<LoginContext> partial = chosen.filter(known -> !known.isFor(servers) && known.isForSomeOf(servers));
-        return new Target(servers, authority, login.map(LoginContext::token).orElse(""), certified, login, partial);
+        Optional<LoginContext> other = chosen.filter(known -> !known.isFor(servers));
+        return new Target(servers, authority, login.map(LoginContext::token).orElse(""), certified, login, other);
     }
 
     /// Returns whether a token or a certificate of the environment says who the user is, instead of

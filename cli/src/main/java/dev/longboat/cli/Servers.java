@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// The address of a server, or those of the nodes of a cluster, written as
 /// `HOST[:PORT],HOST[:PORT]`. Immutable.
@@ -34,6 +35,12 @@ record Servers(List<Endpoint> all) {
     /// @throws IllegalArgumentException if one of them is no address
     static Servers parse(String text) {
         return new Servers(Endpoint.parseAll(text));
+    }
+
+    /// Returns these addresses, followed by those of the others that are new.
+    Servers and(Servers others) {
+        return new Servers(
+                Stream.concat(all.stream(), others.all.stream()).distinct().toList());
     }
 
     /// If this is the usual port of this machine, returns it together with the next ports at which

@@ -13,14 +13,14 @@ import java.util.Optional;
 /// @param token     the token that is sent with each call; empty for none
 /// @param certified whether the client has a certificate of its own
 /// @param context   the context from which the token comes; empty if it does not come from one
-/// @param partial   the context in use, if its login has named only some of the servers
+/// @param other     the context in use, if its login has not named all of the servers
 record Target(
         Servers servers,
         String authority,
         String token,
         boolean certified,
         Optional<LoginContext> context,
-        Optional<LoginContext> partial) {
+        Optional<LoginContext> other) {
     /// Stands for no server. Runs that use only this machine have it.
     static final Target NONE =
             new Target(Servers.of(new Endpoint("localhost", Endpoint.PORT_DEFAULT)), "", "", false, Optional.empty());
@@ -41,10 +41,8 @@ record Target(
             return Phrase.of(
                     "LONGBOAT_CERT does not log you in; it must be a valid certificate from an authority of this server");
         }
-        if (partial.isPresent()) {
-            return Phrase.of(
-                    "your login is only for %s; to use all of these servers: lbclient login longboat://%s@%s",
-                    partial.get().servers(), partial.get().user(), servers);
+        if (other.filter(login -> login.isForSomeOf(servers)).isPresent()) {
+            return otherLogin().orElseThrow();
         }
         if (token.isEmpty()) {
             return Phrase.of("log in first: lbclient login USER; programs set LONGBOAT_TOKEN");
@@ -52,6 +50,13 @@ record Target(
         return context.map(known -> Phrase.of(
                         "the login of %s has ended; log in again: lbclient login %s", known.user(), known.user()))
                 .orElseGet(() -> Phrase.of("the token in LONGBOAT_TOKEN is wrong, or has expired or been revoked"));
+    }
+
+    /// Returns what to say if the login in use is not for these servers, and how to extend it.
+    Optional<Phrase> otherLogin() {
+        return other.map(login -> Phrase.of(
+                "your login is only for %s; to add nodes of the same cluster: lbclient login longboat://%s@%s",
+                login.servers(), login.user(), login.servers().and(servers)));
     }
 
     /// Returns the command after which later runs go to these addresses, as the same user.

@@ -35,6 +35,7 @@ import java.util.stream.Stream;
 ///     fault NAME           makes the next call fail in this way
 ///     leading              makes the server say that it leads a cluster
 ///     lose COUNT           makes it say that so many of three nodes do not answer
+///     invited NAME…        makes it say that there are tickets for these names
 ///     site HEALTH          makes it say that it is a site with this health
 ///     freshness            shows how fresh the last call wanted its answer
 ///     file NAME BYTES      creates a file in DIR
@@ -81,6 +82,7 @@ final class CliScript implements ScriptInterpreter, AutoCloseable {
             case "stdin" -> stdin = words.get(1).replace('%', '\n').getBytes(StandardCharsets.UTF_8);
             case "fault" -> server.order(fault(words.get(1)));
             case "leading" -> server.node().lead(4);
+            case "invited" -> server.node().invite(words.subList(1, words.size()));
             case "site" -> server.sites().be(words.get(1));
             case "lose" -> lose(Integer.parseInt(words.get(1)));
             case "file" -> Files.write(directory.resolve(words.get(1)), new byte[Integer.parseInt(words.get(2))]);

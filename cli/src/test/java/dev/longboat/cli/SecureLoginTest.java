@@ -5,7 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.longboat.certs.Authority;
 import dev.longboat.certs.Certificates;
 import dev.longboat.certs.KeyedCertificate;
+import dev.longboat.client.Login;
+import dev.longboat.proto.v1.LongboatGrpc;
+import io.grpc.Metadata;
 import io.grpc.Server;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.Status;
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyServerBuilder;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -76,6 +83,28 @@ final class SecureLoginTest {
                 .start();
     }
 
+    /// Starts a server that answers as a secure one does to a client without TLS.
+    private static Server startRefusingPlaintext() throws IOException {
+        ServerInterceptor refusal = new ServerInterceptor() {
+            @Override
+            public <A, B> ServerCall.Listener<A> interceptCall(
+                    ServerCall<A, B> call, Metadata headers, ServerCallHandler<A, B> next) {
+                call.close(Status.UNAVAILABLE.withDescription("this port speaks TLS"), new Metadata());
+                return new ServerCall.Listener<>() {};
+            }
+        };
+        return NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0))
+                .addService(new LongboatGrpc.LongboatImplBase() {})
+                .intercept(refusal)
+                .build()
+                .start();
+    }
+
+    private String fingerprint() throws IOException {
+        return new Authority(KeyedCertificate.read(folder.resolve("authority.crt"), folder.resolve("authority.key")))
+                .fingerprint();
+    }
+
     @Test
     void keys_areForTheirOwner_andNothingIsReplacedUnasked() throws IOException {
         assertThat(cert("server", "localhost")).isEqualTo(ExitCode.LOCAL_FILE);
@@ -119,9 +148,7 @@ final class SecureLoginTest {
     void authority_isConfirmedBeforeThePasswordIsSent() throws IOException {
         assertThat(cert("ca")).isEqualTo(ExitCode.OK);
         assertThat(cert("server", "localhost", "127.0.0.1")).isEqualTo(ExitCode.OK);
-        String fingerprint = new Authority(
-                        KeyedCertificate.read(folder.resolve("authority.crt"), folder.resolve("authority.key")))
-                .fingerprint();
+        String fingerprint = fingerprint();
         Server server = start();
         try {
             String url = "longboat://ada@127.0.0.1:" + server.getPort();
@@ -136,6 +163,42 @@ final class SecureLoginTest {
             assertThat(said()).contains("Method not found"); // The call came through: this server has none.
         } finally {
             server.shutdownNow();
+        }
+    }
+
+    @Test
+    void loginAtSeveralNodes_confirmsTheAuthorityOfOneThatAnswers() throws IOException {
+        assertThat(cert("ca")).isEqualTo(ExitCode.OK);
+        assertThat(cert("server", "127.0.0.1")).isEqualTo(ExitCode.OK);
+        Server server = start();
+        try {
+            String url = "longboat://root@127.0.0.1:1,127.0.0.1:" + server.getPort() + ",127.0.0.1:2";
+
+            run("login", url, "--password-file=-", "--ca-fingerprint=" + fingerprint());
+
+            assertThat(said()).contains("Method not found"); // The call came through.
+        } finally {
+            server.shutdownNow();
+        }
+    }
+
+    @Test
+    void secureServerThatTheLoginDidNotName_isToldApartFromAMissingLogin() throws IOException {
+        Contexts contexts = Contexts.of(Map.of("HOME", folder.toString()));
+        contexts.put(new LoginContext("work", Servers.parse("db1:7"), "PEM", "ada", new Login("lbt_secret", "1", 0)));
+        contexts.use("work");
+        contexts.save();
+        Server front = startRefusingPlaintext();
+        try {
+            String address = "127.0.0.1:" + front.getPort();
+
+            assertThat(run("get", "greeting", "--endpoint=" + address)).isEqualTo(ExitCode.UNAVAILABLE);
+
+            assertThat(said())
+                    .contains("your login is only for db1:7", "lbclient login longboat://ada@db1:7," + address)
+                    .doesNotContain("USER@HOST");
+        } finally {
+            front.shutdownNow();
         }
     }
 

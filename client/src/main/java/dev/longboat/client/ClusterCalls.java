@@ -122,6 +122,7 @@ public final class ClusterCalls {
                 wire.getRevision(),
                 wire.getLag(),
                 wire.getFreeBytes(),
-                wire.getServerVersion());
+                wire.getServerVersion(),
+                wire.getInvitedList());
     }
 }

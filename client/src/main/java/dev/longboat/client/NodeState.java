@@ -1,5 +1,7 @@
 package dev.longboat.client;
 
+import java.util.List;
+
 /// How one node of a cluster is. A caller without any rights learns only `role` and `ready`; the
 /// rest is then empty or 0. Immutable.
 ///
@@ -19,6 +21,8 @@ package dev.longboat.client;
 ///     [ClusterCalls#status] knows this
 /// @param freeBytes     the bytes that may still be written to its disk; -1 if that is not known
 /// @param serverVersion its version, such as `0.1.0`
+/// @param invited       the names for which it has issued tickets that are still good; the ten
+///     newest at most
 public record NodeState(
         String name,
         String id,
@@ -34,7 +38,13 @@ public record NodeState(
         long revision,
         long lag,
         long freeBytes,
-        String serverVersion) {
+        String serverVersion,
+        List<String> invited) {
+    /// Copies the names.
+    public NodeState {
+        invited = List.copyOf(invited);
+    }
+
     /// What a node does.
     public enum Role {
         /// It does not answer, or has a role that this client does not know.

@@ -21,6 +21,7 @@ public final class MemoryNode extends ClusterGrpc.ClusterImplBase {
             NodeState.newBuilder().setRole(NodeState.Role.ALONE).setReady(true).build();
     private volatile int nodesLost;
     private volatile List<NodeState> named = List.of();
+    private volatile List<String> invited = List.of();
 
     /// Has a permit for each time that the node was asked how it is.
     final Semaphore questions = new Semaphore(0);
@@ -72,6 +73,11 @@ public final class MemoryNode extends ClusterGrpc.ClusterImplBase {
                 .toList();
     }
 
+    /// Makes the status say that the leader has issued tickets for these names.
+    public void invite(List<String> names) {
+        invited = names;
+    }
+
     /// Makes the status say that the first `count` nodes do not answer.
     public void lose(int count) {
         nodesLost = count;
@@ -100,6 +106,7 @@ public final class MemoryNode extends ClusterGrpc.ClusterImplBase {
         for (int number = 1; number <= 3; number++) {
             status.addNodes(member(number, lost));
         }
+        status.getNodesBuilder(1).addAllInvited(invited);
         if (!named.isEmpty()) {
             status.clearNodes().addAllNodes(named);
         }

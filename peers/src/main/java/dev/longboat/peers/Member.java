@@ -55,10 +55,10 @@ public final class Member implements Membership, Closeable {
         this.options = options;
         this.driver = driver;
         this.book = book;
-        this.presence = new Presence(book, neighbours, options.version());
+        this.tickets = new Tickets(book, switchboard, home.clock(), home.randomness());
+        this.presence = new Presence(book, neighbours, tickets, options.version());
         Greeter greeter = new Greeter(book, presence, home.clock());
         this.links = new Links(address -> new Link(address, switchboard, greeter, neighbours, home.clock()), driver);
-        this.tickets = new Tickets(book, switchboard, home.clock(), home.randomness());
         this.reforms = new Reforms(book, presence, neighbours, driver);
         switchboard.serve(new Dispatcher(presence, greeter, tickets, reforms));
         Rounds rounds = new Rounds(home, book, switchboard, greeter, presence, links);

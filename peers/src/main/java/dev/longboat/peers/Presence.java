@@ -17,6 +17,7 @@ final class Presence {
 
     private final AddressBook book;
     private final Neighbours neighbours;
+    private final Tickets tickets;
     private final String version;
     private volatile Optional<Node> node = Optional.empty();
     private volatile String clientAddress = "";
@@ -25,9 +26,10 @@ final class Presence {
     private volatile boolean isStopping;
     private volatile BooleanSupplier isAdmitting = () -> true;
 
-    Presence(AddressBook book, Neighbours neighbours, String version) {
+    Presence(AddressBook book, Neighbours neighbours, Tickets tickets, String version) {
         this.book = book;
         this.neighbours = neighbours;
+        this.tickets = tickets;
         this.version = version;
     }
 
@@ -85,7 +87,8 @@ final class Presence {
         NodeState.Builder state = known(roster.self().id(), roster)
                 .setClientAddress(clientAddress)
                 .setFreeBytes(freeBytes)
-                .setServerVersion(version);
+                .setServerVersion(version)
+                .addAllInvited(tickets.invited());
         Optional<Node> open = node;
         if (open.isEmpty()) {
             return state.setRole(NodeState.Role.OUTSIDER)

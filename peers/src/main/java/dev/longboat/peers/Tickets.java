@@ -20,6 +20,9 @@ import java.util.stream.Stream;
 final class Tickets {
     static final Duration LIFE = Duration.ofHours(24);
 
+    /// How many invited names a node tells. Each hello carries them.
+    private static final int TOLD_MAX = 10;
+
     private final AddressBook book;
     private final Switchboard switchboard;
     private final Clock clock;
@@ -44,6 +47,16 @@ final class Tickets {
         Roster roster = book.update(known -> known.withInvitations(
                 Stream.concat(valid(known), Stream.of(invitation)).toList()));
         return new Entrance.Invited(roster.self().address(), ticket);
+    }
+
+    /// Returns the names of the newest tickets that are still good.
+    List<String> invited() {
+        return valid(book.roster()).toList().reversed().stream()
+                .map(Invitation::name)
+                .distinct()
+                .limit(TOLD_MAX)
+                .sorted()
+                .toList();
     }
 
     /// Makes the unused tickets for a name worthless, and returns whether there were any.

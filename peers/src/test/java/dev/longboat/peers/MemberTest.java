@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.ForeignFormatException;
 import dev.longboat.disk.LockedException;
+import dev.longboat.disk.SealedText;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.grpc.RefusedException;
@@ -226,11 +227,13 @@ final class MemberTest {
         assertThat(change(moved, asking().setPromote("n4")).getMessage()).isEqualTo("n4 has a vote now.");
 
         String withdrawn = change(founder, asking().setAdd("n6")).getJoinCommand();
+        assertThat(moved.status().join().getNodes(0).getInvitedList()).containsExactly("n6");
         assertThat(change(founder, asking().setRemove("n6")).getMessage()).contains("withdrawn");
         assertThatThrownBy(() -> invited("n6", withdrawn).node().join()).hasMessageContaining("withdrawn");
 
         String late = change(founder, asking().setAdd("n5")).getJoinCommand();
         ahead.put("n1", Tickets.LIFE);
+        assertThat(founder.here().getInvitedList()).isEmpty();
         assertThatThrownBy(() -> invited("n5", late).node().join()).hasMessageContaining("has expired");
     }
 
@@ -309,6 +312,21 @@ final class MemberTest {
         assertThat(change(n1, asking().setRemove("n3")).getMessage()).contains("removed", "withdrawn");
 
         assertThatThrownBy(() -> invited("new", command).node().join()).hasMessageContaining("withdrawn");
+    }
+
+    @Test
+    void withdrawalThatCannotBeWritten_isRefused_andCanBeRepeated() throws IOException {
+        Member founder = listed("n1", "n1", true);
+        await(() -> founder.here().getReady());
+        String command = change(founder, asking().setAdd("n4")).getJoinCommand();
+        Path obstacle = folder.resolve("n1").resolve(SealedText.beingMade(RosterFile.NAME));
+        Path content = Files.createDirectories(obstacle.resolve("content"));
+
+        assertRefused(founder, asking().setRemove("n4"), "the ticket of n4 cannot be withdrawn");
+
+        Files.delete(content);
+        assertThat(change(founder, asking().setRemove("n4")).getMessage()).contains("has been withdrawn");
+        assertThatThrownBy(() -> invited("n4", command).node().join()).hasMessageContaining("withdrawn");
     }
 
     @Test
