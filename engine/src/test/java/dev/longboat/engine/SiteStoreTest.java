@@ -16,6 +16,7 @@ import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -212,5 +214,28 @@ final class SiteStoreTest {
     @Test
     void site_keepsItsName() {
         assertThatThrownBy(() -> SiteStore.begin(bergen.store(), "oslo")).hasMessageContaining("site bergen");
+    }
+
+    @Test
+    void revisionThatARestoreHasLost_staysLostAfterAnotherRestore(@TempDir Path folder) {
+        long epoch;
+        long lost;
+        try (Store store = Store.open(folder.resolve("first"), StoreOptions.tiny())) {
+            epoch = SiteStore.begin(store, "ship").epoch();
+            var _ = store.backup(folder.resolve("early"));
+            lost = store.put("a", "only at other sites").revision();
+        }
+        var _ = StoreRestore.restore(folder.resolve("early"), folder.resolve("second"));
+        try (Store store = Store.open(folder.resolve("second"), StoreOptions.tiny())) {
+            store.trimTo(SiteStore.begin(store, "ship").begun());
+            var _ = store.backup(folder.resolve("late"));
+        }
+        var _ = StoreRestore.restore(folder.resolve("late"), folder.resolve("third"));
+
+        try (Store store = Store.open(folder.resolve("third"), StoreOptions.tiny())) {
+            SiteStore site = SiteStore.begin(store, "ship");
+            assertThat(site.hasPassed(epoch, lost - 1)).isTrue();
+            assertThat(site.hasPassed(epoch, lost)).isFalse();
+        }
     }
 }

@@ -125,7 +125,7 @@ public record ManifestState(
                 segments,
                 tables,
                 applied.at(resumed),
-                revisions == 0 ? past : past.after(restoration, applied.horizon()),
+                revisions == 0 ? past : past.after(restoration),
                 nextSegment,
                 nextTable,
                 features);

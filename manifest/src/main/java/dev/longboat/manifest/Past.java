@@ -17,14 +17,11 @@ public record Past(List<Restoration> restorations) {
         restorations = List.copyOf(restorations);
     }
 
-    /// Returns this past after a restore.
-    ///
-    /// @param horizon the store's horizon; losses below it are dropped, because reads there are
-    ///     refused anyway
-    Past after(Restoration restoration, long horizon) {
-        return new Past(Stream.concat(restorations.stream(), Stream.of(restoration))
-                .filter(each -> each.resumed() > horizon)
-                .toList());
+    /// Returns this past after a restore. Losses below the horizon stay, because another site may
+    /// still ask whether the store has such a revision.
+    Past after(Restoration restoration) {
+        return new Past(
+                Stream.concat(restorations.stream(), Stream.of(restoration)).toList());
     }
 
     /// Checks that it is known what the store was at a revision.
