@@ -72,8 +72,7 @@ final class Loan implements AutoCloseable {
         }
         try {
             if (outflow.isEmpty()) {
-                outflow =
-                        Optional.of(new Outflow(source(), share, office.sizes().revisionBytesMax()));
+                outflow = Optional.of(new Outflow(source(), share, 0));
             }
             Outflow open = outflow.orElseThrow();
             Message.Parcel parcel =

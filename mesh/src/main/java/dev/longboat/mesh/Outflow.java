@@ -15,9 +15,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/// Cuts the updates of a [Source] into parcels. A parcel ends where a revision ends, unless that
-/// revision is very long, so a transaction arrives whole. Long values go in parts, so memory does
-/// not grow with them. Confined to the thread `mesh`.
+/// Cuts the updates of a [Source] into parcels. A parcel may be allowed to grow until a revision
+/// ends. Long values go in parts, so memory does not grow with them. Confined to the thread `mesh`.
 final class Outflow implements AutoCloseable {
     private static final System.Logger LOGGER = System.getLogger(Outflow.class.getName());
     private static final byte[] NOTHING = {};

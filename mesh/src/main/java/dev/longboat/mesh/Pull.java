@@ -20,6 +20,10 @@ final class Pull implements AutoCloseable {
     private final long number;
     private final Message.Query query;
     private final Merger merger;
+
+    /// The items of a revision whose end has not come.
+    private final List<Item> unfinished = new ArrayList<>();
+
     private int page;
 
     /// The number of the loan that has sent the first page.
@@ -149,11 +153,29 @@ final class Pull implements AutoCloseable {
         } else {
             merger.merge(
                     at,
-                    answer.parcel().items(),
+                    finished(answer.parcel()),
                     Optional.of(new Mark(at.epoch(), answer.parcel().through())));
         }
         askedMillis = office.millis();
         return hasMore;
+    }
+
+    /// Returns the items whose revisions are complete with a parcel. So a transaction arrives as
+    /// one, however short the pages are. Only a very long one is merged in pieces.
+    private List<Item> finished(Message.Parcel parcel) {
+        List<Item> items = new ArrayList<>(unfinished);
+        items.addAll(parcel.items());
+        unfinished.clear();
+        List<Item> rest = items.subList(
+                Math.toIntExact(items.stream()
+                        .takeWhile(item -> item.revision() <= parcel.through())
+                        .count()),
+                items.size());
+        if (rest.stream().mapToLong(Item::size).sum() < office.sizes().revisionBytesMax()) {
+            unfinished.addAll(rest);
+            rest.clear();
+        }
+        return items;
     }
 
     /// @param begun the mark of the lender from before it read these ranges

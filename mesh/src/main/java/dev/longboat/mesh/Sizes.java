@@ -9,8 +9,8 @@ package dev.longboat.mesh;
 record Sizes(int newsBytes, int pageBytesMin, int pageBytesMax, int digestUpdates, int digestsMax) {
     static final Sizes USUAL = new Sizes(128 << 10, 16 << 10, 512 << 10, 256, 64);
 
-    /// By how much a page may grow so that it ends with a whole revision: one more page for keys
-    /// and values, and half a page for the other fields of the updates.
+    /// How much of a revision a pull holds back until its end has come: one page for keys and
+    /// values, and half a page for the other fields of the updates.
     int revisionBytesMax() {
         return pageBytesMax + pageBytesMax / 2;
     }

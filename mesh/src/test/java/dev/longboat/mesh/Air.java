@@ -1,8 +1,10 @@
 package dev.longboat.mesh;
 
 import dev.longboat.testkit.Samples;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
 
@@ -14,6 +16,10 @@ final class Air {
     private final List<Station> stations;
     private final Set<Station> cut = new HashSet<>();
     private final Set<Station> deaf = new HashSet<>();
+
+    /// The length that has been asked for, by the numbers of the pull and the page.
+    private final Map<List<Number>, Integer> wantedBytes = new HashMap<>();
+
     private final boolean encodes;
     private final int delayMillis;
     private BiPredicate<Letter, Station> passes = (_, _) -> true;
@@ -52,6 +58,9 @@ final class Air {
         world.trace(letter.at().hashCode(), letter::toString);
         if (letter.message() instanceof Message.Page page) {
             world.note("pages: " + page.outcome(), letter.from());
+            checkLength(page);
+        } else if (letter.message() instanceof Message.Want want) {
+            wantedBytes.put(List.of(want.pull(), want.page()), want.bytes());
         }
         for (Station receiver : stations) {
             if (letter.to().map(receiver.name()::equals).orElse(!receiver.name().equals(letter.from()))) {
@@ -63,6 +72,16 @@ final class Air {
                 }
             }
         }
+    }
+
+    /// A page ends with the item that makes it as long as it was wanted. No line could otherwise
+    /// get shorter ones.
+    private void checkLength(Message.Page page) {
+        List<Item> items = page.parcel().items();
+        int wanted = wantedBytes.getOrDefault(List.of(page.pull(), page.page()), 0);
+        world.require(
+                items.isEmpty() || page.parcel().size() - items.getLast().size() < wanted,
+                () -> "a page has " + page.parcel().size() + " bytes in place of " + wanted);
     }
 
     private boolean strikes() {

@@ -405,4 +405,24 @@ final class PullTest {
 
         assertThat(store(oslo).get("a")).isPresent();
     }
+
+    @ParameterizedTest
+    @CsvSource({"200, 1000", "2, 100000"})
+    void lineThatLosesAllLongPages_bringsALongTransactionAsOne(int keys, int valueBytes) {
+        stations.forEach(Station::start);
+        world.pass(3000);
+        air.sieve((letter, _) -> !(letter.message() instanceof Message.Page page)
+                || page.parcel().size() < 100_000);
+
+        missed(() -> store(bergen)
+                .commit(Transaction.of(IntStream.range(0, keys)
+                        .mapToObj(i -> Operation.put("k" + i, "x".repeat(valueBytes)))
+                        .toArray(Operation[]::new))));
+        store(bergen).put("later", "");
+        world.pass(60_000);
+
+        assertThat(store(oslo).get("later")).isPresent();
+        assertThat(store(oslo).get("k0").orElseThrow().version().revision())
+                .isEqualTo(store(oslo).get("k" + (keys - 1)).orElseThrow().version().revision());
+    }
 }
