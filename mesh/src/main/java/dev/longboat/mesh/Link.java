@@ -157,8 +157,11 @@ final class Link {
         return next;
     }
 
+    /// News of an earlier epoch must wait for a pull once updates of a later one have come. It
+    /// would otherwise move [Standing#received] back to a mark that does not stand for those.
     private boolean follows(Letter news) {
-        return has(news, news(news).after());
+        long epoch = news.at().epoch();
+        return has(news, news(news).after()) && standing.received().stream().allMatch(it -> it.epoch() == epoch);
     }
 
     /// Whether this site has a revision of the epoch in which a letter was written.

@@ -1,0 +1,72 @@
+package dev.longboat.mesh;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longboat.engine.Store;
+import dev.longboat.engine.StoreOptions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/// Shows by examples what a site knows of others across their starts and their removal.
+final class LinkTest {
+    /// A comparison of a few keys takes several pulls with these.
+    private static final Sizes SIZES = new Sizes(8000, 4000, 8000, 4, 1);
+
+    private final World world = new World(1);
+    private final List<Station> stations = new ArrayList<>();
+    private final Air air = new Air(world, stations);
+    private final Station bergen = station("bergen");
+    private final Station oslo = station("oslo");
+
+    private Station station(String name) {
+        stations.add(new Station(name, world, air, new Station.Habits(StoreOptions.tiny(), SIZES)));
+        return stations.getLast();
+    }
+
+    private static Store store(Station station) {
+        return station.site().orElseThrow().store();
+    }
+
+    private void meet() {
+        stations.forEach(Station::start);
+        world.pass(3000);
+    }
+
+    @AfterEach
+    void stop() {
+        stations.forEach(Station::cutPower);
+    }
+
+    @Test
+    void newsFromBeforeAStartOfTheLender_hidesNoLaterUpdateFromAThirdSite() {
+        Station ship = station("ship");
+        IntStream.range(0, 6).forEach(i -> oslo.alone(store -> store.put("k" + i, "")));
+        // Oslo compares the first range with Bergen, and waits for the second one.
+        air.sieve((letter, _) -> !(letter.from().equals("oslo") && asksForLaterKeys(letter, "bergen")));
+        meet();
+        world.pass(10_000);
+        store(bergen).put("y", "before the start");
+        world.pass(3000);
+
+        // Only Oslo hears of the start, and Bergen ends as soon as they have compared.
+        air.sieve((letter, receiver) -> !letter.from().equals("bergen")
+                || (receiver.equals(oslo) && store(oslo).get("z").isEmpty()));
+        bergen.cutPower();
+        bergen.start();
+        store(bergen).put("z", "after the start");
+        world.pass(30_000);
+
+        assertThat(store(oslo).get("z")).isPresent();
+        assertThat(store(ship).get("z")).isPresent();
+    }
+
+    private static boolean asksForLaterKeys(Letter letter, String lender) {
+        return letter.to().orElse("").equals(lender)
+                && letter.message() instanceof Message.Want want
+                && want.query() instanceof Message.Compare(List<Digest> digests)
+                && digests.getFirst().keys().first().length > 0;
+    }
+}
