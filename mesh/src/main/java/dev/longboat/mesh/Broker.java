@@ -230,23 +230,26 @@ final class Broker implements AutoCloseable {
     }
 
     /// Connects anew if the broker has stopped delivering. Mosquitto 2.0.11 does that for good when
-    /// anybody has published a few messages that are too long for this site. Call it now and then.
+    /// anybody has published a few messages that are too long for this site. A connection whose
+    /// subscription is refused or not answered ends in the same way. Call it now and then.
     synchronized void watch(long nowMillis) {
-        if (!isConnected) {
+        boolean hasLine = client.getState().isConnected();
+        if (!hasLine) {
             unsteadyMillis = nowMillis;
         } else if (nowMillis - unsteadyMillis >= STEADY_MILLIS) {
             ousted = 0;
         }
-        if (hasHeard || !isConnected) {
+        if ((hasHeard && isConnected) || !hasLine) {
             hasHeard = false;
             heardMillis = nowMillis;
             awaitsEcho = false;
-        } else if (!awaitsEcho && nowMillis - heardMillis >= ECHO_MILLIS) {
+        } else if (isConnected && !awaitsEcho && nowMillis - heardMillis >= ECHO_MILLIS) {
             awaitsEcho = true;
             heardMillis = nowMillis - ECHO_MILLIS; // The caller may have been busy for long.
             waiting.addFirst(new Fragments.Publication(topic(Optional.of(site)), new byte[0]));
             publishWaiting();
         } else if (nowMillis - heardMillis >= DEAF_MILLIS) {
+            heardMillis = nowMillis;
             isConnected = false;
             troubled("it delivers nothing");
             var _ = client.disconnect();

@@ -7,8 +7,10 @@ import com.hivemq.client.mqtt.mqtt5.Mqtt5BlockingClient;
 import com.hivemq.client.mqtt.mqtt5.Mqtt5Client;
 import dev.longboat.testkit.Installed;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -18,9 +20,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Tries the line with a real Mosquitto.
+/// Tries the line with a real Mosquitto, and with a broker that refuses.
 @Timeout(120)
 final class BrokerTest {
+    private static final byte GRANTED = 1;
+    private static final byte QUOTA_EXCEEDED = (byte) 0x97;
+
     private final Semaphore heard = new Semaphore(0);
     private long millis;
 
@@ -49,6 +54,48 @@ final class BrokerTest {
             }
         } finally {
             mosquitto.destroyForcibly().onExit().join();
+        }
+    }
+
+    @Test
+    void subscriptionThatIsRefusedOnce_isAskedForAgain() throws Exception {
+        try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                Broker oslo = Broker.open(
+                        new BrokerOptions(
+                                "127.0.0.1", listener.getLocalPort(), "longboat", Optional.empty(), Optional.empty()),
+                        "oslo",
+                        _ -> {})) {
+            var _ = Thread.ofVirtual().start(() -> {
+                answer(listener, QUOTA_EXCEEDED);
+                answer(listener, GRANTED);
+            });
+            for (int seconds = 0; seconds < 150 && !oslo.isOpen(); seconds++) {
+                millis += 1000;
+                oslo.watch(millis);
+                var _ = heard.tryAcquire(200, TimeUnit.MILLISECONDS);
+            }
+
+            assertThat(oslo.isOpen()).isTrue();
+        }
+    }
+
+    /// Plays the broker for one connection, whose packets must be shorter than 128 bytes.
+    private static void answer(ServerSocket listener, byte subscribed) {
+        try (Socket line = listener.accept()) {
+            InputStream in = line.getInputStream();
+            for (int type = in.read(); type >= 0; type = in.read()) {
+                byte[] body = in.readNBytes(Math.max(0, in.read()));
+                byte[] answer =
+                        switch (type >> 4) {
+                            case 1 -> new byte[] {0x20, 3, 0, 0, 0}; // CONNECT
+                            case 8 -> new byte[] {(byte) 0x90, 5, body[0], body[1], 0, subscribed, subscribed};
+                            case 12 -> new byte[] {(byte) 0xd0, 0}; // PINGREQ
+                            default -> new byte[0];
+                        };
+                line.getOutputStream().write(answer);
+            }
+        } catch (IOException _) {
+            // The site has hung up, or the test is over.
         }
     }
 
