@@ -3,6 +3,7 @@ package dev.longboat.engine;
 import dev.longboat.api.CorruptionException;
 import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.Key;
+import dev.longboat.api.Rank;
 import dev.longboat.api.Revert;
 import dev.longboat.api.Reverted;
 import dev.longboat.api.Undone;
@@ -158,7 +159,9 @@ final class Reversal {
     private void look(byte[] storedKey, Change newest, RowCursor rows, boolean keepsNewer) throws IOException {
         Optional<Change.Put> live = live(storedKey, newest);
         Optional<Change.Put> old = newest.at().revision() <= revision ? live : then.seen(rows, storedKey);
-        if (old.isPresent()) {
+        if (newest.at().revision() > revision && isLastRank(newest.at())) {
+            leave(storedKey);
+        } else if (old.isPresent()) {
             bringBack(storedKey, newest.at(), live, old.get());
         } else if (newest.at().revision() > revision && then.mayHaveLost(storedKey, newest)) {
             leave(storedKey);
@@ -169,6 +172,11 @@ final class Reversal {
             sink.change(storedKey, -1, 0, new Change.Delete(following(at, at.ordinal())));
             deleted++;
         }
+    }
+
+    /// Whether no rank could name a further change. A site could not send it, nor any after it.
+    private static boolean isLastRank(Moment last) {
+        return Math.max(last.ordinal(), last.stamp()) >= Rank.NUMBER_MAX;
     }
 
     private void bringBack(byte[] storedKey, Moment last, Optional<Change.Put> live, Change.Put old)

@@ -425,4 +425,23 @@ final class PullTest {
         assertThat(store(oslo).get("k0").orElseThrow().version().revision())
                 .isEqualTo(store(oslo).get("k" + (keys - 1)).orElseThrow().version().revision());
     }
+
+    @ParameterizedTest
+    @CsvSource({"3000000000, 1, first", "9007199254740991, 1, far", "2, 9007199254740991, far"})
+    void revertOfAKeyWithAHighRank_losesNothingAndStopsNoOtherKey(long ordinal, long stampMs, String shown) {
+        stations.forEach(Station::start);
+        world.pass(3000);
+        long before = store(bergen).put("a", "first").revision();
+        Update last = new Update(Key.of("a"), Update.Kind.PUT, new Rank(ordinal, stampMs, "ship", 1), "(ship)");
+        store(bergen)
+                .commit(Transaction.of(new Operation.Merge(last, NewValue.of("far".getBytes(UTF_8)), 0))
+                        .by(SiteStore.authorOf(last, "ship")));
+
+        var _ = store(bergen).revert(KeyRange.all(), before);
+        store(bergen).put("b", "innocent");
+        world.pass(5000);
+
+        assertThat(store(oslo).get("b")).isPresent();
+        assertThat(store(oslo).get("a").map(pair -> pair.value().text())).contains(shown);
+    }
 }

@@ -24,7 +24,7 @@ public record Reach(long horizon, int versionsMax) {
     /// @param at the moment of a change that is not the newest one left
     /// @param last the ordinal of the key's newest change
     public boolean isBeyond(Moment at, long last) {
-        return at.ordinal() <= last - versionsMax;
+        return limitsVersions() && at.ordinal() <= last - versionsMax;
     }
 
     /// Whether this change hides everything older than it.
