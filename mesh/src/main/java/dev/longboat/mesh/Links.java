@@ -1,5 +1,6 @@
 package dev.longboat.mesh;
 
+import dev.longboat.api.Condition;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyRange;
@@ -164,13 +165,20 @@ final class Links {
             }
         }
         List<Operation> operations = new ArrayList<>(transaction.then());
-        changed.forEach((link, standing) ->
-                operations.add(new Operation.Put(keyOf(link.name()), NewValue.of(LetterCodec.encode(standing)))));
+        changed.forEach((link, standing) -> operations.add(saving(link, standing)));
         Transaction guarded = new Transaction(List.of(site.isRunning()), operations, List.of());
         if (!operations.isEmpty()
                 && !site.store().commit(guarded.by(transaction.author())).succeeded()) {
             throw new SupersededException();
         }
         changed.forEach(Link::saved);
+    }
+
+    /// A link that somebody has deleted is not written again, so that [#dropRemoved] sees it.
+    private static Operation saving(Link link, Standing standing) {
+        Key key = keyOf(link.name());
+        Operation put = new Operation.Put(key, NewValue.of(LetterCodec.encode(standing)));
+        Condition isKept = Condition.on(key).exists();
+        return link.wasSaved() ? new Operation.Nested(Transaction.when(isKept).then(put)) : put;
     }
 }

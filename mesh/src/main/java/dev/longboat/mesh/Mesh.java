@@ -214,16 +214,20 @@ final class Mesh implements AutoCloseable {
         loans.values().removeIf(Loan::isAbandoned);
         if (now >= nextTidyMillis) {
             nextTidyMillis = now + Herald.BEAT_MILLIS;
-            links.dropRemoved();
-            if (pull.filter(it -> !links.all().contains(it.link())).isPresent()) {
-                endPull(true);
-            }
             if (links.all().stream().anyMatch(Link::needsSaving)) {
                 links.save();
             }
             if (office.site().tidy()) {
                 nextTidyMillis = now;
             }
+        }
+    }
+
+    /// Forgets the sites that somebody has removed. One more letter would bring such a site back.
+    void forgetRemoved() {
+        links.dropRemoved();
+        if (pull.filter(it -> !links.all().contains(it.link())).isPresent()) {
+            endPull(true);
         }
     }
 

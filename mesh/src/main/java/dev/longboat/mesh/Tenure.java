@@ -66,6 +66,7 @@ final class Tenure implements AutoCloseable {
     long step() {
         if (millis() >= nextTrustMillis) {
             nextTrustMillis = millis() + Herald.BEAT_MILLIS / 4;
+            mesh.forgetRemoved(); // This comes first, so that the gate is shut to all it forgets.
             SiteOptions.Surroundings around = options.surroundings();
             gate.trust(
                     Stream.concat(keyring.introduced().stream(), around.exchange(signet.own()).stream())

@@ -69,4 +69,15 @@ final class LinkTest {
                 && want.query() instanceof Message.Compare(List<Digest> digests)
                 && digests.getFirst().keys().first().length > 0;
     }
+
+    @Test
+    void siteThatIsRemovedWhileItsUpdatesCome_isForgotten() {
+        meet();
+        store(bergen).put("a", "last words");
+        store(oslo).delete(Links.keyOf("bergen"));
+        world.pass(200);
+        oslo.forgetRemoved();
+
+        assertThat(oslo.peers()).isEmpty();
+    }
 }

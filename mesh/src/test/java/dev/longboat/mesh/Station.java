@@ -59,6 +59,10 @@ final class Station implements Clock {
         return running.orElseThrow().mesh().peers();
     }
 
+    void forgetRemoved() {
+        running.orElseThrow().mesh().forgetRemoved();
+    }
+
     /// Sets the keys that the site shares from its next start on.
     void share(Share next) {
         share = next;
