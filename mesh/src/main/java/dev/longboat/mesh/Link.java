@@ -184,10 +184,12 @@ final class Link {
     }
 
     /// How many revisions of the other site this one lacks; empty when that is not known.
+    /// Those of a restored site may be lower than the mark, and then count as one.
     OptionalLong revisionsBehind() {
+        long least = isBehind() ? 1 : 0;
         return told.isPresent() && has().isPresent()
                 ? OptionalLong.of(
-                        Math.max(0, told.get().revision() - has().get().revision()))
+                        Math.max(least, told.get().revision() - has().get().revision()))
                 : OptionalLong.empty();
     }
 

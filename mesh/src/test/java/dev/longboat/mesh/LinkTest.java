@@ -80,4 +80,21 @@ final class LinkTest {
 
         assertThat(oslo.peers()).isEmpty();
     }
+
+    @Test
+    void restoredSiteWhoseWritesHaveNotCome_isNotInStep() {
+        meet();
+        bergen.backUp();
+        IntStream.range(0, 50).forEach(i -> store(bergen).put("a", "lost " + i));
+        world.pass(3000);
+
+        air.sieve((letter, receiver) -> !(receiver.equals(oslo) && letter.message() instanceof Message.Page));
+        bergen.restore();
+        bergen.start();
+        store(bergen).put("b", "new");
+        world.pass(10_000);
+
+        assertThat(store(oslo).get("b")).isEmpty();
+        assertThat(oslo.peers().getFirst().state()).isEqualTo(PeerStatus.State.CATCHING_UP);
+    }
 }
