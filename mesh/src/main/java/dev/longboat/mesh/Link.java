@@ -157,8 +157,11 @@ final class Link {
         return next;
     }
 
+    /// News of an earlier epoch must wait for a pull once updates of a later one have come. It
+    /// would otherwise move [Standing#received] back to a mark that does not stand for those.
     private boolean follows(Letter news) {
-        return has(news, news(news).after());
+        long epoch = news.at().epoch();
+        return has(news, news(news).after()) && standing.received().stream().allMatch(it -> it.epoch() == epoch);
     }
 
     /// Whether this site has a revision of the epoch in which a letter was written.
@@ -181,10 +184,12 @@ final class Link {
     }
 
     /// How many revisions of the other site this one lacks; empty when that is not known.
+    /// Those of a restored site may be lower than the mark, and then count as one.
     OptionalLong revisionsBehind() {
+        long least = isBehind() ? 1 : 0;
         return told.isPresent() && has().isPresent()
                 ? OptionalLong.of(
-                        Math.max(0, told.get().revision() - has().get().revision()))
+                        Math.max(least, told.get().revision() - has().get().revision()))
                 : OptionalLong.empty();
     }
 
