@@ -85,13 +85,12 @@ final class BrokerTest {
             InputStream in = line.getInputStream();
             for (int type = in.read(); type >= 0; type = in.read()) {
                 byte[] body = in.readNBytes(Math.max(0, in.read()));
-                byte[] answer =
-                        switch (type >> 4) {
-                            case 1 -> new byte[] {0x20, 3, 0, 0, 0}; // CONNECT
-                            case 8 -> new byte[] {(byte) 0x90, 5, body[0], body[1], 0, subscribed, subscribed};
-                            case 12 -> new byte[] {(byte) 0xd0, 0}; // PINGREQ
-                            default -> new byte[0];
-                        };
+                byte[] answer = switch (type >> 4) {
+                    case 1 -> new byte[] {0x20, 3, 0, 0, 0}; // CONNECT
+                    case 8 -> new byte[] {(byte) 0x90, 5, body[0], body[1], 0, subscribed, subscribed};
+                    case 12 -> new byte[] {(byte) 0xd0, 0}; // PINGREQ
+                    default -> new byte[0];
+                };
                 line.getOutputStream().write(answer);
             }
         } catch (IOException _) {

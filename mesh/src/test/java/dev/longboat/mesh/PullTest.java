@@ -423,7 +423,11 @@ final class PullTest {
 
         assertThat(store(oslo).get("later")).isPresent();
         assertThat(store(oslo).get("k0").orElseThrow().version().revision())
-                .isEqualTo(store(oslo).get("k" + (keys - 1)).orElseThrow().version().revision());
+                .isEqualTo(store(oslo)
+                        .get("k" + (keys - 1))
+                        .orElseThrow()
+                        .version()
+                        .revision());
     }
 
     @ParameterizedTest
