@@ -13,7 +13,7 @@ import dev.longboat.api.KeyValue;
 /// there, because the length of the request pays for them.
 ///
 /// Confined to the store-journal thread; begun anew for each transaction of a batch.
-final class Allowance {
+final class Allowance implements CountedRows.Meter {
     /// Says which limits apply to a transaction.
     enum Limit {
         /// The lowest limits, for a transaction that shares a step with the transactions of other
@@ -142,16 +142,16 @@ final class Allowance {
         pass(1);
     }
 
-    /// Counts a row that had to be read, with a key of this many bytes.
-    void meet(int keyBytes) {
+    @Override
+    public void meet(int keyBytes) {
         int counted = 1 + keyBytes / ROW_KEY_BYTES;
         pass(counted);
         rowsMet += counted;
         checkLimit(0);
     }
 
-    /// Counts the lookup of a key.
-    void lookUp() {
+    @Override
+    public void lookUp() {
         pass(LOOKUP_ROWS);
     }
 

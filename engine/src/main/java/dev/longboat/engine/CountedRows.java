@@ -8,52 +8,62 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/// Counts every row that a transaction looks at against its allowance, so that the limit holds
-/// whatever code reads the rows. Confined to the store-journal thread. Lifetime: borrows the set.
-record CountedRows(RowSource set, Allowance allowance) implements RowSource {
+/// Counts every row that is looked at, so that a limit holds whatever code reads the rows. Confined
+/// to the thread of its meter. Lifetime: borrows the set.
+record CountedRows(RowSource set, Meter meter) implements RowSource {
+    /// Is told what is read, and may throw to end the reading.
+    @FunctionalInterface
+    interface Meter {
+        /// Counts a row that had to be read, with a key of this many bytes.
+        void meet(int keyBytes);
+
+        /// Counts the lookup of a key.
+        default void lookUp() {}
+    }
+
     @Override
     public Optional<Change> find(byte[] storedKey, long revision) throws IOException {
-        allowance.lookUp();
+        meter.lookUp();
         return set.find(storedKey, revision);
     }
 
     @Override
     public RowCursor cursor(Interest interest) throws IOException {
-        return new Cursor(set.cursor(interest), allowance);
+        return new Cursor(set.cursor(interest), meter);
     }
 
-    private record Cursor(RowCursor rows, Allowance allowance) implements RowCursor {
+    private record Cursor(RowCursor rows, Meter meter) implements RowCursor {
         @Override
         public void seek(byte[] key, long revision) throws IOException {
-            allowance.lookUp();
+            meter.lookUp();
             rows.seek(key, revision);
             meet();
         }
 
         @Override
         public void seekBefore(byte[] key, long revision) throws IOException {
-            allowance.lookUp();
+            meter.lookUp();
             rows.seekBefore(key, revision);
             meet();
         }
 
         @Override
         public void seekAtMost(byte[] key, long revision, long ordinal, long stamp) throws IOException {
-            allowance.lookUp();
+            meter.lookUp();
             rows.seekAtMost(key, revision, ordinal, stamp);
             meet();
         }
 
         @Override
         public void seekFirst() throws IOException {
-            allowance.lookUp();
+            meter.lookUp();
             rows.seekFirst();
             meet();
         }
 
         @Override
         public void seekLast() throws IOException {
-            allowance.lookUp();
+            meter.lookUp();
             rows.seekLast();
             meet();
         }
@@ -72,7 +82,7 @@ record CountedRows(RowSource set, Allowance allowance) implements RowSource {
 
         private void meet() {
             if (rows.valid()) {
-                allowance.meet(rows.key().length);
+                meter.meet(rows.key().length);
             }
         }
 

@@ -43,6 +43,7 @@ public final class Watch implements AutoCloseable {
     /// How many revisions without events one call may pass.
     private static final int REVISIONS_MAX = 4096;
 
+    /// About how many rows one call may read to find changed keys, and how many to tell of them.
     private static final int ROWS_MAX = 1 << 16;
     private static final byte[] NO_KEY = {};
 
@@ -320,7 +321,8 @@ public final class Watch implements AutoCloseable {
                     return events;
                 }
             }
-            if (events.size() >= EVENTS_MAX || bytes >= BYTES_MAX || fillsPart(events.size(), bytes)) {
+            boolean isFull = events.size() >= EVENTS_MAX || bytes >= BYTES_MAX || fillsPart(events.size(), bytes);
+            if (isFull || reader.rowsRead() >= ROWS_MAX) {
                 passed(each.revision());
                 return events;
             }

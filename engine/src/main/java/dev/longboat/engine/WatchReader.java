@@ -9,6 +9,7 @@ import dev.longboat.rows.Change;
 import dev.longboat.rows.Moment;
 import dev.longboat.rows.Reach;
 import dev.longboat.rows.Removals;
+import dev.longboat.rows.RowSource;
 import dev.longboat.rows.VersionReader;
 import dev.longboat.table.Interest;
 import dev.longboat.table.RowCursor;
@@ -26,17 +27,18 @@ import java.util.Optional;
 /// - In a store that keeps only some versions, the kept versions and the newest change of each key
 ///   are reported.
 ///
-/// Immutable; safe for concurrent use while the set is held.
+/// Confined to one thread. Lifetime: borrows the set.
 final class WatchReader {
-    private final TableSet set;
+    private final RowSource set;
     private final Reach reach;
     private final long began;
     private final ValueReader values;
     private final WatchQuery request;
+    private long rowsRead;
 
     /// @param began the store's revision when the read began
     WatchReader(TableSet set, Reach reach, long began, ValueReader values, WatchQuery request) {
-        this.set = set;
+        this.set = new CountedRows(set, _ -> rowsRead++);
         this.reach = reach;
         this.began = began;
         this.values = values;
@@ -45,6 +47,12 @@ final class WatchReader {
 
     /// An event and its place within its revision.
     record Told(int subRevision, WatchEvent event) {}
+
+    /// Returns how many rows have been stepped over. One event may take as many as its key has had
+    /// removals since.
+    long rowsRead() {
+        return rowsRead;
+    }
 
     /// Returns the event of a key at a revision, which must not be below the horizon.
     Optional<Told> told(byte[] storedKey, long revision) throws IOException {

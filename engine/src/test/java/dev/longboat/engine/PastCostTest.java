@@ -11,6 +11,9 @@ import dev.longboat.api.Order;
 import dev.longboat.api.Tally;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
+import dev.longboat.api.WatchBatch;
+import dev.longboat.api.WatchEvent;
+import dev.longboat.api.WatchQuery;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
@@ -90,6 +93,35 @@ final class PastCostTest {
             reads();
             assertThat(keys(now)).containsExactly(job(JOBS));
             assertThat(reads()).isLessThan(JOBS / 10);
+        }
+    }
+
+    /// Whether a change is told depends on all erases of its key that came later.
+    @Test
+    void watchOfAKeyWithManyErases_goesInSteps() {
+        StorePorts ports = new StorePorts(disk, new SimClock(), new SimRandomness(7), false);
+        try (Store store = Store.open(ports, StoreOptions.defaults())) {
+            long last = store.put(job(1), new byte[3]).revision();
+            for (int i = 0; i < 400; i++) {
+                long previous = last;
+                last = store.put(job(1), new byte[3]).revision();
+                store.commit(Transaction.of(new Operation.Erase(job(1), previous)));
+            }
+            List<WatchEvent> events = new ArrayList<>();
+            int steps = 0;
+            try (Watch watch = store.watch(WatchQuery.of(QUEUE).from(2))) {
+                for (long told = 1; told < store.revision(); ) {
+                    try (WatchBatch batch = watch.poll()) {
+                        assertThat(batch.revision() - told).isLessThan(400);
+                        events.addAll(batch.events());
+                        told = batch.revision();
+                        steps++;
+                    }
+                }
+            }
+            assertThat(steps).isLessThan(40);
+            assertThat(events).extracting(WatchEvent::revision).hasSize(400).doesNotHaveDuplicates();
+            assertThat(events.getLast().revision()).isEqualTo(last);
         }
     }
 
