@@ -22,6 +22,9 @@ final class ReplyPump {
     /// The bytes after which a call lets others use its thread.
     private static final int TURN_BYTES = 4 << 20;
 
+    /// The time after which it does so too, because a short message may take long to make.
+    private static final int TURN_MILLIS = 20;
+
     private final ServerCall<?, Reply> call;
     private final DoorResources resources;
     private final Account account;
@@ -197,6 +200,7 @@ final class ReplyPump {
 
     private boolean send(ReplySource from) {
         int bytes = 0;
+        long begunMillis = resources.statistics().uptimeMillis();
         while (!ended && mayMakeAnother(from)) {
             from.noteRoom(account.room());
             Optional<Reply> next = from.next();
@@ -215,7 +219,7 @@ final class ReplyPump {
             count(next.get(), from);
             sendCounted(next.get());
             bytes += next.get().bytes();
-            if (bytes >= TURN_BYTES) {
+            if (bytes >= TURN_BYTES || resources.statistics().uptimeMillis() - begunMillis >= TURN_MILLIS) {
                 return true;
             }
         }

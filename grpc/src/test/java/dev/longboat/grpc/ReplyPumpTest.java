@@ -9,10 +9,14 @@ import dev.longboat.api.Key;
 import dev.longboat.proto.v1.GetRequest;
 import dev.longboat.proto.v1.GetStreamResponse;
 import dev.longboat.proto.v1.RangeRequest;
+import dev.longboat.testkit.SimClock;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -106,6 +110,39 @@ final class ReplyPumpTest {
                 .isEmpty();
         await().until(() -> call.events.contains("sent"));
         assertThat(account.bytesHeld()).isEqualTo(chunk.bytes());
+    }
+
+    @Test
+    void sourceOfShortMessagesThatTakeLong_letsOthersUseItsThread() {
+        SimClock clock = new SimClock();
+        Queue<Runnable> turns = new ArrayDeque<>();
+        DoorResources usual = door.resources;
+        DoorResources resources = new DoorResources(
+                usual.access(),
+                new DoorStatistics(clock),
+                new ReaderPool(turns::add, 100),
+                usual.budget(),
+                usual.timer(),
+                usual.draining(),
+                usual.memoryBytes(),
+                usual.serverVersion(),
+                usual.membership());
+        RecordedCall<String> call = new RecordedCall<>(usual.budget().open());
+        ReplySource slow = ReplySource.of(
+                Stream.generate(() -> {
+                            clock.advance(Duration.ofSeconds(1));
+                            return Reply.of(new Reply.Bytes(1, new byte[1]));
+                        })
+                        .limit(3)
+                        .iterator(),
+                () -> {});
+        assertThat(new ReplyPump(call, resources, () -> {}, _ -> {}).start(slow))
+                .isEmpty();
+
+        for (int sent = 1; sent <= 3; sent++) {
+            turns.remove().run();
+            assertThat(call.events).filteredOn("sent"::equals).hasSize(sent);
+        }
     }
 
     @Test
