@@ -85,6 +85,9 @@ final class Allowance implements CountedRows.Meter {
     /// The cost of looking up one key, as a number of rows that a scan passes.
     private static final int LOOKUP_ROWS = 4;
 
+    /// The rows of a [#search()] that the lookup of its key pays for.
+    private static final int SEARCH_ROWS_FREE = 16;
+
     /// A row counts once more for every 1,024 bytes of its key.
     private static final int ROW_KEY_BYTES = 1024;
 
@@ -103,6 +106,7 @@ final class Allowance implements CountedRows.Meter {
     private long rowsMax = ROWS_MAX;
     private long rows;
     private long rowsMet;
+    private long rowsSearched;
     private long bytes;
     private long batchRows;
     private long batchRowsMet;
@@ -148,6 +152,19 @@ final class Allowance implements CountedRows.Meter {
         pass(counted);
         rowsMet += counted;
         checkLimit(0);
+    }
+
+    /// Returns the meter for the search of what removals have left of one key. A long search
+    /// decides in which lane the transaction runs, but is never refused.
+    CountedRows.Meter search() {
+        long rowsBefore = rowsSearched;
+        return _ -> {
+            if (++rowsSearched - rowsBefore > SEARCH_ROWS_FREE) {
+                pass(0);
+                rowsMet++;
+                checkLimit(0);
+            }
+        };
     }
 
     @Override

@@ -110,9 +110,8 @@ final class ProposalView {
         return flying.isPresent() ? flying.get() : applied(key);
     }
 
-    /// Returns the state of a key without what is in flight. This counts as one lookup, however
-    /// many of the key's versions were removed. Otherwise such a key could become impossible to
-    /// write.
+    /// Returns the state of a key without what is in flight. This is never refused for how many of
+    /// the key's versions were removed. Otherwise such a key could become impossible to write.
     private KeyState applied(Key key) throws IOException {
         allowance.lookUp();
         byte[] storedKey = key.stored();
@@ -133,7 +132,9 @@ final class ProposalView {
         if (known != null) {
             return known;
         }
-        Optional<Change.Put> found = newest.find(storedKey);
+        RowSource rows = new CountedRows(tables, allowance.search());
+        Optional<Change.Put> found =
+                new VersionReader(rows, reach, inFlight.baseRevision(), View.NEWEST).find(storedKey);
         left.put(key, found);
         return found;
     }

@@ -92,6 +92,33 @@ final class CallerTest {
     }
 
     @Test
+    void transactionOnAKeyWithManyErasedVersions_letsSmallOnesPass() throws Exception {
+        SimDisk disk = new SimDisk();
+        try (Store store =
+                Store.open(new StorePorts(disk, Clock.system(), new SimRandomness(7), true), StoreOptions.defaults())) {
+            long last = store.put("erased", "v").revision();
+            for (int i = 0; i < 1000; i++) {
+                long previous = last;
+                last = store.put("erased", "v").revision();
+                store.commit(Transaction.of(new Operation.Erase(Key.of("erased"), previous)));
+            }
+            store.commit(Transaction.of(new Operation.Erase(Key.of("erased"), last)));
+            CountDownLatch allAsked = new CountDownLatch(1);
+            disk.onEveryCall(_ -> allAsked.await());
+            CompletableFuture<Commit> first = store.commitAsync(put("first"), new Caller());
+            CompletableFuture<Commit> much = store.commitAsync(put("erased"), many);
+            CompletableFuture<Commit> little = store.commitAsync(put("little"), one);
+            allAsked.countDown();
+
+            assertThat(List.of(
+                            first.get().revision(),
+                            little.get().revision(),
+                            much.get().revision()))
+                    .isSorted();
+        }
+    }
+
+    @Test
     void transactionThatIsALittleTooCostly_doesNotWaitForAllThatCostTheMost() throws Exception {
         SimDisk disk = new SimDisk();
         try (Store store =
