@@ -133,6 +133,7 @@ final class SegmentPins {
     /// Keeps segments readable for as long as the returned object is reachable. Used for values in
     /// results, whose versions may be gone by the time they are read.
     synchronized Object pinWhileReachable(Set<Integer> segments) {
+        releaseUnreachable(); // No segments are retired during a merge, which may take long.
         refer(segments);
         Object pin = new Object();
         reachable.add(new Reachable(pin, unreachable, segments));

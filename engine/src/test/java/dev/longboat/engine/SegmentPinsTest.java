@@ -2,6 +2,8 @@ package dev.longboat.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.ref.WeakReference;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -26,5 +28,23 @@ final class SegmentPinsTest {
 
         pins.release(Set.of(SEGMENT));
         assertThat(pins.retire(List.of(SEGMENT))).containsExactly(SEGMENT);
+    }
+
+    /// No segments are retired during a merge, however long that takes.
+    @Test
+    void pinOfAResultThatIsGarbage_isForgotten_althoughNothingIsRetired() {
+        WeakReference<Set<Integer>> kept = pinAndDrop();
+
+        for (int i = 0; i < 100 && !kept.refersTo(null); i++) {
+            System.gc();
+            pins.pinWhileReachable(Set.of(SEGMENT + 1));
+        }
+        assertThat(kept.refersTo(null)).isTrue();
+    }
+
+    private WeakReference<Set<Integer>> pinAndDrop() {
+        Set<Integer> segments = new HashSet<>(Set.of(SEGMENT));
+        pins.pinWhileReachable(segments);
+        return new WeakReference<>(segments);
     }
 }
