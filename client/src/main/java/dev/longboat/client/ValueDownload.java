@@ -85,10 +85,7 @@ final class ValueDownload {
             view = view.atRevision(head.getHead().getRevision());
             copyChunks(call, found);
             return Optional.of(found);
-        } catch (IOException e) {
-            call.cancel("the sink failed", e);
-            throw e;
-        } catch (LongboatException e) {
+        } catch (IOException | RuntimeException e) {
             call.cancel("given up", e);
             throw e;
         }

@@ -99,6 +99,9 @@ final class MemoryDoor extends LongboatGrpc.LongboatImplBase {
     /// The number of uploads that their callers cancelled.
     final AtomicInteger uploadsGivenUp = new AtomicInteger();
 
+    /// The number of downloads that their callers cancelled.
+    final AtomicInteger downloadsGivenUp = new AtomicInteger();
+
     /// While this is true, sessions collect requests and answer none of them.
     volatile boolean holdSessions;
 
@@ -401,6 +404,7 @@ final class MemoryDoor extends LongboatGrpc.LongboatImplBase {
                 parts.add(GetStreamResponse.newBuilder().setChunk(chunk).build());
             }
         });
+        ((ServerCallStreamObserver<GetStreamResponse>) answers).setOnCancelHandler(downloadsGivenUp::incrementAndGet);
         sendWhenReady(parts.iterator(), answers);
     }
 

@@ -112,6 +112,19 @@ final class StreamedValueTest {
     }
 
     @Test
+    void downloadWhoseProgressThrows_isEnded() throws Exception {
+        client.putStream(key, new ByteArrayInputStream(noise(32 * MIB)), -1, Progress.SILENT);
+        Progress stopping = (_, _) -> {
+            throw new IllegalStateException("the window was closed");
+        };
+        assertThatThrownBy(() -> client.getStream(key, View.NEWEST, OutputStream.nullOutputStream(), stopping))
+                .isInstanceOf(IllegalStateException.class);
+        while (server.door().downloadsGivenUp.get() < 1) {
+            Thread.sleep(1); // The server learns of it on another thread.
+        }
+    }
+
+    @Test
     void sourceShorterThanAnnounced_isNotStored() {
         assertThatThrownBy(() -> client.putStream(key, new ByteArrayInputStream(new byte[10]), 11, Progress.SILENT))
                 .isInstanceOf(IOException.class)
