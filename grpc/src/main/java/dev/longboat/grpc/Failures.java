@@ -29,7 +29,9 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class Failures {
     private static final System.Logger LOGGER = System.getLogger(Failures.class.getName());
     private static final AtomicLong INCIDENTS = new AtomicLong();
-    private static final Map<ErrorReason, AtomicLong> REFUSALS = new ConcurrentHashMap<>();
+
+    /// How often each kind of failure has been met. Each damaged file is a kind of its own.
+    private static final Map<String, AtomicLong> REFUSALS = new ConcurrentHashMap<>();
 
     private Failures() {}
 
@@ -154,16 +156,24 @@ public final class Failures {
                 incident);
     }
 
+    /// Logs like [#counted], with the whole exception.
     private static Failure logged(Failure failure, Throwable cause) {
-        LOGGER.log(System.Logger.Level.WARNING, failure.message(), cause);
+        long count = count(failure);
+        if (Long.bitCount(count) == 1) {
+            LOGGER.log(System.Logger.Level.WARNING, failure.message() + " (failure " + count + ")", cause);
+        }
         return failure;
+    }
+
+    private static long count(Failure failure) {
+        String kind = failure.reason() + " " + failure.metadata().getOrDefault("file", "");
+        return REFUSALS.computeIfAbsent(kind, _ -> new AtomicLong()).incrementAndGet();
     }
 
     /// Logs the first failure of its kind, the second, the fourth and so on, because a client that
     /// tries again and again must not fill the log, least of all on a full disk.
     private static Failure counted(Failure failure) {
-        long count = REFUSALS.computeIfAbsent(failure.reason(), _ -> new AtomicLong())
-                .incrementAndGet();
+        long count = count(failure);
         if (Long.bitCount(count) == 1) {
             LOGGER.log(
                     System.Logger.Level.WARNING, "{0}, refusal {1}: {2}", failure.reason(), count, failure.message());

@@ -1,5 +1,6 @@
 package dev.longboat.server;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -142,6 +143,31 @@ final class ServerProcessTest {
         }
         try (ServerChild server = ServerChild.start(data())) {
             assertThat(server.screen()).anyMatch(line -> line.contains(kept));
+        }
+    }
+
+    @Test
+    void damagedValueThatIsAskedForAgainAndAgain_doesNotFillTheLog() throws IOException {
+        try (ServerChild server = ServerChild.start(data());
+                LongboatClient client = LongboatClient.connect(server.endpoint())) {
+            client.put("rotten", "apple".repeat(1000));
+            client.put("filler".getBytes(UTF_8), new byte[3 << 20]); // The next start replays nothing.
+            server.terminate();
+            assertThat(server.exitStatus()).isZero();
+        }
+        Path segment = data().resolve("journal/00000001.seg");
+        byte[] bytes = Files.readAllBytes(segment);
+        bytes[new String(bytes, ISO_8859_1).indexOf("apple")] ^= 1;
+        Files.write(segment, bytes);
+        try (ServerChild server = ServerChild.start(data());
+                LongboatClient client = LongboatClient.connect(server.endpoint())) {
+            for (int i = 0; i < 100; i++) {
+                assertThatThrownBy(() -> client.get("rotten")).isInstanceOf(LongboatException.ServerFault.class);
+            }
+            server.terminate();
+            assertThat(server.exitStatus()).isZero();
+            assertThat(server.log().lines().filter(line -> line.contains("CorruptionException")))
+                    .hasSizeBetween(1, 10);
         }
     }
 
