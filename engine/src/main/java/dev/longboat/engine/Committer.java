@@ -47,6 +47,7 @@ final class Committer {
     private final SegmentPins pins;
     private final SpaceGuard space;
     private final int payloadBytesLimit;
+    private final int leasesHeldMax;
     private final Revocations revocations = new Revocations();
 
     Committer(
@@ -70,6 +71,7 @@ final class Committer {
         this.limit = limit;
         this.space = space;
         this.payloadBytesLimit = options.frameBytesMax();
+        this.leasesHeldMax = options.leasesHeldMax();
     }
 
     /// The answer to a proposal, which is given when the batch is durable.
@@ -197,7 +199,7 @@ final class Committer {
         try (InFlight inFlight = new InFlight(state.revision(), commitTime())) {
             Allowance allowance = new Allowance(replicator::pulse);
             ProposalView view = new ProposalView(set, state, values, inFlight, revocations, allowance);
-            int leasesMax = state.settings().leasesMax();
+            int leasesMax = Math.min(state.settings().leasesMax(), leasesHeldMax);
             Proposer proposer = new Proposer(view, pins, space, payloadBytesLimit, leasesMax);
             for (Lane lane : lanes) {
                 gather(waiting, lane, proposer, term.isPresent());

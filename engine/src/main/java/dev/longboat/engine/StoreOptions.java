@@ -157,6 +157,11 @@ public final class StoreOptions {
         return chosen.quotaBytes;
     }
 
+    /// See [Builder#leasesHeldMax(int)].
+    public int leasesHeldMax() {
+        return chosen.leasesHeldMax;
+    }
+
     /// Returns the settings that a store gets when it is opened with these options.
     ///
     /// @param present the settings that it has
@@ -195,6 +200,7 @@ public final class StoreOptions {
                 + collectBelowPercent() + ", compactionBytesPerSecond " + compactionBytesPerSecond() + ", ballastBytes "
                 + ballastBytes() + ", quotaBytes " + quotaBytes() + ", compressedValueBytesMin "
                 + compressedValueBytesMin() + ", callbacksBlock " + callbacksBlock()
+                + ", leasesHeldMax " + leasesHeldMax()
                 + "; a new store: " + settings(StoreSettings.defaults());
     }
 
@@ -216,6 +222,7 @@ public final class StoreOptions {
         private long compactionBytesPerSecond = 128L << 20;
         private long ballastBytes = 16L << 20;
         private long quotaBytes;
+        private int leasesHeldMax = Integer.MAX_VALUE;
         private int compressedValueBytesMin = 256;
         private boolean callbacksBlock = true;
 
@@ -240,6 +247,7 @@ public final class StoreOptions {
             compactionBytesPerSecond = from.compactionBytesPerSecond;
             ballastBytes = from.ballastBytes;
             quotaBytes = from.quotaBytes;
+            leasesHeldMax = from.leasesHeldMax;
             compressedValueBytesMin = from.compressedValueBytesMin;
             callbacksBlock = from.callbacksBlock;
             wishes = from.wishes;
@@ -367,6 +375,14 @@ public final class StoreOptions {
             return wish(settings -> settings.withLeasesMax(count));
         }
 
+        /// How many leases the heap of this process has room for, from 0. Further ones are refused,
+        /// even if [#leasesMax] allows them. The store does not keep this. By default there is no
+        /// such limit.
+        public Builder leasesHeldMax(int count) {
+            leasesHeldMax = count;
+            return this;
+        }
+
         /// The name of the [dev.longboat.api.ValueCompression] for new values from now on, for
         /// example `lz4`. A new store compresses nothing. The compression must be on the class path
         /// when the store is opened. Existing values are still read by the compression that wrote
@@ -417,6 +433,7 @@ public final class StoreOptions {
             check("compactionBytesPerSecond", compactionBytesPerSecond, 64 << 10, Long.MAX_VALUE >> 10);
             check("ballastBytes", ballastBytes, 0, 64L << 30);
             check("quotaBytes", quotaBytes, 0, Long.MAX_VALUE);
+            check("leasesHeldMax", leasesHeldMax, 0, Integer.MAX_VALUE);
             check("compressedValueBytesMin", compressedValueBytesMin, 1, Integer.MAX_VALUE);
             if (ballastBytes % Disk.BLOCK_BYTES != 0) {
                 throw new IllegalArgumentException(

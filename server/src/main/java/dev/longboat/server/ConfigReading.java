@@ -105,6 +105,7 @@ final class ConfigReading {
                 ballast(),
                 diskSize(Setting.QUOTA),
                 leasesMax(),
+                machine.leasesMax(),
                 (int) number(Setting.DRAIN_SECONDS, 0, 3600),
                 textPort(),
                 (int) number(Setting.TEXT_IDLE_SECONDS, 0, 86_400),

@@ -25,6 +25,9 @@ record Machine(int processors, long heapBytesMax, long networkBytesMax, long fil
     /// The most heap that an open connection takes beyond what is counted for it.
     private static final int CONNECTION_BYTES = 32 << 10;
 
+    /// About how much heap a lease takes.
+    private static final int LEASE_BYTES = 256;
+
     static Machine here() {
         Runtime runtime = Runtime.getRuntime();
         return new Machine(
@@ -35,6 +38,11 @@ record Machine(int processors, long heapBytesMax, long networkBytesMax, long fil
     long connectionsMax() {
         long files = filesMax - Math.clamp(filesMax / 8, FILES_KEPT_MIN, FILES_KEPT_MAX);
         return Math.clamp(Math.min(files, heapBytesMax / 2 / CONNECTION_BYTES), 16, 1_000_000);
+    }
+
+    /// Returns how many leases fit into an eighth of the heap.
+    int leasesMax() {
+        return Math.clamp(heapBytesMax / 8 / LEASE_BYTES, 0, Integer.MAX_VALUE);
     }
 
     /// Returns the soft limit of open files from `/proc`. Asking the virtual machine's own bean

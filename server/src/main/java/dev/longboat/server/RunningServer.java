@@ -212,6 +212,7 @@ final class RunningServer implements Running {
                 .memoryBytes(config.memoryBytes())
                 .ballastBytes(ballastBytes)
                 .quotaBytes(config.quotaBytes())
+                .leasesHeldMax(config.leasesMax().isPresent() ? Integer.MAX_VALUE : config.leasesHeldMax())
                 .callbacksBlock(false); // The callbacks of the doors never block.
         config.retention().ifPresent(options::retention);
         config.leasesMax().ifPresent(options::leasesMax);

@@ -23,6 +23,7 @@ import java.util.OptionalInt;
 /// @param ballastBytes the disk space held in reserve; -1 for what suits the disk
 /// @param quotaBytes how many bytes the store's files may take; 0 for no limit
 /// @param leasesMax how many leases there may be; empty to leave that as it is
+/// @param leasesHeldMax how many leases the heap has room for, unless `leasesMax` says it
 /// @param secure whether the server makes its own certificates, and the first user
 /// @param tls the files of the operator's own certificates; empty for none
 /// @param insecure whether clients of other machines may connect, although nothing is encrypted or
@@ -66,6 +67,7 @@ record ServerConfig(
         long ballastBytes,
         long quotaBytes,
         OptionalInt leasesMax,
+        int leasesHeldMax,
         int drainSeconds,
         OptionalInt textPort,
         int textIdleSeconds,

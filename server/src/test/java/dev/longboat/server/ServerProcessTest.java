@@ -9,11 +9,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import dev.longboat.client.Key;
 import dev.longboat.client.KeyVersion;
+import dev.longboat.client.Lifetime;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
+import dev.longboat.client.Operation;
 import dev.longboat.client.Progress;
 import dev.longboat.client.RangeCursor;
 import dev.longboat.client.Session;
+import dev.longboat.client.Transaction;
 import dev.longboat.client.View;
 import dev.longboat.proto.keyvalue.GetPrefixRequest;
 import dev.longboat.proto.keyvalue.GetRequest;
@@ -43,12 +46,14 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -143,6 +148,20 @@ final class ServerProcessTest {
         }
         try (ServerChild server = ServerChild.start(data())) {
             assertThat(server.screen()).anyMatch(line -> line.contains(kept));
+        }
+    }
+
+    @Test
+    void leases_areRefused_beforeTheyFillASmallHeap() throws IOException {
+        Transaction leases = Transaction.of(IntStream.range(0, 128)
+                .mapToObj(i -> Operation.put("k" + i, "v").living(Lifetime.of(Duration.ofDays(1))))
+                .toArray(Operation[]::new));
+        try (ServerChild server = ServerChild.start(ServerChild.Machine.of("64m", "64m", "unlimited"), data());
+                LongboatClient client = LongboatClient.connect(server.endpoint())) {
+            assertThatThrownBy(() -> IntStream.range(0, 300).forEach(_ -> client.commit(leases)))
+                    .isInstanceOfSatisfying(
+                            LongboatException.class, e -> assertThat(e.reason()).isEqualTo("TOO_MANY_LEASES"));
+            client.put("greeting", "hello");
         }
     }
 
