@@ -13,7 +13,7 @@ import dev.longboat.api.KeyValue;
 /// there, because the length of the request pays for them.
 ///
 /// Confined to the store-journal thread; begun anew for each transaction of a batch.
-final class Allowance {
+final class Allowance implements CountedRows.Meter {
     /// Says which limits apply to a transaction.
     enum Limit {
         /// The lowest limits, for a transaction that shares a step with the transactions of other
@@ -85,6 +85,9 @@ final class Allowance {
     /// The cost of looking up one key, as a number of rows that a scan passes.
     private static final int LOOKUP_ROWS = 4;
 
+    /// The rows of a [#search()] that the lookup of its key pays for.
+    private static final int SEARCH_ROWS_FREE = 16;
+
     /// A row counts once more for every 1,024 bytes of its key.
     private static final int ROW_KEY_BYTES = 1024;
 
@@ -103,6 +106,7 @@ final class Allowance {
     private long rowsMax = ROWS_MAX;
     private long rows;
     private long rowsMet;
+    private long rowsSearched;
     private long bytes;
     private long batchRows;
     private long batchRowsMet;
@@ -142,16 +146,29 @@ final class Allowance {
         pass(1);
     }
 
-    /// Counts a row that had to be read, with a key of this many bytes.
-    void meet(int keyBytes) {
+    @Override
+    public void meet(int keyBytes) {
         int counted = 1 + keyBytes / ROW_KEY_BYTES;
         pass(counted);
         rowsMet += counted;
         checkLimit(0);
     }
 
-    /// Counts the lookup of a key.
-    void lookUp() {
+    /// Returns the meter for the search of what removals have left of one key. A long search
+    /// decides in which lane the transaction runs, but is never refused.
+    CountedRows.Meter search() {
+        long rowsBefore = rowsSearched;
+        return _ -> {
+            if (++rowsSearched - rowsBefore > SEARCH_ROWS_FREE) {
+                pass(0);
+                rowsMet++;
+                checkLimit(0);
+            }
+        };
+    }
+
+    @Override
+    public void lookUp() {
         pass(LOOKUP_ROWS);
     }
 
