@@ -7,22 +7,18 @@ import io.grpc.ClientCall;
 import io.grpc.Deadline;
 import io.grpc.ManagedChannel;
 import io.grpc.Status.Code;
-import io.grpc.StatusRuntimeException;
-import io.grpc.stub.ClientCalls;
-import io.grpc.stub.StreamObserver;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /// Sends calls, waits for their answers and sends them again if that is safe. All clocks, delays
-/// and random numbers of ordinary calls are here. A blocking call runs its callbacks on the
-/// caller's thread, an async call on a network thread. Safe for concurrent use: it holds nothing
-/// that changes.
+/// and random numbers of ordinary calls are here. Safe for concurrent use: it holds nothing that
+/// changes.
 final class CallDriver {
     private static final int LONG_CALLS_FACTOR = 10;
 
@@ -113,14 +109,12 @@ final class CallDriver {
 
     private <Q, R, T> T once(UnaryCall<Q, R, T> call, Deadline deadline) {
         SentWitness witness = new SentWitness();
-        R answer;
+        ClientCall<Q, R> sending = asking.newCall(call.method(), callOptions(deadline, witness));
         try {
-            answer = ClientCalls.blockingUnaryCall(
-                    asking, call.method(), callOptions(deadline, witness), call.request());
-        } catch (StatusRuntimeException e) {
-            throw failure(e, call.effect(), witness.sent());
+            return call.decoder().apply(UnaryAnswer.to(sending, call.request()).await());
+        } catch (CompletionException e) {
+            throw failure(Objects.requireNonNull(e.getCause()), call.effect(), witness.sent());
         }
-        return call.decoder().apply(answer);
     }
 
     /// Waits before a failed call is sent again.
@@ -196,25 +190,15 @@ final class CallDriver {
         SentWitness witness = new SentWitness();
         ClientCall<Q, R> sending = asking.newCall(call.method(), callOptions(deadline, witness));
         cancelWith(future, sending);
-        ClientCalls.asyncUnaryCall(sending, call.request(), new StreamObserver<R>() {
-            private @Nullable R answer;
-
-            @Override
-            public void onNext(R value) {
-                answer = value;
-            }
-
-            @Override
-            public void onError(Throwable thrown) {
-                LongboatException failure = failure(thrown, call.effect(), witness.sent());
-                if (!retryLater(failure, attempt, deadline, () -> attempt(call, future, deadline, attempt + 1))) {
-                    Delivery.run(() -> future.completeExceptionally(failure));
-                }
-            }
-
-            @Override
-            public void onCompleted() {
+        CompletableFuture<R> whole = UnaryAnswer.to(sending, call.request()).whole();
+        CompletableFuture<?> _ = whole.whenComplete((answer, thrown) -> {
+            if (thrown == null) {
                 Delivery.run(() -> complete(future, call, answer));
+                return;
+            }
+            LongboatException failure = failure(thrown, call.effect(), witness.sent());
+            if (!retryLater(failure, attempt, deadline, () -> attempt(call, future, deadline, attempt + 1))) {
+                Delivery.run(() -> future.completeExceptionally(failure));
             }
         });
     }
@@ -257,12 +241,7 @@ final class CallDriver {
         return true;
     }
 
-    private static <R, T> void complete(CompletableFuture<T> future, UnaryCall<?, R, T> call, @Nullable R answer) {
-        if (answer == null) {
-            future.completeExceptionally(
-                    Failures.local(Code.INTERNAL, "the server ended the call without an answer", call.effect(), true));
-            return;
-        }
+    private static <R, T> void complete(CompletableFuture<T> future, UnaryCall<?, R, T> call, R answer) {
         try {
             future.complete(call.decoder().apply(answer));
         } catch (LongboatException notUnderstood) {

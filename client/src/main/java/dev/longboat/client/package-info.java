@@ -53,7 +53,7 @@
 ///   Encryption, FileDriver.
 /// - Several nodes: Nodes, NodeLink, Standing, RoutedCall, ScoutDriver.
 /// - Reads in a cluster: Freshness, Bookmark, Spreading, Spread, SpreadRead, Load, Acquaintances.
-/// - One call: UnaryCall, CallDriver, Delivery, WireEncoder, WireDecoder.
+/// - One call: UnaryCall, UnaryAnswer, CallDriver, Delivery, WireEncoder, WireDecoder.
 /// - Errors and retries: LongboatException, Outcome, Failures, RetryPolicy, Effect, SentWitness.
 /// - Keys and values: Key, Value, KeyVersion, KeyValue, Escapes.
 /// - Long values: LargeGet, LargeSet, ValueDownload, ValueUpload, Progress.
