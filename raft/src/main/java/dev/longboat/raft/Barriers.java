@@ -35,6 +35,11 @@ final class Barriers {
         unasked.addLast(new Barrier(passed, post.millis(), 0));
     }
 
+    /// Whether a question is under way. No other is asked before its answer, or the next beat.
+    boolean isAsking() {
+        return !asked.isEmpty();
+    }
+
     /// Returns the question that the leader is to be asked now, for the first time or again.
     ///
     /// @param term that of the leader

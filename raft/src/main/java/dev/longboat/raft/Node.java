@@ -46,6 +46,10 @@ public final class Node implements AutoCloseable {
     private volatile NodeStatus status;
     private volatile boolean closing;
 
+    /// Whether reads wait in the inbox without waking the thread. The answer that they must wait
+    /// for anyway will wake it.
+    private volatile boolean isAsking;
+
     /// The whole copy that has been neither taken nor discarded. Only store-journal uses it.
     private Optional<Disk> copy = Optional.empty();
 
@@ -182,10 +186,10 @@ public final class Node implements AutoCloseable {
     }
 
     private void call(Call call) {
-        if (inbox.offer(call)) {
-            runner.wake();
-        } else {
+        if (!inbox.offer(call)) {
             call.refuse();
+        } else if (!(isAsking && call instanceof Call.Read)) {
+            runner.wake();
         }
     }
 
@@ -203,7 +207,9 @@ public final class Node implements AutoCloseable {
         Optional<Throwable> failure = Optional.empty();
         try {
             if (!closing) {
-                return OptionalLong.of(work());
+                long pause = work();
+                isAsking = peer.isAsking();
+                return OptionalLong.of(isAsking || inbox.count() == 0 ? pause : 0);
             }
         } catch (IOException | RuntimeException | Error e) {
             failure = Optional.of(e);

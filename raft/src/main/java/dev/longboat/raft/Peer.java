@@ -66,6 +66,11 @@ final class Peer implements Closeable {
         return closed;
     }
 
+    /// Whether a new read could only wait, because a question for earlier ones is under way.
+    boolean isAsking() {
+        return barriers.isAsking();
+    }
+
     /// The last entry of the log.
     EntryId last() {
         return log.last();
