@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// Picks some of what has happened to the keys of a range, from [RowPlaces]. Each row there is an
 /// event, unless something has removed it. Confined to one thread. Lifetime: borrows the table set.
@@ -40,10 +41,13 @@ record HistorySample(TableSet set, VersionReader reader, ValueReader values, Key
         }
         int count = Math.clamp(rowsMax / ROWS_FOR_A_PLACE, PLACES_MIN, PLACES_MAX);
         List<KeyEvent> events = new ArrayList<>();
-        try (RowCursor rows = set.cursor(interest)) {
+        try (RowCursor rows = set.cursor(interest);
+                RowCursor all = set.cursor()) {
+            History history = new History(reader, all);
             for (int place = 0; place < count; place++) {
+                Cancellation.check();
                 if (places.seek(rows, place, count)) {
-                    look(rows, events);
+                    look(rows, history, events);
                 }
             }
         }
@@ -51,7 +55,7 @@ record HistorySample(TableSet set, VersionReader reader, ValueReader values, Key
     }
 
     /// Looks at the next rows from that at the cursor on, and adds the events among them.
-    private void look(RowCursor rows, List<KeyEvent> events) throws IOException {
+    private void look(RowCursor rows, History history, List<KeyEvent> events) throws IOException {
         byte[] to = range.storedTo();
         byte[] key = {};
         Optional<Change> newest = Optional.empty();
@@ -64,20 +68,51 @@ record HistorySample(TableSet set, VersionReader reader, ValueReader values, Key
                 key = rows.key().clone();
                 newest = looked > 0 ? Optional.of(change) : reader.newestChange(key);
             }
-            if (change.at().revision() > after && isSeen(key, change, newest)) {
+            if (change.at().revision() > after && history.has(key, change, newest)) {
                 events.add(values.event(key, change));
             }
             rows.next();
         }
     }
 
-    /// Whether the history of a key has a change.
-    private boolean isSeen(byte[] key, Change change, Optional<Change> newest) throws IOException {
-        if (newest.isPresent() && reader.surelyReturns(change, newest.get())) {
-            return true;
+    /// Follows the history of the key that was asked about last. So the removals of a key are read
+    /// once for all of its rows, as long as those come newest first. Confined to one thread.
+    private static final class History {
+        private final VersionReader reader;
+        private final RowCursor rows;
+        private byte[] key = {};
+        private VersionReader.@Nullable Events events;
+
+        /// The revision that was asked about last.
+        private long asked;
+
+        /// The revision of the newest event that is not above `asked`; 0 when there is none.
+        private long found;
+
+        History(VersionReader reader, RowCursor rows) {
+            this.reader = reader;
+            this.rows = rows;
         }
-        long revision = change.at().revision();
-        return reader.changes(key, revision + 1, 1).stream()
-                .anyMatch(seen -> seen.at().revision() == revision);
+
+        /// Whether the history of a key has a change.
+        boolean has(byte[] storedKey, Change change, Optional<Change> newest) throws IOException {
+            if (newest.isPresent() && reader.surelyReturns(change, newest.get())) {
+                return true;
+            }
+            long revision = change.at().revision();
+            if (events == null || revision > asked || !Arrays.equals(storedKey, key)) {
+                key = storedKey;
+                rows.seek(key, reader.began());
+                events = reader.events(rows, key, 0);
+                found = Long.MAX_VALUE;
+            }
+            asked = revision;
+            if (found > revision) {
+                found = events.nextBefore(revision + 1)
+                        .map(event -> event.at().revision())
+                        .orElse(0L);
+            }
+            return found == revision;
+        }
     }
 }

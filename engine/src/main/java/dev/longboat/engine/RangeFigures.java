@@ -43,6 +43,12 @@ final class RangeFigures {
     private final byte[] from;
     private final byte[] to;
 
+    /// The key that was looked up last, and the revision of its version that the read sees. All
+    /// places of a sample may lie in one key, whose lookup may pass many removals.
+    private byte[] lookedUp = {};
+
+    private long seen;
+
     RangeFigures(TableSet set, VersionReader reader, ValueReader values, KeyRange range) {
         this.set = set;
         this.reader = reader;
@@ -138,7 +144,10 @@ final class RangeFigures {
     /// Returns the revision of the version of a key that the read sees, unless it is above
     /// `newest`; 0 when there is none.
     private long seen(byte[] key, long newest) throws IOException {
-        long seen = reader.find(key).map(put -> put.at().revision()).orElse(0L);
+        if (!Arrays.equals(key, lookedUp)) {
+            seen = reader.find(key).map(put -> put.at().revision()).orElse(0L);
+            lookedUp = key;
+        }
         return seen <= newest ? seen : 0;
     }
 

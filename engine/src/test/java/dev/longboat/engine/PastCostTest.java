@@ -3,8 +3,10 @@ package dev.longboat.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.api.EventCursor;
+import dev.longboat.api.EventSample;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyCursor;
+import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Order;
@@ -122,6 +124,37 @@ final class PastCostTest {
             assertThat(steps).isLessThan(40);
             assertThat(events).extracting(WatchEvent::revision).hasSize(400).doesNotHaveDuplicates();
             assertThat(events.getLast().revision()).isEqualTo(last);
+        }
+    }
+
+    /// Whether a row of a sample is an event depends on all erases of its key that came later.
+    @Test
+    void sampleOfAKeyWithManyErases_readsThemOnlyOnce() {
+        List<Long> kept = new ArrayList<>();
+        try (Store store = open()) {
+            List<Long> written = new ArrayList<>();
+            for (int i = 0; i < JOBS; i++) {
+                written.add(store.put(job(1), new byte[3]).revision());
+            }
+            for (int i = 0; i < JOBS; i += 2) {
+                store.commit(Transaction.of(new Operation.Erase(job(1), written.get(i))));
+                kept.add(written.get(i + 1));
+            }
+        }
+        disk.record(transcript);
+        try (Store store = open();
+                Snapshot now = store.snapshot()) {
+            reads();
+            assertThat(now.history(job(1), Long.MAX_VALUE, JOBS)).hasSameSizeAs(kept);
+            long wholeHistory = reads();
+
+            EventSample sample = now.sample(QUEUE, 0, JOBS).orElseThrow();
+
+            assertThat(reads()).isLessThan(3 * wholeHistory);
+            assertThat(sample.events())
+                    .extracting(KeyEvent::revision)
+                    .hasSizeGreaterThan(100)
+                    .isSubsetOf(kept);
         }
     }
 

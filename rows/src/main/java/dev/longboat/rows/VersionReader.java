@@ -320,7 +320,7 @@ public final class VersionReader {
     public final class Events {
         private final Walk walk;
         private final long after;
-        private final long before;
+        private long before;
         private boolean begun;
 
         /// The put behind the delete that was returned last.
@@ -350,6 +350,17 @@ public final class VersionReader {
                 next = walk.next();
             }
             return ended.isPresent() && hasEndedVersion(ended.get()) ? ended : Optional.empty();
+        }
+
+        /// Returns the next change below a revision. Removals that have been passed are not read
+        /// again.
+        ///
+        /// @param revision not above that of the change that was returned last
+        public Optional<Change> nextBefore(long revision) throws IOException {
+            before = revision;
+            ahead = ahead.filter(put -> put.at().revision() < revision);
+            begun = ahead.isPresent();
+            return next();
         }
 
         private Optional<Change> step() throws IOException {
