@@ -8,6 +8,8 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Order;
+import dev.longboat.grpc.Account;
+import dev.longboat.grpc.RefusedException;
 import dev.longboat.grpc.Reply;
 import dev.longboat.grpc.ReplySource;
 import java.util.ArrayList;
@@ -16,46 +18,72 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /// Purges the keys of a range in chunks, and answers with the newest version that each key had
-/// (C7). A chunk is purged when the answers of the previous one have been taken. Confined to one
-/// thread at a time.
+/// (C7). A chunk is purged when the answers of the previous one have been taken. No thread waits
+/// for its commit. Confined to one thread at a time.
 final class PurgedRange implements ReplySource {
     /// The most keys in a chunk.
     static final int CHUNK_KEYS = 1_000;
 
     /// The bytes of keys at which a chunk ends early.
-    private static final int CHUNK_BYTES_MAX = 1 << 20;
+    private static final int CHUNK_BYTES_MAX = 256 << 10;
+
+    /// How many copies of a key, and how many more bytes, a chunk keeps until it is committed.
+    /// These are the key itself and the ranges of its condition and its purge.
+    private static final int KEY_COPIES = 3;
+
+    private static final int STEPS_BYTES = 256;
 
     private final GuardedStore store;
     private final Removals removals;
     private final Runnable whenRemoved;
+    private final Runnable signal;
     private final byte[] to;
     private byte[] from;
+
+    /// The chunk that is being committed, or whose answers have not been begun.
+    private @Nullable CompletableFuture<Removed> purging;
+
     private @Nullable Removed chunk;
     private Iterator<KeyValue> answers = Collections.emptyIterator();
     private boolean last;
 
     /// @param to the end of the range, which is not part of it
     /// @param whenRemoved runs once for each key
-    PurgedRange(GuardedStore store, Removals removals, byte[] from, byte[] to, Runnable whenRemoved) {
+    /// @param signal runs when a chunk has been committed, or has failed
+    PurgedRange(GuardedStore store, Removals removals, byte[] from, byte[] to, Runnable whenRemoved, Runnable signal) {
         this.store = store;
         this.removals = removals;
         this.from = from.clone();
         this.to = to.clone();
         this.whenRemoved = whenRemoved;
+        this.signal = signal;
     }
 
     @Override
     public Optional<Reply> next() {
         while (!answers.hasNext()) {
-            if (last) {
+            CompletableFuture<Removed> commit = purging;
+            if (last || (commit != null && !commit.isDone())) {
                 return Optional.empty();
             }
-            purgeChunk();
+            if (commit == null) {
+                purgeChunk();
+            } else {
+                purging = null;
+                chunk = commit.join();
+                answers = chunk.found().values().iterator();
+            }
         }
         return Optional.of(TimestampReplies.removed(answers.next()));
+    }
+
+    @Override
+    public boolean isWaiting() {
+        return purging != null;
     }
 
     private void purgeChunk() {
@@ -66,11 +94,22 @@ final class PurgedRange implements ReplySource {
             return;
         }
         byte[] lastKey = keys.getLast().bytes();
-        Removed removed = removals.removeNow(keys, key -> new Operation.Purge(KeyRange.only(key)));
-        chunk = removed;
-        answers = removed.found().values().iterator();
-        removed.found().keySet().forEach(_ -> whenRemoved.run());
         from = Arrays.copyOf(lastKey, lastKey.length + 1);
+        long bytes = keys.stream()
+                .mapToLong(key -> STEPS_BYTES + (long) KEY_COPIES * key.size())
+                .sum();
+        Account account = removals.account();
+        if (!account.tryTake(bytes)) {
+            throw new RefusedException(account.refusal().notApplied());
+        }
+        purging = removals.remove(keys, key -> new Operation.Purge(KeyRange.only(key)))
+                .whenComplete((removed, thrown) -> {
+                    account.give(bytes);
+                    if (thrown == null) {
+                        removed.found().keySet().forEach(_ -> whenRemoved.run());
+                    }
+                });
+        var _ = purging.whenComplete((_, _) -> signal.run());
     }
 
     private List<Key> nextKeys() {
@@ -95,6 +134,10 @@ final class PurgedRange implements ReplySource {
 
     @Override
     public void close() {
+        if (purging != null) {
+            var _ = purging.thenAccept(Removed::close);
+            purging = null;
+        }
         answers = Collections.emptyIterator();
         try (Removed _ = chunk) {
             chunk = null;

@@ -36,32 +36,11 @@ record Removals(Supplier<GuardedStore> store, Executor steps, Account account) {
     /// A removal that is ready to be committed.
     private record Attempt(Removed removed, Transaction transaction) {}
 
-    /// Removes versions in one transaction, and waits for it on this thread. The thread is the
-    /// caller, so it does not wait for other writes of the connection.
+    /// Removes versions in one transaction. No thread waits for it.
     ///
     /// @param keys the keys, each only once
     /// @param operation makes the operation for a key that exists
     /// @return what was removed, which the caller of this method closes
-    Removed removeNow(Collection<Key> keys, Function<Key, Operation> operation) {
-        for (int attempts = 1; ; attempts++) {
-            Attempt attempt = prepare(keys, operation);
-            boolean returned = false;
-            try {
-                if (attempt.removed().found().isEmpty()
-                        || store.get().commit(attempt.transaction()).succeeded()) {
-                    returned = true;
-                    return attempt.removed();
-                }
-            } finally {
-                if (!returned) {
-                    attempt.removed().close();
-                }
-            }
-            refuseAfter(attempts);
-        }
-    }
-
-    /// Removes versions like [#removeNow], but does not wait.
     CompletableFuture<Removed> remove(Collection<Key> keys, Function<Key, Operation> operation) {
         CompletableFuture<Removed> done = new CompletableFuture<>();
         steps.execute(() -> attempt(keys, operation, 1, done));

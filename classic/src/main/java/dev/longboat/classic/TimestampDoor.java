@@ -80,11 +80,7 @@ public final class TimestampDoor {
                             new UnaryMethod<>(resources, this::put, TimestampReplies::inPlaceOfPut));
                 case "GetRange" ->
                     service.method(method, ranges(), streamed((request, store, _, _) -> range(request, store)));
-                case "DelRange" ->
-                    service.method(
-                            method,
-                            ranges(),
-                            streamed((request, store, account, _) -> deleteRange(request, store, account)));
+                case "DelRange" -> service.method(method, ranges(), streamed(this::deleteRange));
                 case "GetAll" ->
                     service.method(
                             method,
@@ -246,9 +242,11 @@ public final class TimestampDoor {
         return new Operation.Purge(KeyRange.only(key));
     }
 
-    private ReplySource deleteRange(dev.longboat.proto.project.KeyRange request, GuardedStore store, Account account) {
-        Removals removals = new Removals(() -> store, Runnable::run, account);
-        return new PurgedRange(store, removals, from(request), to(request), statistics.deletes()::increment);
+    private ReplySource deleteRange(
+            dev.longboat.proto.project.KeyRange request, GuardedStore store, Account account, Runnable signal) {
+        Removals removals =
+                new Removals(() -> store, step -> resources.readers().execute(account, step), account);
+        return new PurgedRange(store, removals, from(request), to(request), statistics.deletes()::increment, signal);
     }
 
     private CompletableFuture<ReplySource> deleteAll(List<KeyRequest> requests, GuardedStore store, Account account) {

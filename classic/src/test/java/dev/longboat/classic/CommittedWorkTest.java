@@ -28,6 +28,7 @@ import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -102,10 +103,16 @@ final class CommittedWorkTest {
     void removedValueThatCannotBeReadAnyMore_isToldAsRemoved() {
         server.store.put("key", "v".repeat(1_000)); // A shorter value would stay in memory.
         GuardedStore store = server.resources.access().withoutCredentials();
+        CompletableFuture<Runnable> step = new CompletableFuture<>();
+        CompletableFuture<Boolean> purged = new CompletableFuture<>();
         Removals removals = new Removals(
-                () -> store, Runnable::run, server.resources.budget().open());
-        try (PurgedRange range =
-                new PurgedRange(store, removals, "key".getBytes(UTF_8), "kez".getBytes(UTF_8), server.store::close)) {
+                () -> store, step::complete, server.resources.budget().open());
+        try (PurgedRange range = new PurgedRange(
+                store, removals, "key".getBytes(UTF_8), "kez".getBytes(UTF_8), () -> {}, () -> purged.complete(true))) {
+            assertThat(range.next()).isEmpty();
+            step.join().run();
+            purged.join();
+            server.store.close();
             assertToldAsDone(range::next);
         }
     }

@@ -31,11 +31,6 @@ final class RemovalsTest {
                     server.resources.readers().steps(account),
                     account);
             server.store.put(KEY, "old".getBytes(UTF_8));
-            try (Removed removed = removals.removeNow(List.of(KEY), afterAnotherWrite(server, "newer"))) {
-                assertThat(text(removed)).isEqualTo("newer");
-            }
-            assertThat(server.store.get(KEY)).isEmpty();
-            server.store.put(KEY, "old".getBytes(UTF_8));
             try (Removed removed = removals.remove(List.of(KEY), afterAnotherWrite(server, "newest"))
                     .join()) {
                 assertThat(text(removed)).isEqualTo("newest");
