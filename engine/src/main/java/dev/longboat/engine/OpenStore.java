@@ -274,9 +274,9 @@ record OpenStore(
     }
 
     HeldKeys heldKeys(Lease lease, byte[] after, int keysMax) {
+        byte[] from = after.length == 0 ? after : Arrays.copyOf(after, after.length + 1);
         Beginning read = begin(View.NEWEST);
         VersionReader reader = new VersionReader(read.set(), read.reach(), read.revision(), View.NEWEST);
-        byte[] from = after.length == 0 ? after : Arrays.copyOf(after, after.length + 1);
         try (LeaseRows.Keys keys = new LeaseRows.Keys(read.set(), read.revision(), lease, from)) {
             return keys.held(
                     key -> reader.find(key.stored())

@@ -18,19 +18,20 @@ import org.jspecify.annotations.Nullable;
 /// }
 /// ```
 public final class RangeCursor implements Iterator<KeyValue>, AutoCloseable {
-    private final Snapshot snapshot;
+    private final long revision;
     private final KeyCursor keys;
     private @Nullable KeyValue next;
 
-    /// @param snapshot owned by the cursor from now on
-    RangeCursor(Snapshot snapshot, KeyRange range) {
-        this.snapshot = snapshot;
-        this.keys = snapshot.range(range, Order.ASCENDING);
+    RangeCursor(Store store, KeyRange range) {
+        try (Snapshot now = store.snapshot()) {
+            this.revision = now.revision();
+            this.keys = now.range(range, Order.ASCENDING);
+        }
     }
 
     /// The revision of the store at the moment that the cursor shows.
     public long revision() {
-        return snapshot.revision();
+        return revision;
     }
 
     /// Whether there is another key. May block on disk.
@@ -55,6 +56,5 @@ public final class RangeCursor implements Iterator<KeyValue>, AutoCloseable {
     @Override
     public void close() {
         keys.close();
-        snapshot.close();
     }
 }

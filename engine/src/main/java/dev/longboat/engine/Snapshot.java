@@ -179,13 +179,16 @@ public final class Snapshot implements AutoCloseable {
     }
 
     private KeyCursor cursor(Opening<KeyCursor> opening) {
-        hold();
-        try {
-            return new HeldCursor(opening.open());
-        } catch (IOException e) {
-            release();
-            throw Failures.ofRead(e);
-        }
+        return new HeldCursor(held(opening));
+    }
+
+    /// Opens something that needs the files until it is closed, and must release them then.
+    private <T> T held(Opening<T> opening) {
+        return read(() -> {
+            T opened = opening.open();
+            holders.incrementAndGet();
+            return opened;
+        });
     }
 
     /// Counts the keys of a range that this snapshot sees.
@@ -251,13 +254,7 @@ public final class Snapshot implements AutoCloseable {
     }
 
     private EventCursor events(Opening<EventCursor> opening) {
-        hold();
-        try {
-            return new HeldEvents(opening.open());
-        } catch (IOException e) {
-            release();
-            throw Failures.ofRead(e);
-        }
+        return new HeldEvents(held(opening));
     }
 
     /// Returns some of the events that [#events] would tell, if there are too many to read. This

@@ -467,7 +467,7 @@ public final class Store implements AutoCloseable {
 
     /// Returns the newest pairs whose keys begin with this text in UTF-8, in order.
     public RangeCursor prefix(String prefix) {
-        return new RangeCursor(snapshot(), KeyRange.prefix(prefix));
+        return new RangeCursor(this, KeyRange.prefix(prefix));
     }
 
     /// Returns a snapshot of the store as it is now.

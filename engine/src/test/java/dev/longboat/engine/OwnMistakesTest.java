@@ -10,6 +10,7 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
+import dev.longboat.api.Order;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.WatchQuery;
 import dev.longboat.backup.BackupSource;
@@ -20,8 +21,12 @@ import dev.longboat.rows.Stored;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -142,5 +147,30 @@ final class OwnMistakesTest {
 
             assertThat(store.get(KEY)).isPresent();
         }
+    }
+
+    @Test
+    @SuppressWarnings("NullAway") // The nulls are passed on purpose.
+    void readThatIsRefusedForANull_keepsNoFiles() {
+        SoftAssertions.assertSoftly(softly -> {
+            Map.<String, BiConsumer<Store, Snapshot>>of(
+                            "keys", (_, now) -> now.keys(null, Order.ASCENDING),
+                            "events", (_, now) -> now.events(null, 0),
+                            "prefix", (store, _) -> store.prefix(null),
+                            "heldKeys", (store, _) -> store.heldKeys(store.grant(Duration.ofDays(1)), null, 1))
+                    .forEach((name, mistake) ->
+                            softly.assertThat(keepsFiles(mistake)).as(name).isFalse());
+        });
+    }
+
+    private boolean keepsFiles(BiConsumer<Store, Snapshot> mistake) {
+        TableSet files;
+        try (Store store = open();
+                Snapshot now = store.snapshot()) {
+            assertThatNullPointerException().isThrownBy(() -> mistake.accept(store, now));
+            files = store.parts.state().hold();
+            store.parts.state().release(files);
+        }
+        return files.tryHold();
     }
 }
