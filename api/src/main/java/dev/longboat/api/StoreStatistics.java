@@ -23,6 +23,8 @@ package dev.longboat.api;
 /// @param compactionWrittenBytes the size of the tables that merges wrote
 /// @param rowsForgotten the number of rows that merges left out
 /// @param leases the number of leases
+/// @param leasesMax how many leases there may be: what the settings allow, or fewer if this process
+///     has room for fewer
 /// @param damagedFiles the number of files that are known to be damaged
 /// @param space the disk space that the store takes and has
 public record StoreStatistics(
@@ -47,5 +49,6 @@ public record StoreStatistics(
         long compactionWrittenBytes,
         long rowsForgotten,
         int leases,
+        int leasesMax,
         int damagedFiles,
         SpaceStatistics space) {}

@@ -69,7 +69,8 @@ record OpenStore(
         Foresight foresight,
         TablePreload preload,
         Optional<ExecutorService> readers,
-        int extentBytes) {
+        int extentBytes,
+        int leasesHeldMax) {
     /// The most bytes that the keys of a lease may take in one answer.
     private static final long HELD_BYTES_MAX = 1 << 20;
 
@@ -324,6 +325,7 @@ record OpenStore(
                 compactions.bytesWritten(),
                 compactions.rowsForgotten(),
                 state.leases().count(),
+                Math.min(state.settings().leasesMax(), leasesHeldMax),
                 damaged.list().size(),
                 space.statistics());
     }

@@ -351,7 +351,8 @@ final class StoreOpening implements FrameVisitor {
                 foresight,
                 preload,
                 readers,
-                options.extentBytes());
+                options.extentBytes(),
+                options.leasesHeldMax());
     }
 
     private Writer writer(Committer committer, StoreHealth health, Room room) {

@@ -63,7 +63,7 @@ final class StatOperation {
                 .setWatchEvents(doors.watchEvents().sum())
                 .setScrubHealed(scrub.healed())
                 .setRetention(retention(settings.retention()))
-                .setLeasesMax(settings.leasesMax())
+                .setLeasesMax(store.leasesMax())
                 .setCompression(settings.compression().orElse("none"))
                 .setNode(resources.node())
                 .build();

@@ -49,7 +49,7 @@ final class ShownSettings {
             case CONNECTIONS_MAX -> " (" + config.connectionsMax() + ")";
             case RETENTION -> " (" + RetentionText.told(store.retention()) + ")";
             case COMPRESSION -> " (" + store.compression().orElse(ServerConfig.NO_COMPRESSION) + ")";
-            case LEASES -> " (" + store.leasesMax() + ")";
+            case LEASES -> " (" + Math.min(store.leasesMax(), config.leasesHeldMax()) + ")";
             default -> "";
         };
     }

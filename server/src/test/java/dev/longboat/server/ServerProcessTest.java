@@ -161,6 +161,7 @@ final class ServerProcessTest {
             assertThatThrownBy(() -> IntStream.range(0, 300).forEach(_ -> client.commit(leases)))
                     .isInstanceOfSatisfying(
                             LongboatException.class, e -> assertThat(e.reason()).isEqualTo("TOO_MANY_LEASES"));
+            assertThat(client.stat().settings().leasesMax()).isBetween(30_000L, 32_768L);
             client.put("greeting", "hello");
         }
     }
