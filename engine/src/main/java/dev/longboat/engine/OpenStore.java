@@ -69,7 +69,8 @@ record OpenStore(
         Foresight foresight,
         TablePreload preload,
         Optional<ExecutorService> readers,
-        int extentBytes) {
+        int extentBytes,
+        int leasesHeldMax) {
     /// The most bytes that the keys of a lease may take in one answer.
     private static final long HELD_BYTES_MAX = 1 << 20;
 
@@ -274,9 +275,9 @@ record OpenStore(
     }
 
     HeldKeys heldKeys(Lease lease, byte[] after, int keysMax) {
+        byte[] from = after.length == 0 ? after : Arrays.copyOf(after, after.length + 1);
         Beginning read = begin(View.NEWEST);
         VersionReader reader = new VersionReader(read.set(), read.reach(), read.revision(), View.NEWEST);
-        byte[] from = after.length == 0 ? after : Arrays.copyOf(after, after.length + 1);
         try (LeaseRows.Keys keys = new LeaseRows.Keys(read.set(), read.revision(), lease, from)) {
             return keys.held(
                     key -> reader.find(key.stored())
@@ -324,6 +325,7 @@ record OpenStore(
                 compactions.bytesWritten(),
                 compactions.rowsForgotten(),
                 state.leases().count(),
+                Math.min(state.settings().leasesMax(), leasesHeldMax),
                 damaged.list().size(),
                 space.statistics());
     }
