@@ -81,10 +81,14 @@ final class Proposer {
         }
     }
 
-    /// Whether a transaction merges one update of another site. Nobody can narrow it, and all later
-    /// updates of that site wait for it, so it is not refused for the rows that it looks at.
+    /// Whether a transaction merges one update, perhaps with some bookkeeping. Nobody can narrow
+    /// it, and later updates wait for it, so it is not refused for the rows that it looks at.
     private static boolean isSingleMerge(Transaction transaction) {
-        return transaction.then().size() == 1 && transaction.then().getFirst() instanceof Operation.Merge;
+        int merges = 0;
+        for (Operation operation : transaction.then()) {
+            merges += operation instanceof Operation.Merge ? 1 : 0;
+        }
+        return merges == 1;
     }
 
     private Outcome evaluate(Transaction transaction) throws IOException {

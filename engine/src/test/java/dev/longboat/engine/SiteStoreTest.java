@@ -185,6 +185,24 @@ final class SiteStoreTest {
         assertThat(rivals(ship.store())).hasSize(3);
     }
 
+    @Test
+    void repriseOnTopOfVeryManyOthers_isWritten() {
+        int reprises = Allowance.ROWS_MAX / 4;
+        SiteStore ship = site(
+                "ship", StoreOptions.builder().memtableRowsMax(10 * reprises).build());
+        IntStream.range(3, reprises)
+                .mapToObj(ordinal -> new Rank(ordinal, 1, "gone", 1))
+                .map(rank -> new Update(KEY, Update.Kind.PUT, rank, "version 1 again (gone)"))
+                .forEach(again -> ship.store()
+                        .commit(Transaction.of(new Operation.Merge(again, NewValue.of(new byte[0]), 0))
+                                .by(SiteStore.authorOf(again, "gone"))));
+        merge(ship, Update.Kind.PUT, IntStream.of(2), "gone");
+
+        var _ = ship.tidy();
+
+        assertThat(ship.store().get(KEY).orElseThrow().version().author()).isEqualTo("version 2 again (gone)");
+    }
+
     private static void merge(SiteStore site, Update.Kind kind, IntStream ordinals, String origin) {
         ordinals.forEach(ordinal -> {
             Update update = new Update(KEY, kind, new Rank(ordinal, ordinal, origin, 1), "");
