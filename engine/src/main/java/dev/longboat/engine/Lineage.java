@@ -175,7 +175,8 @@ final class Lineage {
         String name = values.author(at);
         return values.provenance(at).isPresent()
                 ? name
-                : (name.isEmpty() ? "(" : name + " (") + epochAt(Long.MAX_VALUE).site() + ")";
+                : (name.isEmpty() ? "(" : Reprise.setApart(name) + " (")
+                        + epochAt(Long.MAX_VALUE).site() + ")";
     }
 
     Optional<String> lender(Moment at) {

@@ -36,6 +36,11 @@ record Reprise(Rank original, Optional<Value> value) {
                 : Optional.empty();
     }
 
+    /// Returns the name of a site's own author, in quotes if it begins like that of a reprise.
+    static String setApart(String name) {
+        return name.startsWith("version ") ? '"' + name + '"' : name;
+    }
+
     static boolean is(Held held) {
         return originalOf(held.update()).isPresent();
     }

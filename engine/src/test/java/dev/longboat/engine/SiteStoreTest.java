@@ -101,6 +101,17 @@ final class SiteStoreTest {
     }
 
     @Test
+    void authorWithTheNameOfAReprise_winsLikeAnyOther() {
+        put(bergen, "1", "2");
+        bergen.store().commit(Transaction.of(Operation.put(KEY.text(), "3")).by("version 1 again"));
+
+        exchange();
+        var _ = oslo.tidy();
+
+        assertThat(valueIn(oslo.store(), View.NEWEST)).isEqualTo("3");
+    }
+
+    @Test
     void past_staysTheSitesOwn() {
         put(bergen, "1");
         put(oslo, "one");
