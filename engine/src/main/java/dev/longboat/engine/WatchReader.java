@@ -21,7 +21,8 @@ import java.util.Optional;
 /// So a watch that is up to date and one that reads the past report the same (E8), and no watch
 /// reports what has been removed.
 ///
-/// - A put or a delete is reported unless a removal covers it.
+/// - A put or a delete is reported unless a removal covers it. Of two deletes in a row, which only
+///   a site has, the first is enough.
 /// - A removal that no later one covers is reported if it may have changed which version is the
 ///   newest. It appears as a put of that version, or as the end of the key.
 /// - In a store that keeps only some versions, the kept versions and the newest change of each key
@@ -121,7 +122,7 @@ final class WatchReader {
     private Optional<WatchEvent> event(byte[] storedKey, Change change) throws IOException {
         return switch (change) {
             case Change.Put put -> put(storedKey, change.at(), put);
-            case Change.Delete _ -> end(storedKey, change.at());
+            case Change.Delete _ -> endsAgain(storedKey, change.at()) ? Optional.empty() : end(storedKey, change.at());
             case Change.Removal removal -> {
                 Optional<Change.Put> left = find(storedKey, change.at().revision());
                 if (left.isEmpty()) {
@@ -131,6 +132,13 @@ final class WatchReader {
                 yield unchanged ? Optional.empty() : put(storedKey, change.at(), left.get());
             }
         };
+    }
+
+    /// Whether the delete of another site follows one that every watch is told of.
+    private boolean endsAgain(byte[] storedKey, Moment at) throws IOException {
+        return values.provenance(at).isPresent()
+                && at.previousRevision() >= reach.horizon()
+                && visible(storedKey, at.previousRevision()).orElse(null) instanceof Change.Delete;
     }
 
     /// Whether a removal only took away what was behind the delete of a key.

@@ -12,6 +12,9 @@ import dev.longboat.api.Transaction;
 import dev.longboat.api.Update;
 import dev.longboat.api.Value;
 import dev.longboat.api.View;
+import dev.longboat.api.WatchBatch;
+import dev.longboat.api.WatchEvent;
+import dev.longboat.api.WatchQuery;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
@@ -135,6 +138,23 @@ final class SiteStoreTest {
             assertThat(valueIn(store, View.NEWEST.ordinalMax(1))).isEqualTo("none");
             assertThat(store.put(KEY.text(), "3").ordinal()).isEqualTo(3);
         });
+    }
+
+    @Test
+    void keyThatTwoSitesDelete_endsOnceForAWatch() {
+        put(bergen, "1");
+        exchange();
+        WatchQuery query = WatchQuery.key(KEY.text()).from(bergen.store().revision() + 1);
+        bergen.store().delete(KEY.text());
+        clock.advance(Duration.ofSeconds(1));
+        oslo.store().delete(KEY.text());
+
+        exchange();
+
+        try (Watch watch = bergen.store().watch(query);
+                WatchBatch batch = watch.poll()) {
+            assertThat(batch.events()).singleElement().isInstanceOf(WatchEvent.Deleted.class);
+        }
     }
 
     @Test
