@@ -6,6 +6,7 @@ import com.google.protobuf.Parser;
 import dev.longboat.access.GuardedStore;
 import dev.longboat.access.Principal;
 import dev.longboat.api.Conflict;
+import dev.longboat.api.CorruptionException;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.api.Value;
@@ -147,9 +148,13 @@ public final class SitesDoor implements BindableService {
     }
 
     private static ByteString beginning(Value value) {
-        byte[] first =
-                value.size() == 0 ? new byte[0] : value.pieces().iterator().next();
-        return ByteString.copyFrom(first, 0, Math.min(first.length, VALUE_BYTES_SHOWN));
+        try {
+            byte[] first =
+                    value.size() == 0 ? new byte[0] : value.pieces().iterator().next();
+            return ByteString.copyFrom(first, 0, Math.min(first.length, VALUE_BYTES_SHOWN));
+        } catch (CorruptionException _) { // It would hide all other conflicts.
+            return ByteString.EMPTY;
+        }
     }
 
     /// Puts the value of a version that is in a conflict again. Blocks until that is durable.

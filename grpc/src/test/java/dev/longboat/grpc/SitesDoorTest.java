@@ -27,12 +27,16 @@ import dev.longboat.proto.v1.SiteInviteRequest;
 import dev.longboat.proto.v1.SiteStatus;
 import dev.longboat.proto.v1.SiteStatusRequest;
 import dev.longboat.proto.v1.SitesGrpc;
+import dev.longboat.testkit.AtRest;
+import dev.longboat.testkit.SimDisk;
 import io.grpc.Metadata;
 import io.grpc.stub.AbstractStub;
 import io.grpc.stub.MetadataUtils;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,8 +62,8 @@ final class SitesDoorTest {
         door = OpenDoor.ofSite(directory, new ToldSites());
         anybody = SitesGrpc.newBlockingStub(door.channel);
         var _ = SiteStore.begin(door.store, "bergen");
-        contest("shop/a", OpenDoor.pattern(5000, 1));
-        contest("vault/a", OpenDoor.pattern(10, 2));
+        contest(door, "shop/a", OpenDoor.pattern(5000, 1));
+        contest(door, "vault/a", OpenDoor.pattern(10, 2));
     }
 
     @AfterEach
@@ -68,7 +72,7 @@ final class SitesDoorTest {
     }
 
     /// Writes a key, and merges a version of the site oslo that loses against it.
-    private void contest(String key, byte[] loser) {
+    private static void contest(OpenDoor door, String key, byte[] loser) {
         door.store.put(key, "won");
         Update update = new Update(Key.of(key), Update.Kind.PUT, new Rank(1, 1000, "oslo", 1), "eva (oslo)");
         door.store.commit(Transaction.of(new Operation.Merge(update, NewValue.of(loser), 0))
@@ -128,6 +132,27 @@ final class SitesDoorTest {
         assertThat(keys(anybody.conflicts(
                         ALL.toBuilder().setKey(OpenDoor.bytes("v")).build())))
                 .isEmpty();
+    }
+
+    @Test
+    void conflictWithARottenValue_isListedWithoutIt() {
+        SimDisk disk = new SimDisk();
+        try (OpenDoor other = OpenDoor.withBudget(disk, 320 << 20)) {
+            var _ = SiteStore.begin(other.store, "bergen");
+            contest(other, "a", ("rotten" + "x".repeat(900_000)).getBytes(StandardCharsets.UTF_8));
+            // These push it out of the cache.
+            IntStream.range(0, 40).forEach(_ -> other.store.put("b", "x".repeat(900_000)));
+            AtRest stored = disk.atRest();
+            String file = "journal/00000001.seg";
+            int at = new String(stored.bytes(file), StandardCharsets.ISO_8859_1).indexOf("rotten");
+            stored.flipBit(file, (long) Byte.SIZE * at);
+
+            ConflictsResponse answer = SitesGrpc.newBlockingStub(other.channel).conflicts(ALL);
+
+            assertThat(answer.getConflicts(0).getRivalsList())
+                    .map(rival -> rival.getValue().size() + " of " + rival.getValueBytes())
+                    .containsExactly("3 of 3", "0 of 900006");
+        }
     }
 
     @Test
