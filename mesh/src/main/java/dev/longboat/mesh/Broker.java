@@ -91,6 +91,7 @@ final class Broker implements AutoCloseable {
     private long unsteadyMillis;
 
     private volatile int payloadBytesMax = PAYLOAD_BYTES_MAX;
+    private volatile MqttQos qos = MqttQos.AT_LEAST_ONCE;
     private volatile boolean isConnected;
     private volatile boolean isClosed;
     private volatile boolean hasHeard;
@@ -159,12 +160,14 @@ final class Broker implements AutoCloseable {
         }
         int packetBytesMax = context.getConnAck().getRestrictions().getMaximumPacketSize();
         payloadBytesMax = Math.clamp(packetBytesMax - HEADER_BYTES_MAX, PAYLOAD_BYTES_MIN, payloadBytesMax);
+        MqttQos qosMax = context.getConnAck().getRestrictions().getMaximumQos();
+        qos = qosMax == MqttQos.AT_MOST_ONCE ? qosMax : MqttQos.AT_LEAST_ONCE;
         Mqtt5Subscribe both = Mqtt5Subscribe.builder()
                 .addSubscriptions(subscription("all", true), subscription("to/" + site, false))
                 .build();
         Fragments fragments = new Fragments();
         Consumer<Mqtt5Publish> taking = message -> {
-            if (message.getQos() != MqttQos.AT_MOST_ONCE) { // Others pass where letters are stuck.
+            if (message.getQos() == qos) { // Others pass where letters are stuck.
                 hasHeard = true;
             }
             fragments
@@ -292,7 +295,7 @@ final class Broker implements AutoCloseable {
             var _ = client.publish(Mqtt5Publish.builder()
                             .topic(next.topic())
                             .payload(next.payload())
-                            .qos(MqttQos.AT_LEAST_ONCE)
+                            .qos(qos)
                             .messageExpiryInterval(EXPIRY_SECONDS)
                             .build())
                     .whenComplete(

@@ -36,7 +36,7 @@ final class BrokerTest {
     void strangerWithLongMessages_makesNoSiteDeaf() throws Exception {
         BrokerOptions options =
                 new BrokerOptions("127.0.0.1", freePort(), "longboat", Optional.empty(), Optional.empty());
-        Process mosquitto = start(options.port());
+        Process mosquitto = start(options.port(), "");
         try (Broker bergen = Broker.open(options, "bergen", _ -> {});
                 Broker oslo = Broker.open(options, "oslo", _ -> heard.release())) {
             assertThat(isHeard(bergen, oslo)).isTrue();
@@ -51,6 +51,22 @@ final class BrokerTest {
                 oslo.watch(millis);
                 var _ = heard.tryAcquire(200, TimeUnit.MILLISECONDS);
                 assertThat(oslo.isOpen()).isTrue();
+            }
+        } finally {
+            mosquitto.destroyForcibly().onExit().join();
+        }
+    }
+
+    @Test
+    void brokerThatConfirmsNothing_carriesLetters() throws Exception {
+        BrokerOptions options =
+                new BrokerOptions("127.0.0.1", freePort(), "longboat", Optional.empty(), Optional.empty());
+        Process mosquitto = start(options.port(), "max_qos 0\n");
+        try (Broker bergen = Broker.open(options, "bergen", _ -> {});
+                Broker oslo = Broker.open(options, "oslo", _ -> heard.release())) {
+            for (int letters = 0; letters < 30; letters++) {
+                assertThat(isHeard(bergen, oslo)).isTrue();
+                assertThat(oslo.trouble()).isEmpty();
             }
         } finally {
             mosquitto.destroyForcibly().onExit().join();
@@ -104,9 +120,9 @@ final class BrokerTest {
         }
     }
 
-    private Process start(int port) throws IOException {
+    private Process start(int port, String settings) throws IOException {
         Path file = Files.writeString(
-                folder.resolve("mosquitto.conf"), "listener " + port + " 127.0.0.1\nallow_anonymous true\n");
+                folder.resolve("mosquitto.conf"), "listener " + port + " 127.0.0.1\nallow_anonymous true\n" + settings);
         return new ProcessBuilder(Installed.program("mosquitto", "mosquitto").toString(), "-c", file.toString())
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("mosquitto.log").toFile())
