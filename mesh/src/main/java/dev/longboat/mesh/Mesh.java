@@ -166,7 +166,7 @@ final class Mesh implements AutoCloseable {
 
     private void pullIfBehind() {
         long now = office.millis();
-        if (pull.filter(it -> !it.isStuck()).isPresent() || !office.post().isOpen()) {
+        if (pull.filter(it -> !it.givesWay()).isPresent() || !office.post().isOpen()) {
             return;
         }
         Optional<Link> next = links.all().stream()

@@ -29,6 +29,9 @@ final class Pull implements AutoCloseable {
     /// The number of the loan that has sent the first page.
     private long loan;
 
+    /// Where the lender was when it sent the first page.
+    private Optional<Mark> goal = Optional.empty();
+
     private int bytes;
     private int repeats;
     private long askedMillis;
@@ -105,9 +108,12 @@ final class Pull implements AutoCloseable {
         return true;
     }
 
-    /// Whether other sites should have their turn.
-    boolean isStuck() {
-        return repeats >= REPEATS_MAX || !link.isHeard(office.millis());
+    /// Whether other sites should have their turn, because the pull is stuck or has brought all
+    /// that there was when it began. It would never end if the lender writes faster than it lends.
+    boolean givesWay() {
+        boolean hasArrived =
+                goal.flatMap(mark -> link.has().filter(it -> it.covers(mark))).isPresent();
+        return hasArrived || repeats >= REPEATS_MAX || !link.isHeard(office.millis());
     }
 
     boolean awaits(Message.Page answer) {
@@ -122,6 +128,7 @@ final class Pull implements AutoCloseable {
             return false; // The lender has begun again, and its pages may end at other places now.
         }
         loan = answer.loan();
+        goal = goal.or(() -> Optional.of(at));
         switch (answer.outcome()) {
             case SET_BACK -> office.links().setBack(link);
             case TOO_OLD -> link.doubt();

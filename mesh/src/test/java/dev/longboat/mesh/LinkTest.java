@@ -71,6 +71,36 @@ final class LinkTest {
     }
 
     @Test
+    void lenderThatWritesFasterThanItsPagesCome_keepsNoOtherWaiting() {
+        Station ship = station("ship");
+        String value = "x".repeat(3000);
+        meet();
+        air.sieve((letter, receiver) -> {
+            if (letter.message() instanceof Message.Want && receiver.equals(bergen)) {
+                IntStream.range(0, 4).forEach(i -> store(bergen).put("b" + i, value));
+            }
+            // Only Oslo hears the others, and it must pull all their updates.
+            return letter.from().equals("oslo") || (receiver.equals(oslo) && !isNewsOfUpdates(letter));
+        });
+        IntStream.range(0, 300).forEach(i -> store(bergen).put("b" + i, value));
+        while (store(oslo).get("b0").isEmpty()) {
+            world.pass(1);
+        }
+
+        store(ship).put("s", "");
+        for (int seconds = 0; seconds < 15 && store(oslo).get("s").isEmpty(); seconds++) {
+            world.pass(1000);
+        }
+
+        assertThat(store(oslo).get("s")).isPresent();
+    }
+
+    private static boolean isNewsOfUpdates(Letter letter) {
+        return letter.message() instanceof Message.News news
+                && !news.parcel().items().isEmpty();
+    }
+
+    @Test
     void siteThatIsRemovedWhileItsUpdatesCome_isForgotten() {
         meet();
         store(bergen).put("a", "last words");
