@@ -1,6 +1,7 @@
 package dev.longboat.mesh;
 
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -24,10 +25,14 @@ final class Gate {
     private final Introduction own;
     private final Map<String, Seen> strangers = new TreeMap<>();
     private final Set<String> guests = new HashSet<>();
+    private final Map<Series, Long> lastNumbers = new HashMap<>();
     private Set<Introduction> trusted = Set.of();
     private boolean isOpen;
 
     private record Seen(Stranger stranger, long millis) {}
+
+    /// The letters of an epoch that have one topic. A broker keeps these in their order.
+    private record Series(String from, long epoch, Optional<String> to) {}
 
     Gate(Introduction own) {
         this.own = own;
@@ -45,17 +50,28 @@ final class Gate {
         return trusted.stream().map(Introduction::site).distinct();
     }
 
-    /// Returns the letter in these bytes, if it is for this site and from a trusted one.
+    /// Returns the letter in these bytes, if it is new, for this site and from a trusted one.
     Optional<Letter> admit(byte[] signed, long nowMillis) {
         Optional<Introduction> signer = Signet.signer(signed);
         try {
             Letter letter =
                     open(signed, signer.orElseThrow(() -> new IllegalArgumentException("it is no letter of a site")));
-            return Optional.of(letter).filter(it -> it.to().orElse(own.site()).equals(own.site()));
+            return Optional.of(letter)
+                    .filter(it -> it.to().orElse(own.site()).equals(own.site()))
+                    .filter(this::advances);
         } catch (IllegalArgumentException e) {
             report(signer.map(Introduction::site).orElse(""), String.valueOf(e.getMessage()), nowMillis);
             return Optional.empty();
         }
+    }
+
+    /// Notes the number of a letter, and returns whether it is the highest of its series. Anybody
+    /// who can publish can repeat an old one.
+    private boolean advances(Letter letter) {
+        Series series = new Series(letter.from(), letter.at().epoch(), letter.to());
+        long last = lastNumbers.getOrDefault(series, 0L);
+        lastNumbers.put(series, Math.max(last, letter.number()));
+        return letter.number() > last;
     }
 
     /// @throws IllegalArgumentException with the reason why the letter is ignored

@@ -36,6 +36,7 @@ final class LetterCodec {
             letter.to().ifPresent(to -> out.writeStringProperty("to", to));
             out.writeNumberProperty("format", FORMAT);
             write(out, "at", letter.at());
+            out.writeNumberProperty("number", letter.number());
             out.writeNumberProperty("time", letter.wallMillis());
             write(out, letter.share());
             switch (letter.message()) {
@@ -57,6 +58,7 @@ final class LetterCodec {
                     site(in, "from"),
                     Optional.of(in).filter(it -> it.has("to")).map(it -> site(it, "to")),
                     mark(in.required("at")),
+                    number(in, "number"),
                     in.required("time").longValue(),
                     share(in),
                     message(in));

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 
 /// Keeps a site in step with the others. It has no thread, no socket and no clock of its own, so a
 /// simulation can run it. Confined to the thread `mesh`.
@@ -37,7 +38,7 @@ final class Mesh implements AutoCloseable {
 
     Mesh(SiteStore site, Share share, Post post, Clock clock, Sizes sizes) {
         this.links = new Links(site, share, this::dropOmissions);
-        this.office = new Office(site, share, links, post, clock, sizes);
+        this.office = new Office(site, share, links, post, clock, sizes, new AtomicLong());
         this.herald = new Herald(office);
         this.lastNumber = site.epoch(); // Random, so no loan takes a new pull for an old one.
     }

@@ -4,9 +4,12 @@ import dev.longboat.disk.Clock;
 import dev.longboat.engine.SiteStore;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /// What all parts of a [Mesh] work with. Confined to the thread `mesh`.
-record Office(SiteStore site, Share share, Links links, Post post, Clock clock, Sizes sizes) {
+///
+/// @param letters how many have been sent
+record Office(SiteStore site, Share share, Links links, Post post, Clock clock, Sizes sizes, AtomicLong letters) {
     long millis() {
         return TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos());
     }
@@ -18,6 +21,7 @@ record Office(SiteStore site, Share share, Links links, Post post, Clock clock, 
 
     /// @param revision one at which the store held all updates in the message
     void send(Optional<String> to, long revision, Message message) {
-        post.send(new Letter(site.name(), to, new Mark(site.epoch(), revision), clock.wallMillis(), share, message));
+        Mark at = new Mark(site.epoch(), revision);
+        post.send(new Letter(site.name(), to, at, letters.incrementAndGet(), clock.wallMillis(), share, message));
     }
 }

@@ -30,7 +30,8 @@ final class GateTest {
                 Key.of("greeting"), Update.Kind.PUT, new Rank(2, 1767225600000L, from, 7), "ada (" + from + ")");
         Message.Parcel parcel = new Message.Parcel(List.of(new Item(put, 12, value, 0, value.length)), 12, Map.of());
         Message news = new Message.News(11, parcel, Map.of("oslo", new Mark(5, 40)), List.of("oslo"));
-        return LetterCodec.encode(new Letter(from, Optional.empty(), new Mark(7, 12), 1767225600050L, Share.ALL, news));
+        return LetterCodec.encode(
+                new Letter(from, Optional.empty(), new Mark(7, 12), 3, 1767225600050L, Share.ALL, news));
     }
 
     private static byte[] news(String from) {
@@ -46,7 +47,7 @@ final class GateTest {
         assertThat(new String(BERGEN.sign(news("bergen")), StandardCharsets.UTF_8))
                 .matches("\\{\"signer\":\"bergen:.{43}\",.*,\"signature\":\".{86}\"}")
                 .contains("""
-                        "from":"bergen","format":1,"at":{"epoch":7,"revision":12},"time":1767225600050,"share":[""],\
+                        "from":"bergen","format":1,"at":{"epoch":7,"revision":12},"number":3,"time":1767225600050,"share":[""],\
                         "type":"news","after":11,"has":{"oslo":{"epoch":5,"revision":40}},"hears":["oslo"],"through":12,"omitted":{},\
                         "updates":[{"op":"put","key":"greeting","value":"hello","ordinal":2,"stamp":1767225600000,\
                         "site":"bergen","epoch":7,"author":"ada (bergen)","revision":12}]""");
@@ -65,6 +66,15 @@ final class GateTest {
                             .bytes())
                     .isEqualTo(value);
         });
+    }
+
+    @Test
+    void letterThatIsRepeated_isIgnored() {
+        gate.trust(List.of(BERGEN.own()), false);
+        byte[] signed = BERGEN.sign(news("bergen"));
+
+        assertThat(gate.admit(signed, 0)).isPresent();
+        assertThat(gate.admit(signed, 0)).isEmpty();
     }
 
     @Test
