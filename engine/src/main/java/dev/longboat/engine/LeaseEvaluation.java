@@ -84,6 +84,17 @@ final class LeaseEvaluation {
         return lease;
     }
 
+    /// Grants a lease again if a restore has lost it, and returns its id. Returns 0 if the store
+    /// has no room for it, because all later updates would have to wait.
+    long regain(Operation.Grant lost) {
+        if (find(lost.lease()).isPresent()) {
+            return lost.lease();
+        }
+        return view.leaseCount() + added < leasesMax
+                ? grant(lost.lease(), lost.ttlMillis()).id()
+                : 0;
+    }
+
     /// Attaches a key to a lease when a version that names the lease is about to be written. Does
     /// nothing when `lease` is 0.
     void attach(long lease, Key key) {

@@ -5,12 +5,14 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.api.Keyspace;
+import dev.longboat.api.Operation;
 import dev.longboat.api.Order;
 import dev.longboat.api.Rank;
 import dev.longboat.api.Update;
 import dev.longboat.api.Value;
 import dev.longboat.api.View;
 import dev.longboat.rows.Change;
+import dev.longboat.rows.LeaseRows;
 import dev.longboat.rows.Moment;
 import dev.longboat.rows.Reach;
 import dev.longboat.rows.RowSource;
@@ -144,7 +146,23 @@ final class Lineage {
                 ? Optional.of(values.pair(key.stored(), put).value())
                 : Optional.empty();
         Update.Kind kind = value.isPresent() ? Update.Kind.PUT : Update.Kind.DELETE;
-        return new Held(new Update(key, kind, rank(key, at), author(at)), value, at.revision(), lender(at));
+        Update update = new Update(key, kind, rank(key, at), author(at), lease(key, change));
+        return new Held(update, value, at.revision(), lender(at));
+    }
+
+    /// Returns the lease that a row has at its origin, unless that is known to have ended.
+    private Optional<Operation.Grant> lease(Key key, Change change) throws IOException {
+        long revision = change.at().revision();
+        if (change instanceof Change.Put put && put.lease() != 0) {
+            return LeaseRows.holding(set, put, reader.began());
+        }
+        byte[] note = new SiteKeys(key).lease().stored();
+        return lender(change.at()).isPresent()
+                        && set.find(note, revision).orElse(null) instanceof Change.Put noted
+                        && noted.at().revision() == revision
+                ? Optional.of(SiteKeys.grant(
+                        ByteBuffer.wrap(values.pair(note, noted).value().bytes())))
+                : Optional.empty();
     }
 
     /// Returns an erase that names no version, if only the last row of a key says that it has come

@@ -137,7 +137,7 @@ final class SiteEvaluation {
         Moment last = before.last();
         Moment at = evaluation.moment(last, rank.ordinal(), rank.stampMs(), last.removalRevision());
         if (merge.update().kind() == Update.Kind.PUT) {
-            long lease = leaseOfOriginal(merge.update());
+            long lease = takeLease(merge.update(), at);
             evaluation.leases().attach(lease, merge.key());
             var _ = evaluation.put(merge.key(), before, at, merge.value(), lease);
             if (rank.ordinal() == last.ordinal()) {
@@ -152,6 +152,20 @@ final class SiteEvaluation {
         if (at.stamp() != rank.stampMs()) {
             keep(keys.stamp(at.ordinal(), at.revision()), NewValue.of(SiteKeys.u64(rank.stampMs())));
         }
+    }
+
+    /// Returns the lease that a put gets here; 0 for none. One of this site's own comes back only
+    /// after a restore. The lease of any other is kept for its origin.
+    private long takeLease(Update put, Moment at) throws IOException {
+        Optional<Operation.Grant> grant = put.lease();
+        if (grant.isEmpty()) {
+            return leaseOfOriginal(put);
+        }
+        if (put.rank().site().equals(lineage.ownRank(at).site())) {
+            return evaluation.leases().regain(grant.get());
+        }
+        keep(new SiteKeys(put.key()).lease(), NewValue.of(SiteKeys.bytes(grant.get())));
+        return 0;
     }
 
     /// Returns the lease that holds the original of a reprise at this site; 0 for none. If the

@@ -3,6 +3,7 @@ package dev.longboat.engine;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Keyspace;
+import dev.longboat.api.Operation;
 import dev.longboat.api.Rank;
 import dev.longboat.api.Update;
 import java.nio.ByteBuffer;
@@ -23,6 +24,7 @@ import java.util.Optional;
 /// k · key · s · ordinal · revision   the stamp of the rank of a row, if the row has a later one
 /// f · key                         the floor: a rank below which everything has been removed
 /// c · key · ordinal u64           versions with this ordinal may be in conflict
+/// l · key                         the lease that a put of the same revision has at its origin
 /// t · key                         the key is to be tidied
 /// ```
 ///
@@ -97,6 +99,10 @@ record SiteKeys(Key key) {
         return Key.ofStored(start('t'));
     }
 
+    Key lease() {
+        return Key.ofStored(start('l'));
+    }
+
     Key contested(long ordinal) {
         return Key.ofStored(join(start('c'), u64(ordinal)));
     }
@@ -169,6 +175,14 @@ record SiteKeys(Key key) {
             site.append((char) next);
         }
         return new Rank(ordinal, stamp, site.toString(), source.getLong());
+    }
+
+    static byte[] bytes(Operation.Grant grant) {
+        return join(u64(grant.lease()), u64(grant.ttlMillis()));
+    }
+
+    static Operation.Grant grant(ByteBuffer source) {
+        return new Operation.Grant(source.getLong(), source.getLong());
     }
 
     static byte[] u64(long number) {

@@ -190,7 +190,9 @@ final class TransactionCodec {
         Rank rank = update.rank();
         target.put(update.key().stored()).put(update.kind());
         target.put(rank.ordinal()).put(rank.stampMs()).put(rank.site()).put(rank.epoch());
-        return target.put(update.author());
+        target.put(update.author()).put(update.lease().isPresent());
+        update.lease().ifPresent(grant -> target.put(grant.lease()).put(grant.ttlMillis()));
+        return target;
     }
 
     private static Update update(Unpacker source) {
@@ -198,7 +200,8 @@ final class TransactionCodec {
                 Key.ofStored(source.bytes()),
                 source.oneOf(Update.Kind.values()),
                 new Rank(source.u64(), source.u64(), source.text(), source.u64()),
-                source.text());
+                source.text(),
+                source.flag() ? Optional.of(new Operation.Grant(source.u64(), source.u64())) : Optional.empty());
     }
 
     private static Packer pack(NewValue value, Packer target) {

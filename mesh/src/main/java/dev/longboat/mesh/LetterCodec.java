@@ -3,6 +3,7 @@ package dev.longboat.mesh;
 import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.Operation;
 import dev.longboat.api.Rank;
 import dev.longboat.api.Update;
 import java.nio.charset.StandardCharsets;
@@ -155,6 +156,11 @@ final class LetterCodec {
         out.writeNumberProperty("ordinal", rank.ordinal()).writeNumberProperty("stamp", rank.stampMs());
         out.writeStringProperty("site", rank.site()).writeNumberProperty("epoch", rank.epoch());
         out.writeStringProperty("author", update.author()).writeNumberProperty("revision", item.revision());
+        update.lease().ifPresent(grant -> write(out, grant));
+    }
+
+    private static void write(JsonGenerator out, Operation.Grant grant) {
+        out.writeStringProperty("lease", Long.toString(grant.lease())).writeNumberProperty("ttl", grant.ttlMillis());
     }
 
     private static Item item(JsonNode in) {
@@ -162,7 +168,9 @@ final class LetterCodec {
                 Key.of(bytes(in, "key").orElse(new byte[0])),
                 Update.Kind.valueOf(word(in, "op")),
                 new Rank(number(in, "ordinal"), number(in, "stamp"), site(in, "site"), number(in, "epoch")),
-                in.required("author").stringValue());
+                in.required("author").stringValue(),
+                in.optional("lease")
+                        .map(id -> new Operation.Grant(Long.parseLong(id.stringValue()), number(in, "ttl"))));
         byte[] value = bytes(in, "value").orElse(new byte[0]);
         return in.has("length")
                 ? new Item(update, number(in, "revision"), value, number(in, "offset"), number(in, "length"))

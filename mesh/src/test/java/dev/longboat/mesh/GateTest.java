@@ -3,6 +3,7 @@ package dev.longboat.mesh;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.api.Key;
+import dev.longboat.api.Operation;
 import dev.longboat.api.Rank;
 import dev.longboat.api.Update;
 import dev.longboat.testkit.Samples;
@@ -28,6 +29,11 @@ final class GateTest {
     private static byte[] news(String from, byte[] value) {
         Update put = new Update(
                 Key.of("greeting"), Update.Kind.PUT, new Rank(2, 1767225600000L, from, 7), "ada (" + from + ")");
+        return news(put, value);
+    }
+
+    private static byte[] news(Update put, byte[] value) {
+        String from = put.rank().site();
         Message.Parcel parcel = new Message.Parcel(List.of(new Item(put, 12, value, 0, value.length)), 12, Map.of());
         Message news = new Message.News(11, parcel, Map.of("oslo", new Mark(5, 40)), List.of("oslo"));
         return LetterCodec.encode(
@@ -66,6 +72,16 @@ final class GateTest {
                             .bytes())
                     .isEqualTo(value);
         });
+    }
+
+    @Test
+    void lease_arrivesWithItsWholeId() {
+        Optional<Operation.Grant> lease = Optional.of(new Operation.Grant(Long.MAX_VALUE, 5000));
+        Update put = new Update(Key.of("lock"), Update.Kind.PUT, new Rank(1, 1, "bergen", 7), "(bergen)", lease);
+
+        Letter letter = LetterCodec.decode(news(put, new byte[0]));
+
+        assertThat(Link.parcel(letter).items().getFirst().update()).isEqualTo(put);
     }
 
     @Test

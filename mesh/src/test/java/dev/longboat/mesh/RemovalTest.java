@@ -198,6 +198,32 @@ final class RemovalTest {
     }
 
     @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void keyThatARestoredSiteGetsBack_endsWithItsLease(boolean isGrantInTheBackup) {
+        Station bergen = station("bergen", ROOMY);
+        station("oslo", ROOMY);
+        meet();
+        bergen.backUp();
+        long lease = store(bergen).grant(Duration.ofMinutes(10)).id();
+        if (isGrantInTheBackup) {
+            bergen.backUp();
+        }
+        NewValue value = NewValue.of(new byte[1]);
+        commit(bergen, new Operation.Put(A, value, lease, 0), new Operation.Put(Key.of("b"), value, lease, 0));
+        world.pass(3000);
+
+        bergen.restore();
+        meet();
+        world.pass(5000);
+
+        assertThat(store(bergen).get(A).orElseThrow().version().lease()).isEqualTo(lease);
+        assertThat(store(bergen).renew(lease)).contains(Duration.ofMinutes(10));
+        store(bergen).revoke(lease);
+        world.pass(3000);
+        assertThat(stations).extracting(it -> text(it, A)).containsOnly("nothing");
+    }
+
+    @ParameterizedTest
     @ValueSource(ints = {5000, 600_000})
     void rottenValue_holdsUpNoOther(int length) {
         Station bergen = station("bergen", StoreOptions.tiny());

@@ -4,6 +4,7 @@ import dev.longboat.api.HeldKeys;
 import dev.longboat.api.Key;
 import dev.longboat.api.Keyspace;
 import dev.longboat.api.Lease;
+import dev.longboat.api.Operation;
 import dev.longboat.table.Interest;
 import dev.longboat.table.RowCursor;
 import java.io.IOException;
@@ -56,6 +57,14 @@ public final class LeaseRows {
                 ofLease(lease.id()),
                 new Change.Put(at, at.revision(), 1, lease.ttl().toMillis(), new Stored.Inline(new byte[0])),
                 0);
+    }
+
+    /// Returns the grant of the lease that a put names; empty if that has ended by a revision.
+    public static Optional<Operation.Grant> holding(RowSource set, Change.Put put, long revision) throws IOException {
+        return set.find(ofLease(put.lease()), revision).orElse(null) instanceof Change.Put row
+                        && row.at().revision() <= put.at().revision()
+                ? Optional.of(new Operation.Grant(put.lease(), row.lease()))
+                : Optional.empty();
     }
 
     /// Returns the effect that ends a lease at this moment.
