@@ -1,5 +1,6 @@
 package dev.longboat.engine;
 
+import dev.longboat.rows.RowSource;
 import dev.longboat.rows.VersionReader;
 import dev.longboat.table.Interest;
 import dev.longboat.table.RowCursor;
@@ -86,7 +87,7 @@ final class CatchUp {
     /// Looks at up to `rowsMax` more rows.
     ///
     /// @return whether the pass is done
-    boolean step(TableSet set, int rowsMax) throws IOException {
+    boolean step(RowSource set, int rowsMax) throws IOException {
         try (RowCursor rows = set.cursor(Interest.changedFrom(from))) {
             rows.seek(key, revision);
             for (int looked = 0; rows.valid() && Arrays.compareUnsigned(rows.key(), to) < 0; looked++) {

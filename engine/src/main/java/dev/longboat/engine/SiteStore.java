@@ -1,6 +1,7 @@
 package dev.longboat.engine;
 
 import dev.longboat.api.Condition;
+import dev.longboat.api.CorruptionException;
 import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.NewValue;
@@ -121,6 +122,27 @@ public final class SiteStore {
     /// Opens a scan of all updates of a range.
     public UpdateScan scan(KeyRange range) {
         return UpdateScan.open(store.parts, range);
+    }
+
+    /// Notes the damage that the merge of an update has met, which is then to be left out.
+    ///
+    /// @throws CorruptionException when the update must be tried again instead
+    public void passBy(CorruptionException failure) {
+        OpenStore.Beginning read = store.parts.beginApplied();
+        try {
+            new Salvage(read.set(), store.parts.damaged()).passBy(failure);
+        } finally {
+            store.parts.state().release(read.set());
+        }
+    }
+
+    /// Says which updates are left out because a table is damaged; empty if none is known to be.
+    public Optional<String> damage() {
+        return store.parts.damaged().list().stream()
+                .filter(finding -> finding.file().startsWith("tables/"))
+                .findFirst()
+                .map(finding -> finding.file() + " is damaged, and its unreadable keys are left out until the store is"
+                        + " restored; all others go on");
     }
 
     /// Returns the author of a transaction that merges an update. Updates for which it is the same

@@ -86,9 +86,11 @@ record SortedRun(long id, List<LiveTable> tables) {
     }
 
     RowCursor cursor(Interest interest) throws IOException {
-        return tables.size() == 1
-                ? tables.getFirst().table().cursor(interest)
-                : new RunCursor(this, table -> table.table().cursor(interest));
+        return cursor(table -> table.table().cursor(interest));
+    }
+
+    RowCursor cursor(RunCursor.Opening opening) throws IOException {
+        return tables.size() == 1 ? opening.open(tables.getFirst()) : new RunCursor(this, opening);
     }
 
     /// Whether a cursor can begin at a key.

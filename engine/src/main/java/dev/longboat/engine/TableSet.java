@@ -140,6 +140,11 @@ final class TableSet implements RowSource {
     /// hold the set.
     @Override
     public RowCursor cursor(Interest interest) throws IOException {
+        return cursor(interest, table -> table.table().cursor(interest));
+    }
+
+    /// Like [#cursor(Interest)], with a way to open each table.
+    RowCursor cursor(Interest interest, RunCursor.Opening opening) throws IOException {
         List<RowCursor> inputs = new ArrayList<>();
         for (Memtable memtable : memtables()) {
             if (memtable.mayHave(interest)) {
@@ -149,7 +154,7 @@ final class TableSet implements RowSource {
         for (SortedRun run : runs) {
             Optional<SortedRun> wanted = run.having(interest);
             if (wanted.isPresent()) {
-                inputs.add(wanted.get().cursor(interest));
+                inputs.add(wanted.get().cursor(opening));
             }
         }
         return new MergingCursor(inputs);

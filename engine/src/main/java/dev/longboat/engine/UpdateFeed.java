@@ -98,7 +98,7 @@ public final class UpdateFeed {
         CatchUp older = pass.orElseGet(
                 () -> new CatchUp(follower, searched + 1, Math.min(read.revision(), first - 1), feed.passBytes()));
         pass = Optional.empty();
-        if (older.step(read.set(), ROWS_MAX)) {
+        if (older.step(new Salvage(read.set(), parts.damaged()), ROWS_MAX)) {
             found.addAll(older.next(Integer.MAX_VALUE));
             searched = older.through();
         } else {
@@ -110,20 +110,21 @@ public final class UpdateFeed {
         WatchReader reader =
                 new WatchReader(read.set(), read.reach(), read.revision(), parts.values(), WatchQuery.of(KEYS));
         Lineage lineage = Lineage.of(read, 0, parts.values());
+        Salvage salvage = new Salvage(read.set(), parts.damaged());
         List<Held> updates = new ArrayList<>();
         for (int left = keysMax; left > 0 && !found.isEmpty(); left--) {
             ChangedKeys changed = found.getFirst();
             if (told < changed.storedKeys().size()) {
                 Key key = Key.ofStored(changed.storedKeys().get(told++));
-                Optional<Change> change = reader.visible(key.stored(), changed.revision());
-                if (change.isPresent()
-                        && !isSkipped(key, lineage.lender(change.get().at()), skipsLender)) {
-                    Optional<Held> held = lineage.held(key, change.get());
-                    held.filter(it -> it.lender().filter(skipsLender).isEmpty())
-                            .ifPresent(it -> (isDeleteBeside(key, it) ? uncovered : updates).add(it));
-                    if (held.isPresent() && held.get().update().kind() == Update.Kind.ERASE) {
-                        uncoveredBy(held.get(), lineage).ifPresent(uncovered::add);
-                    }
+                Optional<Held> held = salvage.attempt(() -> {
+                    Optional<Change> change = reader.visible(key.stored(), changed.revision())
+                            .filter(it -> !isSkipped(key, lineage.lender(it.at()), skipsLender));
+                    return change.isEmpty() ? Optional.empty() : lineage.held(key, change.get());
+                });
+                held.filter(it -> it.lender().filter(skipsLender).isEmpty())
+                        .ifPresent(it -> (isDeleteBeside(key, it) ? uncovered : updates).add(it));
+                if (held.isPresent() && held.get().update().kind() == Update.Kind.ERASE) {
+                    salvage.attempt(() -> uncoveredBy(held.get(), lineage)).ifPresent(uncovered::add);
                 }
             }
             if (told == changed.storedKeys().size()) {

@@ -25,6 +25,7 @@ public final class UpdateScan implements AutoCloseable {
     private final OpenStore parts;
     private final OpenStore.Beginning read;
     private final Lineage lineage;
+    private final Salvage salvage;
     private final ScanCursor keys;
 
     /// The next rows of the present key, oldest first.
@@ -48,8 +49,9 @@ public final class UpdateScan implements AutoCloseable {
         this.parts = parts;
         this.read = read;
         this.lineage = Lineage.of(read, 0, parts.values());
-        VersionReader reader = new VersionReader(read.set(), read.reach(), read.revision(), View.NEWEST);
-        this.keys = ScanCursor.every(read.set(), reader, parts.values(), range, Order.ASCENDING);
+        this.salvage = new Salvage(read.set(), parts.damaged());
+        VersionReader reader = new VersionReader(salvage, read.reach(), read.revision(), View.NEWEST);
+        this.keys = ScanCursor.every(salvage, reader, parts.values(), range, Order.ASCENDING);
     }
 
     static UpdateScan open(OpenStore parts, KeyRange range) {
@@ -65,32 +67,33 @@ public final class UpdateScan implements AutoCloseable {
     /// Returns the next update; empty when there is none. May block on disk.
     public Optional<Held> next() {
         try {
-            while (true) {
-                if (!rows.isEmpty()) {
-                    toldRevision = rows.getFirst().at().revision();
-                    return told(lineage.row(keys.key(), rows.removeFirst()));
-                } else if (!groups.isEmpty()) {
-                    load(groups.removeFirst());
-                } else if (shelf != null || !shelves.isEmpty()) {
-                    Optional<Held> held = nextBeside();
-                    if (held.isPresent()) {
-                        return told(held.get());
-                    }
-                } else if (isWithinKey) {
-                    isWithinKey = false;
-                    Optional<Held> reached = lineage.reachedBeyond(keys.key(), toldOrdinal);
-                    if (reached.isPresent()) {
-                        return reached;
-                    }
-                } else if (keys.look()) {
-                    beginKey(keys.key());
-                } else {
-                    return Optional.empty();
-                }
+            Optional<Held> next = Optional.empty();
+            while (next.isEmpty() && (isWithinKey || keys.look())) {
+                next = salvage.attempt(this::step);
             }
+            return next;
         } catch (IOException e) {
             throw Failures.ofRead(e);
         }
+    }
+
+    /// Takes the next step with the present key, which may bring an update. No step is taken again,
+    /// even if it fails.
+    private Optional<Held> step() throws IOException {
+        if (!isWithinKey) {
+            beginKey(keys.key());
+        } else if (!rows.isEmpty()) {
+            toldRevision = rows.getFirst().at().revision();
+            return told(lineage.row(keys.key(), rows.removeFirst()));
+        } else if (!groups.isEmpty()) {
+            load(groups.removeFirst());
+        } else if (shelf != null || !shelves.isEmpty()) {
+            return nextBeside().flatMap(this::told);
+        } else {
+            isWithinKey = false;
+            return lineage.reachedBeyond(keys.key(), toldOrdinal);
+        }
+        return Optional.empty();
     }
 
     private Optional<Held> told(Held held) {
@@ -102,7 +105,7 @@ public final class UpdateScan implements AutoCloseable {
         isWithinKey = true;
         toldOrdinal = 0;
         toldRevision = 0;
-        load(read.revision());
+        groups.add(read.revision());
         SiteKeys own = new SiteKeys(key);
         if (lineage.hasRows(own.beside())) {
             shelves.addAll(List.of(own.shelf(SiteKeys.Shelf.VERSIONS), own.shelf(SiteKeys.Shelf.ERASED)));
@@ -132,9 +135,16 @@ public final class UpdateScan implements AutoCloseable {
         if (shelf == null) {
             shelf = lineage.keys(shelves.removeFirst(), Order.ASCENDING);
         }
-        if (!shelf.next()) {
-            shelf.close();
-            shelf = null;
+        boolean hasNext = false;
+        try {
+            hasNext = shelf.next();
+        } finally {
+            if (!hasNext) {
+                shelf.close();
+                shelf = null;
+            }
+        }
+        if (shelf == null) {
             return Optional.empty();
         }
         Held held = lineage.beside(shelf.key()).orElseThrow();

@@ -85,7 +85,7 @@
 /// - One of several: Replica, ReplicaEntry, ReplicaWriter, Part, Errands, Errand, Request, Desk,
 ///   Slip, TransactionCodec, ResultCodec, NamedValue.
 /// - One of several sites: SiteStore, SiteEvaluation, Lineage, SiteKeys, Provenance, Held,
-///   UpdateFeed, UpdateScan, RankedCursor, Conflicts, Tidying, Reprise.
+///   UpdateFeed, UpdateScan, RankedCursor, Conflicts, Tidying, Reprise, Salvage.
 /// - Opening: StoreOpening, OpenStore.
 @NullMarked
 package dev.longboat.engine;

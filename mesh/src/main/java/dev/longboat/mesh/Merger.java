@@ -1,6 +1,7 @@
 package dev.longboat.mesh;
 
 import dev.longboat.api.Commit;
+import dev.longboat.api.CorruptionException;
 import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.Key;
 import dev.longboat.api.NewValue;
@@ -97,14 +98,24 @@ final class Merger implements AutoCloseable {
         underWay.forEach(CompletableFuture::join);
     }
 
-    /// Only a transaction that is itself too much for this store is taken apart.
+    /// Only a transaction that is itself too much for this store, or meets damage, is taken apart.
     private void commitPatiently(Transaction transaction) {
         try {
             var _ = store.commit(transaction);
-        } catch (InvalidRequestException _) {
+        } catch (InvalidRequestException | CorruptionException _) {
             for (Operation merge : transaction.then()) {
-                var _ = store.commit(Transaction.of(merge).by(transaction.author()));
+                commitAlone((Operation.Merge) merge, transaction.author());
             }
+        }
+    }
+
+    /// The update need not wait for an ordinal, as those before it have been merged or passed by.
+    private void commitAlone(Operation.Merge merge, String author) {
+        try {
+            var _ = store.commit(Transaction.of(new Operation.Merge(merge.update(), merge.value(), 0))
+                    .by(author));
+        } catch (CorruptionException e) {
+            office.site().passBy(e);
         }
     }
 

@@ -20,6 +20,7 @@ final class Tenure implements AutoCloseable {
     /// For how long the status shows a failure after it last happened.
     private static final long TROUBLE_MILLIS = 5000;
 
+    private final SiteStore site;
     private final SiteOptions options;
     private final Keyring keyring;
     private final Clock clock;
@@ -33,7 +34,7 @@ final class Tenure implements AutoCloseable {
 
     /// @param receiver takes the letters that come, which are then to be given to [#take]
     Tenure(SiteOptions options, Keyring keyring, Clock clock, Consumer<byte[]> receiver) {
-        SiteStore site = SiteStore.begin(keyring.store(), options.name());
+        this.site = SiteStore.begin(keyring.store(), options.name());
         this.options = options;
         this.keyring = keyring;
         this.clock = clock;
@@ -103,7 +104,7 @@ final class Tenure implements AutoCloseable {
         return new SiteStatus(
                 true,
                 broker.trouble(),
-                trouble.filter(_ -> millis() - troubleMillis <= TROUBLE_MILLIS),
+                trouble.filter(_ -> millis() - troubleMillis <= TROUBLE_MILLIS).or(site::damage),
                 List.copyOf(peers.values()),
                 gate.strangers(millis()));
     }

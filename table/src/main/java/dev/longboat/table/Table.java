@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /// An immutable sorted file, open for reading.
 ///
@@ -246,6 +247,13 @@ public final class Table implements Closeable {
     public RowCursor cursor(Interest interest) {
         pin();
         return new TableCursor(this, file.borrow(), interest, null);
+    }
+
+    /// Returns a cursor like [#cursor(Interest)] that passes by damaged blocks of rows while it
+    /// ascends, and tells a listener of them.
+    public RowCursor salvage(Interest interest, Consumer<DamagedFileException> passed) {
+        pin();
+        return new TableCursor(this, file.borrow(), interest, null).passing(passed);
     }
 
     /// Returns a new cursor on the row before which the table has this many others. It is not valid

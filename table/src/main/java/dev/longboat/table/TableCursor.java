@@ -1,7 +1,9 @@
 package dev.longboat.table;
 
+import dev.longboat.disk.DamagedFileException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// A cursor over the rows of one table. It consists of a walk along the index, and a cursor in the
@@ -16,6 +18,9 @@ final class TableCursor implements RowCursor {
     private final @Nullable ReadAhead ahead;
     private boolean closed;
 
+    /// Is told of the damaged blocks that are passed by; null if they are not.
+    private @Nullable Consumer<DamagedFileException> passed;
+
     /// @param table pinned for this cursor
     /// @param ahead reads the blocks of rows without the cache; null to read them through the cache
     TableCursor(Table table, BlockScratch scratch, Interest interest, @Nullable ReadAhead ahead) {
@@ -25,6 +30,12 @@ final class TableCursor implements RowCursor {
         this.index = new IndexWalk(file, scratch, file.partitionLevel(), interest);
         this.block = scratch.block;
         this.ahead = ahead;
+    }
+
+    /// Lets the cursor pass by damaged blocks of rows while it ascends.
+    TableCursor passing(Consumer<DamagedFileException> listener) {
+        passed = listener;
+        return this;
     }
 
     @Override
@@ -41,8 +52,9 @@ final class TableCursor implements RowCursor {
         begin();
         index.seek(target);
         if (index.valid()) {
-            openBlock();
-            block.seek(target);
+            if (opensBlock()) {
+                block.seek(target);
+            }
             if (!block.valid()) {
                 nextBlock();
             }
@@ -63,10 +75,7 @@ final class TableCursor implements RowCursor {
     public void seekFirst() throws IOException {
         begin();
         index.seekFirst();
-        if (index.valid()) {
-            openBlock();
-            block.seekFirst();
-        }
+        enterBlock();
     }
 
     /// Moves to the row before which the table has this many others.
@@ -104,9 +113,30 @@ final class TableCursor implements RowCursor {
 
     private void nextBlock() throws IOException {
         index.next();
+        enterBlock();
+    }
+
+    /// Moves to the first row from the block on to which the index points.
+    private void enterBlock() throws IOException {
+        while (index.valid() && !opensBlock()) {
+            index.next();
+        }
         if (index.valid()) {
-            openBlock();
             block.seekFirst();
+        }
+    }
+
+    /// Opens the block, and returns false if it is passed by instead.
+    private boolean opensBlock() throws IOException {
+        try {
+            openBlock();
+            return true;
+        } catch (DamagedFileException e) {
+            if (passed == null) {
+                throw e;
+            }
+            passed.accept(e);
+            return false;
         }
     }
 

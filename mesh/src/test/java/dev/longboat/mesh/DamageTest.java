@@ -1,0 +1,97 @@
+package dev.longboat.mesh;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longboat.api.CorruptionException;
+import dev.longboat.engine.Store;
+import dev.longboat.engine.StoreOptions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Shows that a damaged block of a table holds up no updates but those of its own keys.
+final class DamageTest {
+    private static final int KEYS = 1000;
+    private static final StoreOptions OPTIONS =
+            StoreOptions.builder().memtableRowsMax(KEYS * 3 / 4).build();
+
+    private final World world = new World(1);
+    private final List<Station> stations = new ArrayList<>();
+    private final Air air = new Air(world, stations);
+    private final Station bergen = station("bergen");
+    private final Station oslo = station("oslo");
+
+    private Station station(String name) {
+        stations.add(new Station(name, world, air, new Station.Habits(OPTIONS, Sizes.USUAL)));
+        return stations.getLast();
+    }
+
+    private static Store store(Station station) {
+        return station.site().orElseThrow().store();
+    }
+
+    @AfterEach
+    void stop() {
+        stations.forEach(Station::cutPower);
+    }
+
+    private static String key(int number) {
+        return "k" + (KEYS + number);
+    }
+
+    /// Gives Bergen a table with a damaged block.
+    private void fillAndRot() {
+        IntStream.range(0, KEYS).forEach(i -> store(bergen).put(key(i), i == KEYS / 2 ? "rotten" : "sound"));
+        bergen.cutPower();
+        bergen.rot("rotten");
+        bergen.start();
+    }
+
+    private boolean isReadable(String key) {
+        try {
+            return store(bergen).get(key).isPresent();
+        } catch (CorruptionException _) {
+            return false;
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void keysOutsideTheBlock_areSent(boolean haveMet) {
+        bergen.start();
+        if (haveMet) {
+            oslo.start();
+            world.pass(3000);
+        }
+        fillAndRot();
+        store(bergen).put("later", "");
+
+        oslo.start();
+        world.pass(10_000);
+
+        assertThat(store(oslo).get("later")).isPresent();
+        assertThat(store(oslo).get(key(KEYS / 2))).isEmpty();
+        assertThat(IntStream.range(0, KEYS).filter(i -> isReadable(key(i))))
+                .hasSizeGreaterThan(KEYS / 2)
+                .allMatch(i -> store(oslo).get(key(i)).isPresent());
+        assertThat(bergen.site().orElseThrow().damage().orElseThrow()).contains("tables/00000001.tbl is damaged");
+    }
+
+    @Test
+    void keysOutsideTheBlock_areTaken() {
+        bergen.start();
+        fillAndRot();
+        oslo.start();
+        store(oslo).put(key(KEYS / 2), "first");
+        store(oslo).put(key(KEYS / 2), "second");
+        store(oslo).put("later", "");
+
+        world.pass(10_000);
+
+        assertThat(store(bergen).get("later")).isPresent();
+    }
+}
