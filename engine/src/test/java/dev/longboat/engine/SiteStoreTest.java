@@ -12,6 +12,9 @@ import dev.longboat.api.Transaction;
 import dev.longboat.api.Update;
 import dev.longboat.api.Value;
 import dev.longboat.api.View;
+import dev.longboat.api.WatchBatch;
+import dev.longboat.api.WatchEvent;
+import dev.longboat.api.WatchQuery;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
@@ -101,6 +104,17 @@ final class SiteStoreTest {
     }
 
     @Test
+    void authorWithTheNameOfAReprise_winsLikeAnyOther() {
+        put(bergen, "1", "2");
+        bergen.store().commit(Transaction.of(Operation.put(KEY.text(), "3")).by("version 1 again"));
+
+        exchange();
+        var _ = oslo.tidy();
+
+        assertThat(valueIn(oslo.store(), View.NEWEST)).isEqualTo("3");
+    }
+
+    @Test
     void past_staysTheSitesOwn() {
         put(bergen, "1");
         put(oslo, "one");
@@ -124,6 +138,23 @@ final class SiteStoreTest {
             assertThat(valueIn(store, View.NEWEST.ordinalMax(1))).isEqualTo("none");
             assertThat(store.put(KEY.text(), "3").ordinal()).isEqualTo(3);
         });
+    }
+
+    @Test
+    void keyThatTwoSitesDelete_endsOnceForAWatch() {
+        put(bergen, "1");
+        exchange();
+        WatchQuery query = WatchQuery.key(KEY.text()).from(bergen.store().revision() + 1);
+        bergen.store().delete(KEY.text());
+        clock.advance(Duration.ofSeconds(1));
+        oslo.store().delete(KEY.text());
+
+        exchange();
+
+        try (Watch watch = bergen.store().watch(query);
+                WatchBatch batch = watch.poll()) {
+            assertThat(batch.events()).singleElement().isInstanceOf(WatchEvent.Deleted.class);
+        }
     }
 
     @Test
@@ -183,6 +214,24 @@ final class SiteStoreTest {
         merge(ship, Update.Kind.PUT, IntStream.of(losers + 1), "late");
 
         assertThat(rivals(ship.store())).hasSize(3);
+    }
+
+    @Test
+    void repriseOnTopOfVeryManyOthers_isWritten() {
+        int reprises = Allowance.ROWS_MAX / 4;
+        SiteStore ship = site(
+                "ship", StoreOptions.builder().memtableRowsMax(10 * reprises).build());
+        IntStream.range(3, reprises)
+                .mapToObj(ordinal -> new Rank(ordinal, 1, "gone", 1))
+                .map(rank -> new Update(KEY, Update.Kind.PUT, rank, "version 1 again (gone)"))
+                .forEach(again -> ship.store()
+                        .commit(Transaction.of(new Operation.Merge(again, NewValue.of(new byte[0]), 0))
+                                .by(SiteStore.authorOf(again, "gone"))));
+        merge(ship, Update.Kind.PUT, IntStream.of(2), "gone");
+
+        var _ = ship.tidy();
+
+        assertThat(ship.store().get(KEY).orElseThrow().version().author()).isEqualTo("version 2 again (gone)");
     }
 
     private static void merge(SiteStore site, Update.Kind kind, IntStream ordinals, String origin) {
