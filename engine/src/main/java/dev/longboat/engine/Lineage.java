@@ -131,7 +131,9 @@ final class Lineage {
                 : SiteKeys.update(key, author);
         // A delete beside the rows may have been made here, in answer to an update.
         return update.map(it -> new Held(
-                it,
+                it.kind() == Update.Kind.DELETE && value.size() > 0
+                        ? new Update(it.key(), it.kind(), it.rank(), value.text())
+                        : it,
                 Optional.of(value).filter(_ -> it.kind() == Update.Kind.PUT),
                 put.at().revision(),
                 lender(put.at()).filter(_ -> it.kind() != Update.Kind.DELETE)));

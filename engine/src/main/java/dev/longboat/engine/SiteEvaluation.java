@@ -11,6 +11,7 @@ import dev.longboat.api.Update;
 import dev.longboat.api.View;
 import dev.longboat.rows.Moment;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -346,10 +347,12 @@ final class SiteEvaluation {
 
     /// Copies a delete beside its key when a removal comes to lie on top of it. The horizon may
     /// take the row, and a site that has been away must still learn that the key has ended.
-    /// A reprise is not copied, because the copy would pass for an original.
+    /// The copy has the author as its value, because the author says what is a reprise.
     private void keepDelete(Key key, Optional<Held> top) throws IOException {
-        if (top.isPresent() && !top.get().isPut() && !Reprise.is(top.get())) {
-            note(new SiteKeys(key).beside(Update.Kind.DELETE, top.get().rank()));
+        if (top.isPresent() && !top.get().isPut() && !isBeside(top.get().update())) {
+            keep(
+                    new SiteKeys(key).beside(Update.Kind.DELETE, top.get().rank()),
+                    NewValue.of(top.get().update().author().getBytes(StandardCharsets.UTF_8)));
         }
     }
 

@@ -361,4 +361,26 @@ final class RemovalTest {
 
         assertThat(text(oslo, Key.of("b"))).isEqualTo("good");
     }
+
+    @Test
+    void deleteThatARepriseHasCovered_isNotTakenForAReprise() {
+        Station bergen = station("bergen", ROOMY);
+        Station ship = station("ship", KEEPS_NEWEST);
+        meet();
+        store(bergen).put("a", "1");
+        world.pass(1000);
+        air.cut(ship);
+        store(ship).put("a", "2");
+        store(ship).put("a", "3");
+        store(ship).delete("a");
+        world.pass(1000);
+
+        // A third site has written the second version once more.
+        Rank reprise = new Rank(6, bergen.wallMillis(), "gone", 1);
+        stations.forEach(it -> merge(it, reprise, "version 2 again (gone)", "deleted"));
+        air.mend();
+        world.pass(15_000);
+
+        assertThat(stations).extracting(it -> text(it, A)).containsOnly("nothing");
+    }
 }
