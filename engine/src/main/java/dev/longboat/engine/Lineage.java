@@ -278,7 +278,28 @@ final class Lineage {
     /// @param seen the newest such version among the rows
     Optional<KeyValue> upTo(Key key, long ordinalMax, Optional<KeyValue> seen) throws IOException {
         Optional<Held> winner = winnerBeside(key, ordinalMax);
-        return winner.isEmpty() ? seen : winner.get().value().map(value -> pair(winner.get(), value));
+        return winner.isEmpty() || isForgotten(winner.get(), ordinalMax)
+                ? seen
+                : winner.get().value().map(value -> pair(winner.get(), value));
+    }
+
+    /// Whether what lies beside a key has been forgotten with its rows up to an ordinal. It would
+    /// otherwise pass for the winner in their place. What may still become the newest stays.
+    boolean isForgotten(Held beside, long ordinalMax) throws IOException {
+        Key key = beside.update().key();
+        if (!forgets() || topRow(key, View.NEWEST.ordinalMax(ordinalMax)).isPresent()) {
+            return false;
+        }
+        Optional<Held> winner = winnerBeside(key, Long.MAX_VALUE);
+        Optional<Held> best = winner.isPresent() ? winner : topRow(key, View.NEWEST);
+        boolean isBeaten = best.isPresent()
+                && Reprise.standsFor(best.get(), this)
+                        .filter(rank -> rank.beats(beside.rank()))
+                        .isPresent();
+        return isBeaten
+                && (reach.limitsVersions()
+                        || beside.revision() <= reach.horizon()
+                        || topRow(key, View.at(reach.horizon())).isPresent());
     }
 
     private static KeyValue pair(Held held, Value value) {
@@ -309,7 +330,7 @@ final class Lineage {
             return held.rank().ordinal() < ordinal;
         };
         findRow(key, View.NEWEST.ordinalMax(ordinal), gathering);
-        findBeside(key, ordinal, gathering);
+        findBeside(key, ordinal, held -> isForgotten(held, ordinal) || gathering.isFound(held));
         return puts;
     }
 

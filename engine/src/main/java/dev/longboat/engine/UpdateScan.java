@@ -141,11 +141,12 @@ public final class UpdateScan implements AutoCloseable {
         return isStale(held) ? Optional.empty() : Optional.of(held);
     }
 
-    /// Whether an update beside the key is below its floor, or the copy of a row.
+    /// Whether an update beside the key is below its floor, forgotten, or the copy of a row.
     private boolean isStale(Held held) throws IOException {
         Key key = held.update().key();
         Rank rank = held.rank();
         return lineage.floor(key).filter(floor -> floor.beats(rank)).isPresent()
+                || (held.isPut() && lineage.isForgotten(held, rank.ordinal()))
                 || (held.update().kind() == Update.Kind.DELETE
                         && lineage.rowOf(key, rank).isPresent());
     }

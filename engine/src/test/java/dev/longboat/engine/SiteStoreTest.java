@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.api.Key;
+import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
+import dev.longboat.api.Order;
 import dev.longboat.api.Rank;
+import dev.longboat.api.Retention;
+import dev.longboat.api.RevisionException;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.Update;
 import dev.longboat.api.Value;
@@ -26,6 +30,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Shows E24 by examples. The simulation of the room `mesh` shows it at length.
@@ -237,5 +242,51 @@ final class SiteStoreTest {
             assertThat(site.hasPassed(epoch, lost - 1)).isTrue();
             assertThat(site.hasPassed(epoch, lost)).isFalse();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false", "false, false", "true, true", "false, true"})
+    void loserOfAConflict_doesNotOutliveTheWinner(boolean hasPolicy, boolean erases) {
+        Retention retention = hasPolicy ? new Retention.Versions(2) : Retention.all();
+        SiteStore ship =
+                site("ship", StoreOptions.tiny().toBuilder().retention(retention).build());
+        Store store = ship.store();
+        put(oslo, "loser");
+        put(ship, "winner");
+        send(oslo, ship);
+        put(ship, "second");
+        long second = store.revision();
+        put(ship, "third");
+        if (!hasPolicy) {
+            store.trimTo(second);
+        }
+        if (erases) {
+            store.commit(Transaction.of(new Operation.Erase(KEY, second)));
+        }
+        send(ship, bergen);
+
+        for (Store each : List.of(store, bergen.store())) {
+            try (Snapshot first = each.snapshot(View.NEWEST.ordinalMax(1));
+                    KeyCursor keys = first.range(KeyRange.all(), Order.ASCENDING)) {
+                assertThat(keys.next()).as(() -> keys.current().value().text()).isFalse();
+            }
+        }
+        if (!erases) {
+            assertThatThrownBy(() -> valueIn(store, View.NEWEST.ordinalMax(1))).isInstanceOf(RevisionException.class);
+        }
+    }
+
+    @Test
+    void loserOfAConflict_winsWhenTheWinnerIsErasedBeyondTheHorizon() {
+        bergen.store().trimTo(bergen.store().put("other", "").revision());
+        put(oslo, "loser");
+        put(bergen, "winner");
+        long winner = bergen.store().revision();
+        send(oslo, bergen);
+        put(bergen, "second");
+
+        bergen.store().commit(Transaction.of(new Operation.Erase(KEY, winner)));
+
+        assertThat(valueIn(bergen.store(), View.NEWEST.ordinalMax(1))).isEqualTo("loser");
     }
 }
