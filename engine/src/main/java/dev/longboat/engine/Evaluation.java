@@ -252,7 +252,7 @@ final class Evaluation {
     private OptionalLong oldestKept(Key key) throws IOException {
         return view.state(key).live().isPresent()
                 ? OptionalLong.of(revision)
-                : view.applied().trimmable(key.stored(), revision - 1);
+                : site().keptOfEnded(key, revision);
     }
 
     private OperationResult.Removed trimBefore(Operation.TrimBefore trim) throws IOException {

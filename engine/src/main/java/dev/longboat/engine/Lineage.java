@@ -1,6 +1,7 @@
 package dev.longboat.engine;
 
 import dev.longboat.api.Key;
+import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
@@ -332,6 +333,26 @@ final class Lineage {
         findRow(key, View.NEWEST.ordinalMax(ordinal), gathering);
         findBeside(key, ordinal, held -> isForgotten(held, ordinal) || gathering.isFound(held));
         return puts;
+    }
+
+    /// Whether this is a site that keeps anything beside the rows of its keys.
+    boolean hasAnyBeside() throws IOException {
+        return isSite() && hasRows(SiteKeys.BESIDE_ANY);
+    }
+
+    /// Returns the best put that is kept beside a key.
+    Optional<KeyValue> putBeside(Key key) throws IOException {
+        return key.isIn(Keyspace.DATA) && isSite()
+                ? findBeside(key, Long.MAX_VALUE, Held::isPut)
+                        .map(put -> pair(put, put.value().orElseThrow()))
+                : Optional.empty();
+    }
+
+    /// Returns the keys of [ScanCursor#remembered], and those that have versions only beside them.
+    KeyCursor remembered(VersionReader sight, KeyRange range) throws IOException {
+        boolean hasAnyBeside = hasAnyBeside();
+        ScanCursor rows = ScanCursor.remembered(set, sight, values, range);
+        return hasAnyBeside ? new RankedCursor(rows, (key, seen) -> seen.isPresent() ? seen : putBeside(key)) : rows;
     }
 
     /// Whether any key of a range has a row, even if that row only says that the key has ended.

@@ -243,6 +243,6 @@ final class ProposalView {
     /// Returns the keys of a range of which a version can be seen, deleted ones included. Nothing
     /// of the range may be in flight.
     KeyCursor remembered(KeyRange range) throws IOException {
-        return ScanCursor.remembered(set, base, values, range);
+        return lineage().remembered(base, range);
     }
 }

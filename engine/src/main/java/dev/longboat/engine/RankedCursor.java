@@ -1,23 +1,31 @@
 package dev.longboat.engine;
 
+import dev.longboat.api.Key;
 import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyValue;
 import java.io.IOException;
 import java.util.Optional;
 
-/// Walks the keys of a site, each with its newest version up to an ordinal. That may be one which
-/// is kept beside the key. Confined to one thread at a time.
+/// Walks the keys of a site, each with a version that may be kept beside it. Confined to one thread
+/// at a time.
 final class RankedCursor implements KeyCursor {
     private final ScanCursor rows;
-    private final Lineage lineage;
-    private final long ordinalMax;
+    private final Chooser chooser;
     private Optional<KeyValue> found = Optional.empty();
 
+    /// Says which version the cursor shows.
+    @FunctionalInterface
+    interface Chooser {
+        /// Returns the version of a key. A key without one is passed by.
+        ///
+        /// @param seen the version that is shown among its rows
+        Optional<KeyValue> of(Key key, Optional<KeyValue> seen) throws IOException;
+    }
+
     /// @param rows stops at every key, and shows the version among its rows
-    RankedCursor(ScanCursor rows, Lineage lineage, long ordinalMax) {
+    RankedCursor(ScanCursor rows, Chooser chooser) {
         this.rows = rows;
-        this.lineage = lineage;
-        this.ordinalMax = ordinalMax;
+        this.chooser = chooser;
     }
 
     @Override
@@ -25,8 +33,7 @@ final class RankedCursor implements KeyCursor {
         found = Optional.empty();
         try {
             while (found.isEmpty() && rows.look()) {
-                found = lineage.upTo(
-                        rows.key(), ordinalMax, rows.isShown() ? Optional.of(rows.current()) : Optional.empty());
+                found = chooser.of(rows.key(), rows.isShown() ? Optional.of(rows.current()) : Optional.empty());
             }
             return found.isPresent();
         } catch (IOException e) {

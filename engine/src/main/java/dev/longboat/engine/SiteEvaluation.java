@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /// What one transaction does because its store is a site: it merges updates, and writes down each
@@ -246,6 +247,18 @@ final class SiteEvaluation {
 
     private boolean concerns(Key key) throws IOException {
         return key.isIn(Keyspace.DATA) && lineage.isSite();
+    }
+
+    /// Returns the oldest revision that a purge keeps of a key that does not exist; empty when it
+    /// has no version, neither among its rows nor beside them.
+    ///
+    /// @param revision that of the purge
+    OptionalLong keptOfEnded(Key key, long revision) throws IOException {
+        if (lineage.putBeside(key).isEmpty()) {
+            return view.applied().trimmable(key.stored(), revision - 1);
+        }
+        boolean isBetterBeside = lineage.winnerBeside(key, Long.MAX_VALUE).isPresent();
+        return OptionalLong.of(isBetterBeside ? revision : newestRow(key).revision());
     }
 
     /// Removes what a key had before a revision. A site also raises the floor of the key.

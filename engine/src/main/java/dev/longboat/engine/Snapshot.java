@@ -81,7 +81,7 @@ public final class Snapshot implements AutoCloseable {
         return read(() -> {
             byte[] storedKey = key.stored();
             Optional<KeyValue> found = reader.find(storedKey).map(put -> values.pair(storedKey, put));
-            if (view.bound() instanceof View.OrdinalMax(long ordinal) && hasVersionsBeside()) {
+            if (view.bound() instanceof View.OrdinalMax(long ordinal) && lineage().hasAnyBeside()) {
                 found = lineage().upTo(key, ordinal, found);
             }
             if (found.isEmpty()) {
@@ -93,12 +93,6 @@ public final class Snapshot implements AutoCloseable {
 
     private Lineage lineage() {
         return Lineage.of(read, revision, values);
-    }
-
-    /// Whether this is a site that keeps anything beside the rows of its keys.
-    private boolean hasVersionsBeside() throws IOException {
-        Lineage lineage = lineage();
-        return lineage.isSite() && lineage.hasRows(SiteKeys.BESIDE_ANY);
     }
 
     /// Returns the changes of a key that this snapshot sees, newest first. May block on disk.
@@ -125,7 +119,7 @@ public final class Snapshot implements AutoCloseable {
     KeyCursor sweepable(KeyRange range, Sweep sweep) {
         return sweep instanceof Sweep.Delete
                 ? keys(range, Order.ASCENDING)
-                : cursor(() -> ScanCursor.remembered(set, reader, values, range));
+                : cursor(() -> lineage().remembered(reader, range));
     }
 
     /// Whether a sweep would change this key, which comes from [#sweepable].
@@ -155,9 +149,15 @@ public final class Snapshot implements AutoCloseable {
     /// Returns a cursor like [#range], for callers who need few or none of the values. Each value
     /// is read only when it is asked for.
     public KeyCursor keys(KeyRange range, Order order) {
-        return cursor(() -> view.bound() instanceof View.OrdinalMax(long ordinal) && hasVersionsBeside()
-                ? new RankedCursor(ScanCursor.every(set, reader, values, range, order), lineage(), ordinal)
-                : ScanCursor.living(set, reader, values, range, order));
+        return cursor(() -> {
+            if (view.bound() instanceof View.OrdinalMax(long ordinal) && lineage().hasAnyBeside()) {
+                Lineage lineage = lineage();
+                return new RankedCursor(
+                        ScanCursor.every(set, reader, values, range, order),
+                        (key, seen) -> lineage.upTo(key, ordinal, seen));
+            }
+            return ScanCursor.living(set, reader, values, range, order);
+        });
     }
 
     /// Reads from the files of the snapshot, or opens a cursor over them.

@@ -12,6 +12,7 @@ import dev.longboat.api.Order;
 import dev.longboat.api.Rank;
 import dev.longboat.api.Retention;
 import dev.longboat.api.RevisionException;
+import dev.longboat.api.Sweep;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.Update;
 import dev.longboat.api.Value;
@@ -288,5 +289,32 @@ final class SiteStoreTest {
         bergen.store().commit(Transaction.of(new Operation.Erase(KEY, winner)));
 
         assertThat(valueIn(bergen.store(), View.NEWEST.ordinalMax(1))).isEqualTo("loser");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"key, false", "key, true", "range, false", "range, true", "sweep, false", "sweep, true"})
+    void purge_takesALoserWhoseWinnerIsErased(String way, boolean isDeleted) {
+        Store store = bergen.store();
+        put(oslo, "loser");
+        put(bergen, "winner");
+        long winner = store.revision();
+        send(oslo, bergen);
+        if (isDeleted) {
+            store.delete(KEY);
+        }
+        store.commit(Transaction.of(new Operation.Erase(KEY, winner)));
+
+        switch (way) {
+            case "key" -> store.commit(Transaction.of(new Operation.Purge(KeyRange.only(KEY))));
+            case "range" -> store.commit(Transaction.of(new Operation.Purge(KeyRange.all())));
+            default -> store.sweep(KeyRange.all(), new Sweep.Purge());
+        }
+        var _ = bergen.tidy();
+        send(bergen, oslo);
+
+        assertThat(valueIn(store, View.NEWEST)).isEqualTo("none");
+        try (Snapshot now = oslo.store().snapshot()) {
+            assertThat(now.history(KEY, Long.MAX_VALUE, 10)).isEmpty();
+        }
     }
 }

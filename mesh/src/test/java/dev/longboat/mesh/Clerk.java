@@ -162,6 +162,11 @@ final class Clerk {
                             key, held.orElseThrow().update().rank().ordinal()));
         }
         var _ = remove(site, key, operation);
+        world.require(
+                !(operation instanceof Operation.Purge)
+                        || Sights.kept(site, key).stream()
+                                .allMatch(it -> it.value().isEmpty()),
+                () -> "a purge has left " + Sights.kept(site, key));
     }
 
     /// Commits a removal, and returns the values that it has taken.
