@@ -1,6 +1,7 @@
 package dev.longboat.engine;
 
 import dev.longboat.api.Key;
+import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
@@ -133,7 +134,9 @@ final class Lineage {
                 : SiteKeys.update(key, author);
         // A delete beside the rows may have been made here, in answer to an update.
         return update.map(it -> new Held(
-                it,
+                it.kind() == Update.Kind.DELETE && value.size() > 0
+                        ? new Update(it.key(), it.kind(), it.rank(), value.text())
+                        : it,
                 Optional.of(value).filter(_ -> it.kind() == Update.Kind.PUT),
                 put.at().revision(),
                 lender(put.at()).filter(_ -> it.kind() != Update.Kind.DELETE)));
@@ -295,7 +298,28 @@ final class Lineage {
     /// @param seen the newest such version among the rows
     Optional<KeyValue> upTo(Key key, long ordinalMax, Optional<KeyValue> seen) throws IOException {
         Optional<Held> winner = winnerBeside(key, ordinalMax);
-        return winner.isEmpty() ? seen : winner.get().value().map(value -> pair(winner.get(), value));
+        return winner.isEmpty() || isForgotten(winner.get(), ordinalMax)
+                ? seen
+                : winner.get().value().map(value -> pair(winner.get(), value));
+    }
+
+    /// Whether what lies beside a key has been forgotten with its rows up to an ordinal. It would
+    /// otherwise pass for the winner in their place. What may still become the newest stays.
+    boolean isForgotten(Held beside, long ordinalMax) throws IOException {
+        Key key = beside.update().key();
+        if (!forgets() || topRow(key, View.NEWEST.ordinalMax(ordinalMax)).isPresent()) {
+            return false;
+        }
+        Optional<Held> winner = winnerBeside(key, Long.MAX_VALUE);
+        Optional<Held> best = winner.isPresent() ? winner : topRow(key, View.NEWEST);
+        boolean isBeaten = best.isPresent()
+                && Reprise.standsFor(best.get(), this)
+                        .filter(rank -> rank.beats(beside.rank()))
+                        .isPresent();
+        return isBeaten
+                && (reach.limitsVersions()
+                        || beside.revision() <= reach.horizon()
+                        || topRow(key, View.at(reach.horizon())).isPresent());
     }
 
     private static KeyValue pair(Held held, Value value) {
@@ -326,8 +350,28 @@ final class Lineage {
             return held.rank().ordinal() < ordinal;
         };
         findRow(key, View.NEWEST.ordinalMax(ordinal), gathering);
-        findBeside(key, ordinal, gathering);
+        findBeside(key, ordinal, held -> isForgotten(held, ordinal) || gathering.isFound(held));
         return puts;
+    }
+
+    /// Whether this is a site that keeps anything beside the rows of its keys.
+    boolean hasAnyBeside() throws IOException {
+        return isSite() && hasRows(SiteKeys.BESIDE_ANY);
+    }
+
+    /// Returns the best put that is kept beside a key.
+    Optional<KeyValue> putBeside(Key key) throws IOException {
+        return key.isIn(Keyspace.DATA) && isSite()
+                ? findBeside(key, Long.MAX_VALUE, Held::isPut)
+                        .map(put -> pair(put, put.value().orElseThrow()))
+                : Optional.empty();
+    }
+
+    /// Returns the keys of [ScanCursor#remembered], and those that have versions only beside them.
+    KeyCursor remembered(VersionReader sight, KeyRange range) throws IOException {
+        boolean hasAnyBeside = hasAnyBeside();
+        ScanCursor rows = ScanCursor.remembered(set, sight, values, range);
+        return hasAnyBeside ? new RankedCursor(rows, (key, seen) -> seen.isPresent() ? seen : putBeside(key)) : rows;
     }
 
     /// Whether any key of a range has a row, even if that row only says that the key has ended.

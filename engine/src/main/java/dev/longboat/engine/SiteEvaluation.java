@@ -11,8 +11,10 @@ import dev.longboat.api.Update;
 import dev.longboat.api.View;
 import dev.longboat.rows.Moment;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /// What one transaction does because its store is a site: it merges updates, and writes down each
@@ -261,6 +263,18 @@ final class SiteEvaluation {
         return key.isIn(Keyspace.DATA) && lineage.isSite();
     }
 
+    /// Returns the oldest revision that a purge keeps of a key that does not exist; empty when it
+    /// has no version, neither among its rows nor beside them.
+    ///
+    /// @param revision that of the purge
+    OptionalLong keptOfEnded(Key key, long revision) throws IOException {
+        if (lineage.putBeside(key).isEmpty()) {
+            return view.applied().trimmable(key.stored(), revision - 1);
+        }
+        boolean isBetterBeside = lineage.winnerBeside(key, Long.MAX_VALUE).isPresent();
+        return OptionalLong.of(isBetterBeside ? revision : newestRow(key).revision());
+    }
+
     /// Removes what a key had before a revision. A site also raises the floor of the key.
     ///
     /// @param at the moment of the removal
@@ -360,10 +374,12 @@ final class SiteEvaluation {
 
     /// Copies a delete beside its key when a removal comes to lie on top of it. The horizon may
     /// take the row, and a site that has been away must still learn that the key has ended.
-    /// A reprise is not copied, because the copy would pass for an original.
+    /// The copy has the author as its value, because the author says what is a reprise.
     private void keepDelete(Key key, Optional<Held> top) throws IOException {
-        if (top.isPresent() && !top.get().isPut() && !Reprise.is(top.get())) {
-            note(new SiteKeys(key).beside(Update.Kind.DELETE, top.get().rank()));
+        if (top.isPresent() && !top.get().isPut() && !isBeside(top.get().update())) {
+            keep(
+                    new SiteKeys(key).beside(Update.Kind.DELETE, top.get().rank()),
+                    NewValue.of(top.get().update().author().getBytes(StandardCharsets.UTF_8)));
         }
     }
 

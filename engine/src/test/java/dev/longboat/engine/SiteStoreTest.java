@@ -4,10 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.api.Key;
+import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
+import dev.longboat.api.Order;
 import dev.longboat.api.Rank;
+import dev.longboat.api.Retention;
+import dev.longboat.api.RevisionException;
+import dev.longboat.api.Sweep;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.Update;
 import dev.longboat.api.Value;
@@ -29,6 +34,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Shows E24 by examples. The simulation of the room `mesh` shows it at length.
@@ -285,6 +291,79 @@ final class SiteStoreTest {
             SiteStore site = SiteStore.begin(store, "ship");
             assertThat(site.hasPassed(epoch, lost - 1)).isTrue();
             assertThat(site.hasPassed(epoch, lost)).isFalse();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false", "false, false", "true, true", "false, true"})
+    void loserOfAConflict_doesNotOutliveTheWinner(boolean hasPolicy, boolean erases) {
+        Retention retention = hasPolicy ? new Retention.Versions(2) : Retention.all();
+        SiteStore ship =
+                site("ship", StoreOptions.tiny().toBuilder().retention(retention).build());
+        Store store = ship.store();
+        put(oslo, "loser");
+        put(ship, "winner");
+        send(oslo, ship);
+        put(ship, "second");
+        long second = store.revision();
+        put(ship, "third");
+        if (!hasPolicy) {
+            store.trimTo(second);
+        }
+        if (erases) {
+            store.commit(Transaction.of(new Operation.Erase(KEY, second)));
+        }
+        send(ship, bergen);
+
+        for (Store each : List.of(store, bergen.store())) {
+            try (Snapshot first = each.snapshot(View.NEWEST.ordinalMax(1));
+                    KeyCursor keys = first.range(KeyRange.all(), Order.ASCENDING)) {
+                assertThat(keys.next()).as(() -> keys.current().value().text()).isFalse();
+            }
+        }
+        if (!erases) {
+            assertThatThrownBy(() -> valueIn(store, View.NEWEST.ordinalMax(1))).isInstanceOf(RevisionException.class);
+        }
+    }
+
+    @Test
+    void loserOfAConflict_winsWhenTheWinnerIsErasedBeyondTheHorizon() {
+        bergen.store().trimTo(bergen.store().put("other", "").revision());
+        put(oslo, "loser");
+        put(bergen, "winner");
+        long winner = bergen.store().revision();
+        send(oslo, bergen);
+        put(bergen, "second");
+
+        bergen.store().commit(Transaction.of(new Operation.Erase(KEY, winner)));
+
+        assertThat(valueIn(bergen.store(), View.NEWEST.ordinalMax(1))).isEqualTo("loser");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"key, false", "key, true", "range, false", "range, true", "sweep, false", "sweep, true"})
+    void purge_takesALoserWhoseWinnerIsErased(String way, boolean isDeleted) {
+        Store store = bergen.store();
+        put(oslo, "loser");
+        put(bergen, "winner");
+        long winner = store.revision();
+        send(oslo, bergen);
+        if (isDeleted) {
+            store.delete(KEY);
+        }
+        store.commit(Transaction.of(new Operation.Erase(KEY, winner)));
+
+        switch (way) {
+            case "key" -> store.commit(Transaction.of(new Operation.Purge(KeyRange.only(KEY))));
+            case "range" -> store.commit(Transaction.of(new Operation.Purge(KeyRange.all())));
+            default -> store.sweep(KeyRange.all(), new Sweep.Purge());
+        }
+        var _ = bergen.tidy();
+        send(bergen, oslo);
+
+        assertThat(valueIn(store, View.NEWEST)).isEqualTo("none");
+        try (Snapshot now = oslo.store().snapshot()) {
+            assertThat(now.history(KEY, Long.MAX_VALUE, 10)).isEmpty();
         }
     }
 }
