@@ -250,9 +250,7 @@ final class Evaluation {
     /// Returns the oldest revision of a key that a purge keeps. A key that exists loses everything.
     /// A deleted key keeps its delete, so that no watch is told of its end twice.
     private OptionalLong oldestKept(Key key) throws IOException {
-        return view.state(key).live().isPresent()
-                ? OptionalLong.of(revision)
-                : site().keptOfEnded(key, revision);
+        return view.state(key).live().isPresent() ? OptionalLong.of(revision) : site().keptOfEnded(key, revision);
     }
 
     private OperationResult.Removed trimBefore(Operation.TrimBefore trim) throws IOException {

@@ -81,7 +81,8 @@ public final class Snapshot implements AutoCloseable {
         return read(() -> {
             byte[] storedKey = key.stored();
             Optional<KeyValue> found = reader.find(storedKey).map(put -> values.pair(storedKey, put));
-            if (view.bound() instanceof View.OrdinalMax(long ordinal) && lineage().hasAnyBeside()) {
+            if (view.bound() instanceof View.OrdinalMax(long ordinal)
+                    && lineage().hasAnyBeside()) {
                 found = lineage().upTo(key, ordinal, found);
             }
             if (found.isEmpty()) {
@@ -150,7 +151,8 @@ public final class Snapshot implements AutoCloseable {
     /// is read only when it is asked for.
     public KeyCursor keys(KeyRange range, Order order) {
         return cursor(() -> {
-            if (view.bound() instanceof View.OrdinalMax(long ordinal) && lineage().hasAnyBeside()) {
+            if (view.bound() instanceof View.OrdinalMax(long ordinal)
+                    && lineage().hasAnyBeside()) {
                 Lineage lineage = lineage();
                 return new RankedCursor(
                         ScanCursor.every(set, reader, values, range, order),

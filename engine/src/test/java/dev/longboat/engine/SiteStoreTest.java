@@ -298,8 +298,8 @@ final class SiteStoreTest {
     @CsvSource({"true, false", "false, false", "true, true", "false, true"})
     void loserOfAConflict_doesNotOutliveTheWinner(boolean hasPolicy, boolean erases) {
         Retention retention = hasPolicy ? new Retention.Versions(2) : Retention.all();
-        SiteStore ship =
-                site("ship", StoreOptions.tiny().toBuilder().retention(retention).build());
+        SiteStore ship = site(
+                "ship", StoreOptions.tiny().toBuilder().retention(retention).build());
         Store store = ship.store();
         put(oslo, "loser");
         put(ship, "winner");
