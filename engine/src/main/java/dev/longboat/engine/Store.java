@@ -245,12 +245,8 @@ public final class Store implements AutoCloseable {
 
     /// Like [#renew], without waiting. A lease that the rights do not allow counts as missing.
     public CompletableFuture<Optional<Duration>> renewAsync(long lease, LeaseRights rights) {
-        return ask(new Request.Renew(lease, rights));
-    }
-
-    private <T> CompletableFuture<T> ask(Request.FromMemory<T> question) {
         checkOpen();
-        return parts.callers().given(parts.replicator().ask(question, parts));
+        return parts.callers().given(parts.replicator().ask(new Request.Renew(lease, rights), parts));
     }
 
     /// Ends a lease and deletes the keys that it holds. Up to [Operation.Revoke#KEYS_MAX] keys are
@@ -278,9 +274,11 @@ public final class Store implements AutoCloseable {
         return parts.leases(after, limit);
     }
 
-    /// Like [#leases], but a replica asks the leader.
+    /// Like [#leases], but a replica asks the leader. A list of thousands is gathered in pages,
+    /// and so is not from one moment.
     public CompletableFuture<List<LeaseStatus>> leasesAsync(long after, int limit) {
-        return ask(new Request.ListLeases(after, limit));
+        checkOpen();
+        return parts.callers().given(LeaseListing.of(parts, after, limit));
     }
 
     /// Returns keys that a lease holds, in order. It stops at about 1 MiB of keys, but returns at

@@ -75,7 +75,7 @@
 ///   Compactor, Compaction, CompactionPicker, CompactionJob, CompactionTally, OwnRows,
 ///   PassedTables, Obstacles, Relocation, SegmentCollector, SegmentPins, Ageing.
 /// - Space: SpaceGuard, Quota, LiveBytes, FileWalk.
-/// - Times to live: Leases, LeaseEvaluation, Lessor, LessorDriver, Revocations.
+/// - Times to live: Leases, LeaseEvaluation, LeaseListing, Lessor, LessorDriver, Revocations.
 /// - Watches: Watch, WatchReader, ChangeFeed, RecentChanges, ChangedKeys, QuietFollowers,
 ///   Follower, CatchUp.
 /// - Backups: StoreImage, StoreRestore.
