@@ -13,7 +13,7 @@ import java.util.function.Function;
 
 /// One [Link] for each address at which another node is expected. Safe for concurrent use.
 final class Links implements AutoCloseable {
-    private static final long ANSWER_MILLIS = 900;
+    static final long ANSWER_MILLIS = 900;
 
     private final Function<Address, Link> making;
     private final Executor workers;

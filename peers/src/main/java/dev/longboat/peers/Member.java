@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /// A [Node] with a name and an address, which finds its cluster and stays in touch with it. Safe
@@ -199,10 +200,24 @@ public final class Member implements Membership, Closeable {
     @Override
     public CompletableFuture<ClusterStatus> status() {
         return links.greetAll()
-                .thenApply(answers -> Verdict.of(
-                        book.roster(),
-                        here(),
-                        answers.stream().map(Greeting::state).toList()));
+                .thenCompose(
+                        answers -> judge(answers.stream().map(Greeting::state).toList()));
+    }
+
+    /// If too few voters answer but a leader does, a read shows whether that one has a majority.
+    private CompletableFuture<ClusterStatus> judge(List<NodeState> answers) {
+        ClusterStatus seen = Verdict.of(book.roster(), here(), answers, false);
+        Optional<Node> open = presence.node();
+        if (seen.getHealth() != ClusterStatus.Health.DOWN
+                || open.isEmpty()
+                || answers.stream().noneMatch(other -> other.getRole() == NodeState.Role.LEADER)) {
+            return CompletableFuture.completedFuture(seen);
+        }
+        return open.get()
+                .barrier()
+                .handle((_, failure) -> failure == null)
+                .completeOnTimeout(false, Links.ANSWER_MILLIS, TimeUnit.MILLISECONDS)
+                .thenApplyAsync(isConfirmed -> Verdict.of(book.roster(), here(), answers, isConfirmed), driver);
     }
 
     @Override

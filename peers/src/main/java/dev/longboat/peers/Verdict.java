@@ -17,7 +17,9 @@ final class Verdict {
 
     /// @param own how this node is
     /// @param answers how the nodes are that have answered
-    static ClusterStatus of(Roster roster, NodeState own, List<NodeState> answers) {
+    /// @param isLeadConfirmed whether a majority has just confirmed the leader, which shows that it
+    ///     reaches voters that this node does not
+    static ClusterStatus of(Roster roster, NodeState own, List<NodeState> answers, boolean isLeadConfirmed) {
         List<NodeState> heard = Stream.concat(Stream.of(own), answers.stream()).toList();
         Optional<NodeState> witness = heard.stream()
                 .filter(NodeState::getReady)
@@ -36,7 +38,7 @@ final class Verdict {
         List<NodeState> judged = nodes.stream()
                 .filter(node -> !NodeId.parse(node.getId()).isFront())
                 .toList();
-        return judged(status, judged).build();
+        return judged(status, judged, isLeadConfirmed).build();
     }
 
     private static NodeState stateOf(NodeId member, Roster roster, List<NodeState> heard, long applied) {
@@ -51,11 +53,12 @@ final class Verdict {
                 .build();
     }
 
-    private static ClusterStatus.Builder judged(ClusterStatus.Builder status, List<NodeState> nodes) {
+    private static ClusterStatus.Builder judged(
+            ClusterStatus.Builder status, List<NodeState> nodes, boolean isLeadConfirmed) {
         int voters = names(nodes, NodeState::getVoter).size();
         int majority = voters / 2 + 1;
         int answering = names(nodes, node -> node.getVoter() && answers(node)).size();
-        if (answering < majority || status.getLeader().isEmpty()) {
+        if ((answering < majority && !isLeadConfirmed) || status.getLeader().isEmpty()) {
             String why = answering >= majority
                     ? "The voters have not elected a leader yet."
                     : "There is no leader: " + majority + " of the " + voters + " voters must answer, but " + answering

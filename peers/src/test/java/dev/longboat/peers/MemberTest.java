@@ -167,6 +167,34 @@ final class MemberTest {
         await(() -> n2.here().getTrouble().equals("n2 knows of no leader; n1 and n3 do not answer."));
     }
 
+    /// The front cannot note that the others have moved.
+    @Test
+    void nodeThatReachesOnlyTheLeader_saysDown_onlyIfThatHasNoMajority() throws IOException {
+        List<Member> three = three();
+        Member n1 = three.getFirst();
+        change(n1, asking().setTransfer("n1"));
+        Member front = front("f1", n1);
+        await(() -> front.here().getReady());
+        awaitVerdict(front, "Healthy. One more node may fail.");
+        Files.createDirectories(folder.resolve("f1/PEERS.new/in the way"));
+        List<Member> moved = new ArrayList<>();
+        for (Member member : three.subList(1, 3)) {
+            String name = member.here().getName();
+            member.close();
+            moved.add(open(name, new Entrance.Listed(name, plan, false), Optional.of(Samples.freeAddress())));
+            awaitVerdict(n1, "Healthy. One more node may fail.");
+        }
+        change(n1, asking().setTransfer("n1"));
+        front.node().join().store().put("greeting", "hello");
+
+        awaitVerdict(front, "Degraded: n2 and n3 do not answer. If one more voter fails, the store stops.");
+
+        for (Member member : moved) {
+            member.close();
+        }
+        assertThat(front.status().join().getHealth()).isEqualTo(ClusterStatus.Health.DOWN);
+    }
+
     /// The thread of the store stands still as in a sync that does not return, and all others run.
     @Test
     void leaderWhoseDiskHangs_isNotReady_onceAnotherLeads() throws IOException {

@@ -19,7 +19,7 @@ final class VerdictTest {
                 .setLeader("n2")
                 .build();
 
-        ClusterStatus status = Verdict.of(roster, own, List.of());
+        ClusterStatus status = Verdict.of(roster, own, List.of(), false);
 
         assertThat(status.getHealth()).isEqualTo(ClusterStatus.Health.DOWN);
         assertThat(status.getLeader()).isEmpty();
