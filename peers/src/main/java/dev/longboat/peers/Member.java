@@ -239,22 +239,22 @@ public final class Member implements Membership, Closeable {
     /// A removal also withdraws the tickets that this node has issued for the name.
     private ClusterChanged reform(ClusterChange change) {
         String name = change.getRemove();
-        String withdrawn = "The ticket of " + name + " has been withdrawn.";
-        if (book.roster().member(name).isEmpty() && withdraw(name)) {
+        Optional<String> withdrawn = book.roster().member(name).isEmpty() ? withdraw(name) : Optional.empty();
+        if (withdrawn.isPresent()) {
             return ClusterChanged.newBuilder()
-                    .setMessage(withdrawn)
+                    .setMessage(withdrawn.get())
                     .setLeader(here().getLeader())
                     .build();
         }
         ClusterChanged changed = reforms.ask(change);
         return withdraw(name)
-                ? changed.toBuilder()
-                        .setMessage(changed.getMessage() + " " + withdrawn)
-                        .build()
-                : changed;
+                .map(told -> changed.toBuilder()
+                        .setMessage(changed.getMessage() + " " + told)
+                        .build())
+                .orElse(changed);
     }
 
-    private boolean withdraw(String name) {
+    private Optional<String> withdraw(String name) {
         try {
             return tickets.withdraw(name);
         } catch (IOException e) {

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 /// Issues the tickets of this node, and honours each once. No other node knows them, so no two can
@@ -49,9 +50,10 @@ final class Tickets {
         return new Entrance.Invited(roster.self().address(), ticket);
     }
 
-    /// Returns the names of the newest tickets that are still good.
+    /// Returns the names of the newest tickets that are unused and still good.
     List<String> invited() {
         return valid(book.roster()).toList().reversed().stream()
+                .filter(each -> each.claimant().isEmpty())
                 .map(Invitation::name)
                 .distinct()
                 .limit(TOLD_MAX)
@@ -59,14 +61,26 @@ final class Tickets {
                 .toList();
     }
 
-    /// Makes the unused tickets for a name worthless, and returns whether there were any.
-    boolean withdraw(String name) throws IOException {
+    /// Makes the tickets for a name worthless.
+    ///
+    /// @return what has become of them, in a sentence; empty if there were none
+    Optional<String> withdraw(String name) throws IOException {
         if (valid(book.roster()).noneMatch(each -> each.name().equals(name))) {
-            return false;
+            return Optional.empty();
         }
-        Roster _ = book.update(known -> known.withInvitations(
-                valid(known).filter(each -> !each.name().equals(name)).toList()));
-        return true;
+        AtomicBoolean wasUsed = new AtomicBoolean();
+        Roster _ = book.update(known -> {
+            wasUsed.set(valid(known)
+                    .anyMatch(
+                            each -> each.name().equals(name) && each.claimant().isPresent()));
+            return known.withInvitations(
+                    valid(known).filter(each -> !each.name().equals(name)).toList());
+        });
+        return Optional.of(
+                wasUsed.get()
+                        ? "A ticket of " + name + " had been used already, so its holder may still join, and is"
+                                + " trusted like a node. No ticket of that name is good any more."
+                        : "The ticket of " + name + " has been withdrawn.");
     }
 
     /// Takes a ticket, and returns what its node needs, but for the hello.

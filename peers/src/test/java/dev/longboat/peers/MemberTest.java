@@ -3,6 +3,7 @@ package dev.longboat.peers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.ForeignFormatException;
 import dev.longboat.disk.LockedException;
@@ -10,6 +11,9 @@ import dev.longboat.disk.SealedText;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.grpc.RefusedException;
+import dev.longboat.proto.peers.Answer;
+import dev.longboat.proto.peers.Claim;
+import dev.longboat.proto.peers.Question;
 import dev.longboat.proto.v1.ClusterChange;
 import dev.longboat.proto.v1.ClusterChanged;
 import dev.longboat.proto.v1.ClusterStatus;
@@ -340,6 +344,28 @@ final class MemberTest {
         assertThat(change(n1, asking().setRemove("n3")).getMessage()).contains("removed", "withdrawn");
 
         assertThatThrownBy(() -> invited("new", command).node().join()).hasMessageContaining("withdrawn");
+    }
+
+    /// PE4.
+    @Test
+    void ticketWhoseHolderStaysSilent_isNotCalledUnused_orWithdrawn() throws IOException {
+        Member founder = listed("n1", "n1", true);
+        await(() -> founder.here().getReady());
+        Ticket ticket = Ticket.parse(
+                change(founder, asking().setAdd("n4")).getJoinCommand().split(" ", -1)[1]);
+        PeerTls tls = PeerTls.trusting(ticket.fingerprint().orElseThrow(), Clock.system());
+        try (PeersDriver driver = new PeersDriver();
+                Outgoing thief = new Switchboard(driver, Optional.of(tls), false).dial(founder.address())) {
+            Claim.Builder claim = Claim.newBuilder().setNode(77).setSecret(ByteString.copyFromUtf8(ticket.secret()));
+            Answer answer = thief.ask(Question.newBuilder().setClaim(claim));
+            assertThat(answer.getWelcome().getAuthorityKey()).isNotEmpty();
+        }
+
+        List<String> invited = founder.here().getInvitedList();
+        String told = change(founder, asking().setRemove("n4")).getMessage();
+
+        assertThat(told).contains("used already").doesNotContain("withdrawn");
+        assertThat(invited).isEmpty();
     }
 
     @Test
