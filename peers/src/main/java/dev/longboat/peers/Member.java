@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /// A [Node] with a name and an address, which finds its cluster and stays in touch with it. Safe
@@ -199,10 +200,24 @@ public final class Member implements Membership, Closeable {
     @Override
     public CompletableFuture<ClusterStatus> status() {
         return links.greetAll()
-                .thenApply(answers -> Verdict.of(
-                        book.roster(),
-                        here(),
-                        answers.stream().map(Greeting::state).toList()));
+                .thenCompose(
+                        answers -> judge(answers.stream().map(Greeting::state).toList()));
+    }
+
+    /// If too few voters answer but a leader does, a read shows whether that one has a majority.
+    private CompletableFuture<ClusterStatus> judge(List<NodeState> answers) {
+        ClusterStatus seen = Verdict.of(book.roster(), here(), answers, false);
+        Optional<Node> open = presence.node();
+        if (seen.getHealth() != ClusterStatus.Health.DOWN
+                || open.isEmpty()
+                || answers.stream().noneMatch(other -> other.getRole() == NodeState.Role.LEADER)) {
+            return CompletableFuture.completedFuture(seen);
+        }
+        return open.get()
+                .barrier()
+                .handle((_, failure) -> failure == null)
+                .completeOnTimeout(false, Links.ANSWER_MILLIS, TimeUnit.MILLISECONDS)
+                .thenApplyAsync(isConfirmed -> Verdict.of(book.roster(), here(), answers, isConfirmed), driver);
     }
 
     @Override
@@ -224,22 +239,22 @@ public final class Member implements Membership, Closeable {
     /// A removal also withdraws the tickets that this node has issued for the name.
     private ClusterChanged reform(ClusterChange change) {
         String name = change.getRemove();
-        String withdrawn = "The ticket of " + name + " has been withdrawn.";
-        if (book.roster().member(name).isEmpty() && withdraw(name)) {
+        Optional<String> withdrawn = book.roster().member(name).isEmpty() ? withdraw(name) : Optional.empty();
+        if (withdrawn.isPresent()) {
             return ClusterChanged.newBuilder()
-                    .setMessage(withdrawn)
+                    .setMessage(withdrawn.get())
                     .setLeader(here().getLeader())
                     .build();
         }
         ClusterChanged changed = reforms.ask(change);
         return withdraw(name)
-                ? changed.toBuilder()
-                        .setMessage(changed.getMessage() + " " + withdrawn)
-                        .build()
-                : changed;
+                .map(told -> changed.toBuilder()
+                        .setMessage(changed.getMessage() + " " + told)
+                        .build())
+                .orElse(changed);
     }
 
-    private boolean withdraw(String name) {
+    private Optional<String> withdraw(String name) {
         try {
             return tickets.withdraw(name);
         } catch (IOException e) {

@@ -3,6 +3,7 @@ package dev.longboat.peers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.ForeignFormatException;
 import dev.longboat.disk.LockedException;
@@ -10,6 +11,9 @@ import dev.longboat.disk.SealedText;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.grpc.RefusedException;
+import dev.longboat.proto.peers.Answer;
+import dev.longboat.proto.peers.Claim;
+import dev.longboat.proto.peers.Question;
 import dev.longboat.proto.v1.ClusterChange;
 import dev.longboat.proto.v1.ClusterChanged;
 import dev.longboat.proto.v1.ClusterStatus;
@@ -167,6 +171,34 @@ final class MemberTest {
         await(() -> n2.here().getTrouble().equals("n2 knows of no leader; n1 and n3 do not answer."));
     }
 
+    /// The front cannot note that the others have moved.
+    @Test
+    void nodeThatReachesOnlyTheLeader_saysDown_onlyIfThatHasNoMajority() throws IOException {
+        List<Member> three = three();
+        Member n1 = three.getFirst();
+        change(n1, asking().setTransfer("n1"));
+        Member front = front("f1", n1);
+        await(() -> front.here().getReady());
+        awaitVerdict(front, "Healthy. One more node may fail.");
+        Files.createDirectories(folder.resolve("f1/PEERS.new/in the way"));
+        List<Member> moved = new ArrayList<>();
+        for (Member member : three.subList(1, 3)) {
+            String name = member.here().getName();
+            member.close();
+            moved.add(open(name, new Entrance.Listed(name, plan, false), Optional.of(Samples.freeAddress())));
+            awaitVerdict(n1, "Healthy. One more node may fail.");
+        }
+        change(n1, asking().setTransfer("n1"));
+        front.node().join().store().put("greeting", "hello");
+
+        awaitVerdict(front, "Degraded: n2 and n3 do not answer. If one more voter fails, the store stops.");
+
+        for (Member member : moved) {
+            member.close();
+        }
+        assertThat(front.status().join().getHealth()).isEqualTo(ClusterStatus.Health.DOWN);
+    }
+
     /// The thread of the store stands still as in a sync that does not return, and all others run.
     @Test
     void leaderWhoseDiskHangs_isNotReady_onceAnotherLeads() throws IOException {
@@ -312,6 +344,28 @@ final class MemberTest {
         assertThat(change(n1, asking().setRemove("n3")).getMessage()).contains("removed", "withdrawn");
 
         assertThatThrownBy(() -> invited("new", command).node().join()).hasMessageContaining("withdrawn");
+    }
+
+    /// PE4.
+    @Test
+    void ticketWhoseHolderStaysSilent_isNotCalledUnused_orWithdrawn() throws IOException {
+        Member founder = listed("n1", "n1", true);
+        await(() -> founder.here().getReady());
+        Ticket ticket = Ticket.parse(
+                change(founder, asking().setAdd("n4")).getJoinCommand().split(" ", -1)[1]);
+        PeerTls tls = PeerTls.trusting(ticket.fingerprint().orElseThrow(), Clock.system());
+        try (PeersDriver driver = new PeersDriver();
+                Outgoing thief = new Switchboard(driver, Optional.of(tls), false).dial(founder.address())) {
+            Claim.Builder claim = Claim.newBuilder().setNode(77).setSecret(ByteString.copyFromUtf8(ticket.secret()));
+            Answer answer = thief.ask(Question.newBuilder().setClaim(claim));
+            assertThat(answer.getWelcome().getAuthorityKey()).isNotEmpty();
+        }
+
+        List<String> invited = founder.here().getInvitedList();
+        String told = change(founder, asking().setRemove("n4")).getMessage();
+
+        assertThat(told).contains("used already").doesNotContain("withdrawn");
+        assertThat(invited).isEmpty();
     }
 
     @Test
