@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
 /// Lists the damaged files that are known, whether the search for damage, a merge or a backup has
@@ -38,6 +39,9 @@ final class DamagedFiles {
 
     @GuardedBy("this")
     private long healed;
+
+    /// How often a site has passed damage by.
+    final AtomicLong passedBy = new AtomicLong();
 
     DamagedFiles(Manifest manifest, Writer writer, Clock clock) {
         this.manifest = manifest;

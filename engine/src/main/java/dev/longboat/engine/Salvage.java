@@ -60,5 +60,6 @@ record Salvage(TableSet set, DamagedFiles damaged) implements RowSource {
 
     private void note(LiveTable table, DamagedFileException damage) {
         var _ = damaged.addIfNew(damage.file(), damage, table.keys());
+        damaged.passedBy.incrementAndGet();
     }
 }

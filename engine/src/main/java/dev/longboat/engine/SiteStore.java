@@ -136,6 +136,11 @@ public final class SiteStore {
         }
     }
 
+    /// Returns a number that grows whenever a feed or a scan passes by a damaged block.
+    public long passedBy() {
+        return store.parts.damaged().passedBy.get();
+    }
+
     /// Says which updates are left out because a table is damaged; empty if none is known to be.
     public Optional<String> damage() {
         return store.parts.damaged().list().stream()

@@ -41,7 +41,7 @@ final class Herald {
 
     private Outflow following(long after) {
         Source source = new Source.Following(office.site(), after, office.links()::vouching);
-        return new Outflow(source, office.share(), office.sizes().newsBytes());
+        return new Outflow(office.site(), source, office.share(), office.sizes().newsBytes());
     }
 
     long written() {
@@ -73,8 +73,8 @@ final class Herald {
     private boolean tell(Message.Parcel parcel) {
         omitted.putAll(parcel.omitted());
         List<Item> items = parcel.items();
-        if (items.stream().anyMatch(item -> !item.isWhole() || item.revision() > parcel.through())) {
-            // A revision is too long for news. The others see the gap, and pull it.
+        if (parcel.hasHoles() || items.stream().anyMatch(item -> !item.isWhole() || item.revision() > parcel.through())) {
+            // A revision is damaged, or too long for news. The others see the gap, and pull it.
             skip();
             send(List.of(), told);
             return false;
@@ -91,7 +91,7 @@ final class Herald {
     /// While more waits, the news goes with the present revision. It may lack versions whose
     /// removal comes only with a later letter, so its mark is not whole ([Standing#isWhole]).
     private void send(List<Item> items, long through) {
-        Message.Parcel parcel = new Message.Parcel(items, through, new TreeMap<>(omitted));
+        Message.Parcel parcel = new Message.Parcel(items, through, new TreeMap<>(omitted), false);
         office.send(
                 Optional.empty(),
                 outflow.isDrained() ? through : office.site().store().revision(),

@@ -135,11 +135,18 @@ final class LetterCodec {
     private static void write(JsonGenerator out, Message.Parcel parcel) {
         out.writeNumberProperty("through", parcel.through());
         write(out, "omitted", parcel.omitted());
+        writeHoles(out, parcel.hasHoles());
         write(out, "updates", parcel.items(), item -> write(out, item));
     }
 
     private static Message.Parcel parcel(JsonNode in) {
-        return new Message.Parcel(list(in, "updates", LetterCodec::item), number(in, "through"), marks(in, "omitted"));
+        return new Message.Parcel(list(in, "updates", LetterCodec::item), number(in, "through"), marks(in, "omitted"), in.has("holes"));
+    }
+
+    private static void writeHoles(JsonGenerator out, boolean hasHoles) {
+        if (hasHoles) {
+            out.writeBooleanProperty("holes", true);
+        }
     }
 
     private static void write(JsonGenerator out, Item item) {
@@ -184,13 +191,14 @@ final class LetterCodec {
             standing.received().ifPresent(mark -> write(out, "received", mark));
             out.writeNumberProperty("since", standing.since());
             out.writeNumberProperty("acknowledged", standing.acknowledged());
+            writeHoles(out, standing.hasHoles());
         });
     }
 
     static Standing standing(byte[] bytes) {
         JsonNode in = JSON.readTree(bytes);
         return new Standing(
-                share(in), mark(in, "has"), mark(in, "received"), number(in, "since"), number(in, "acknowledged"));
+                share(in), mark(in, "has"), mark(in, "received"), number(in, "since"), number(in, "acknowledged"), in.has("holes"));
     }
 
     private static void write(JsonGenerator out, Share share) {

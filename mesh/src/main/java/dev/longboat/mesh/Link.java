@@ -22,6 +22,10 @@ final class Link {
     /// site would move the marks of the others for ever.
     private static final int UNSAVED_REVISIONS_MAX = 256;
 
+    /// How long a mark with holes is kept. Damage can end without a word, as when another node of a
+    /// cluster leads, so the sites then compare again.
+    private static final long HOLES_MILLIS = 10 * 60_000;
+
     private final String name;
     private final Deque<Letter> held = new ArrayDeque<>();
     private Standing standing;
@@ -40,6 +44,9 @@ final class Link {
 
     /// When the other site last said that it hears this one, or could not have said so yet.
     private long answeredMillis;
+
+    /// From when on the holes of the mark are worth a comparison.
+    private long mendMillis = Long.MIN_VALUE;
 
     /// How far a comparison of all keys has come.
     ///
@@ -107,8 +114,21 @@ final class Link {
 
     /// Gives up the mark, so that the sites compare all keys.
     void doubt() {
-        standing = standing.having(Optional.empty());
+        standing = standing.having(Optional.empty()).withHoles(false);
         comparison = Optional.empty();
+    }
+
+    /// Notes that the next mark claims updates which have been passed by.
+    void passedBy(long nowMillis) {
+        if (!standing.hasHoles() || has().isEmpty()) {
+            mendMillis = nowMillis + HOLES_MILLIS;
+        }
+        standing = standing.withHoles(true);
+    }
+
+    /// Whether it is time to give up a mark that has holes.
+    boolean needsMending(long nowMillis) {
+        return standing.hasHoles() && has().isPresent() && nowMillis >= mendMillis;
     }
 
     /// Begins anew, because what the other site has sent so far is no longer what it holds.

@@ -72,7 +72,7 @@ final class Loan implements AutoCloseable {
         }
         try {
             if (outflow.isEmpty()) {
-                outflow = Optional.of(new Outflow(source(), share, 0));
+                outflow = Optional.of(new Outflow(office.site(), source(), share, 0));
             }
             Outflow open = outflow.orElseThrow();
             Message.Parcel parcel =

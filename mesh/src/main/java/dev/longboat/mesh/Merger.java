@@ -116,6 +116,7 @@ final class Merger implements AutoCloseable {
                     .by(author));
         } catch (CorruptionException e) {
             office.site().passBy(e);
+            link.passedBy(office.millis());
         }
     }
 

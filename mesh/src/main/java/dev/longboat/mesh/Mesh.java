@@ -215,6 +215,9 @@ final class Mesh implements AutoCloseable {
         loans.values().removeIf(Loan::isAbandoned);
         if (now >= nextTidyMillis) {
             nextTidyMillis = now + Herald.BEAT_MILLIS;
+            links.all().stream()
+                    .filter(link -> link.needsMending(now) && !isPulling(link))
+                    .forEach(Link::doubt);
             if (links.all().stream().anyMatch(Link::needsSaving)) {
                 links.save();
             }

@@ -12,8 +12,9 @@ sealed interface Message {
     ///     none
     /// @param omitted the lenders whose updates are left out, each with the mark of it that the
     ///     receiver must have in their place
-    record Parcel(List<Item> items, long through, Map<String, Mark> omitted) {
-        static final Parcel EMPTY = new Parcel(List.of(), 0, Map.of());
+    /// @param hasHoles whether the sender has passed by updates that it cannot read
+    record Parcel(List<Item> items, long through, Map<String, Mark> omitted, boolean hasHoles) {
+        static final Parcel EMPTY = new Parcel(List.of(), 0, Map.of(), false);
 
         long size() {
             return items.stream().mapToLong(Item::size).sum();

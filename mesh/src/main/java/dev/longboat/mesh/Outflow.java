@@ -4,6 +4,7 @@ import dev.longboat.api.CorruptionException;
 import dev.longboat.api.Key;
 import dev.longboat.api.Value;
 import dev.longboat.engine.Held;
+import dev.longboat.engine.SiteStore;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -24,6 +25,7 @@ final class Outflow implements AutoCloseable {
     /// After so many calls of the source that bring nothing, a parcel goes out as it is.
     private static final int EMPTY_CALLS_MAX = 64;
 
+    private final SiteStore site;
     private final Source source;
     private final Predicate<Key> isShared;
     private final int revisionBytesMax;
@@ -37,7 +39,8 @@ final class Outflow implements AutoCloseable {
     private long offset;
 
     /// @param revisionBytesMax by how much a parcel may grow to end with a revision
-    Outflow(Source source, Share share, int revisionBytesMax) {
+    Outflow(SiteStore site, Source source, Share share, int revisionBytesMax) {
+        this.site = site;
         this.source = source;
         this.isShared = share.keys();
         this.revisionBytesMax = revisionBytesMax;
@@ -47,6 +50,8 @@ final class Outflow implements AutoCloseable {
     ///
     /// @throws RevisionException when what comes next has been forgotten or removed meanwhile
     Message.Parcel take(int bytes) {
+        long passedBy = site.passedBy();
+        boolean hasHoles = false;
         if (waiting.isEmpty()) {
             omitted.clear();
             refill();
@@ -61,6 +66,7 @@ final class Outflow implements AutoCloseable {
                 size += items.getLast().size();
             } catch (CorruptionException e) {
                 passBy(e);
+                hasHoles = true;
             }
             if (waiting.isEmpty() && !source.isDrained()) {
                 refill();
@@ -69,7 +75,7 @@ final class Outflow implements AutoCloseable {
         long through = waiting.isEmpty()
                 ? source.through()
                 : Math.min(source.through(), waiting.getFirst().revision() - 1);
-        return new Message.Parcel(items, through, new TreeMap<>(omitted));
+        return new Message.Parcel(items, through, new TreeMap<>(omitted), hasHoles || site.passedBy() != passedBy);
     }
 
     /// Whether the next update has the revision of the last item, and no value is half sent.

@@ -141,6 +141,9 @@ final class Pull implements AutoCloseable {
     }
 
     private boolean merge(Mark at, Message.Page answer) {
+        if (answer.parcel().hasHoles()) {
+            link.passedBy(office.millis());
+        }
         boolean hasMore = answer.outcome() == Message.Outcome.MORE;
         if (hasMore) {
             boolean wasQuick = office.millis() - askedMillis < ANSWER_MILLIS / 2;

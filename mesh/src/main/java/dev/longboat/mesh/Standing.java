@@ -10,29 +10,34 @@ import java.util.Optional;
 ///     moves before updates are merged and `has` moves afterwards, so it may be ahead
 /// @param since the revision of this site at which the link began, or began anew
 /// @param acknowledged the latest revision of this site whose mark the other one has confirmed
-record Standing(Share share, Optional<Mark> has, Optional<Mark> received, long since, long acknowledged) {
+/// @param hasHoles whether either site has passed by damage since they last began to compare
+record Standing(Share share, Optional<Mark> has, Optional<Mark> received, long since, long acknowledged, boolean hasHoles) {
     static Standing first(Share share, long revision) {
-        return new Standing(share, Optional.empty(), Optional.empty(), revision, 0);
+        return new Standing(share, Optional.empty(), Optional.empty(), revision, 0, false);
     }
 
     Standing having(Optional<Mark> mark) {
-        return new Standing(share, mark, received, since, acknowledged);
+        return new Standing(share, mark, received, since, acknowledged, hasHoles);
     }
 
     Standing receiving(Mark mark) {
         Mark latest = received.map(old -> old.then(mark)).orElse(mark);
-        return new Standing(share, has, Optional.of(latest), since, acknowledged);
+        return new Standing(share, has, Optional.of(latest), since, acknowledged, hasHoles);
     }
 
     Standing acknowledging(long revision) {
-        return new Standing(share, has, received, since, Math.max(acknowledged, revision));
+        return new Standing(share, has, received, since, Math.max(acknowledged, revision), hasHoles);
+    }
+
+    Standing withHoles(boolean holes) {
+        return new Standing(share, has, received, since, acknowledged, holes);
     }
 
     /// Whether the mark stands for all that the other site held then. In the middle of a pull it
     /// does not: a page lacks the versions that have been removed or forgotten up to `received`,
     /// and what has replaced them comes only with a later one.
     boolean isWhole() {
-        return has.filter(mark -> received.map(mark::covers).orElse(true)).isPresent();
+        return !hasHoles && has.filter(mark -> received.map(mark::covers).orElse(true)).isPresent();
     }
 
     /// Returns a mark of the other site that stands for all it has sent here after a revision of

@@ -19,7 +19,8 @@
 ///   come to hold the same updates.
 /// - ME2. A site that has a mark of another site holds all that the other one held then. So the
 ///   versions of a key arrive in their order. A mark from the middle of a pull may lack what has
-///   been removed since, so no third site leaves out anything for it.
+///   been removed since, and one with holes lacks what was damaged. No third site leaves out
+///   anything for these.
 /// - ME3. What a site loses by going back to a backup, it gets back from whoever has it, and so do
 ///   all other sites.
 /// - ME4. A mark is never durable before the updates that it stands for.

@@ -7,6 +7,7 @@ import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -43,9 +44,15 @@ final class DamageTest {
         return "k" + (KEYS + number);
     }
 
+    /// @param isLong whether the value in the middle is too long for a table
+    private void fill(boolean isLong) {
+        String rotten = (isLong ? "x".repeat(5000) : "") + "rotten";
+        IntStream.range(0, KEYS).forEach(i -> store(bergen).put(key(i), i == KEYS / 2 ? rotten : "sound"));
+    }
+
     /// Gives Bergen a table with a damaged block.
     private void fillAndRot() {
-        IntStream.range(0, KEYS).forEach(i -> store(bergen).put(key(i), i == KEYS / 2 ? "rotten" : "sound"));
+        fill(false);
         bergen.cutPower();
         bergen.rot("rotten");
         bergen.start();
@@ -93,5 +100,54 @@ final class DamageTest {
         world.pass(10_000);
 
         assertThat(store(bergen).get("later")).isPresent();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void updateThatItsOriginPassesBy_comesFromAThirdSite(boolean isLong) {
+        Station ship = station("ship");
+        stations.forEach(Station::start);
+        world.pass(3000);
+        air.cut(ship);
+        fill(isLong);
+        world.pass(3000);
+        bergen.cutPower();
+        bergen.rot("rotten");
+        bergen.start();
+
+        air.mend();
+        air.sieve((letter, receiver) -> !(letter.from().equals("oslo") && receiver.equals(ship)));
+        world.pass(10_000);
+        assertThat(store(ship).get(key(KEYS / 2))).isEmpty();
+        air.sieve((_, _) -> true);
+        world.pass(10_000);
+
+        assertThat(store(ship).get(key(KEYS / 2))).isPresent();
+    }
+
+    /// Damage ends when a search has mended it, or when another node of a cluster leads.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void updatesThatWerePassedBy_comeWhenTheDamageHasEnded(boolean isSent) {
+        bergen.start();
+        oslo.start();
+        world.pass(3000);
+        air.cut(oslo);
+        fillAndRot();
+        if (!isSent) {
+            store(oslo).put(key(KEYS / 2), "first");
+            store(oslo).put(key(KEYS / 2), "second");
+        }
+        air.mend();
+        world.pass(10_000);
+
+        bergen.cutPower();
+        bergen.rot("sotten"); // The same bit once more.
+        bergen.start();
+        world.pass(isSent ? 11 * 60_000 : 10_000);
+
+        assertThat(stations)
+                .extracting(it -> store(it).get(key(KEYS / 2)).map(pair -> pair.value().text()))
+                .containsOnly(Optional.of(isSent ? "rotten" : "second"));
     }
 }

@@ -34,7 +34,7 @@ final class GateTest {
 
     private static byte[] news(Update put, byte[] value) {
         String from = put.rank().site();
-        Message.Parcel parcel = new Message.Parcel(List.of(new Item(put, 12, value, 0, value.length)), 12, Map.of());
+        Message.Parcel parcel = new Message.Parcel(List.of(new Item(put, 12, value, 0, value.length)), 12, Map.of(), false);
         Message news = new Message.News(11, parcel, Map.of("oslo", new Mark(5, 40)), List.of("oslo"));
         return LetterCodec.encode(
                 new Letter(from, Optional.empty(), new Mark(7, 12), 3, 1767225600050L, Share.ALL, news));
