@@ -46,8 +46,8 @@ record Salvage(TableSet set, DamagedFiles damaged) implements RowSource {
         }
     }
 
-    /// Returns the update that a reading finds; empty if it is [passed by][#passBy].
-    Optional<Held> attempt(UnreadableException.Reading<Optional<Held>> reading) throws IOException {
+    /// Returns what a reading finds; empty if it is [passed by][#passBy].
+    <T> Optional<T> attempt(UnreadableException.Reading<Optional<T>> reading) throws IOException {
         try {
             return reading.read();
         } catch (DamagedFileException e) {

@@ -63,27 +63,17 @@ record Tidying(SiteStore site) {
         return chores.size() == KEYS_MAX;
     }
 
+    /// A key of a damaged block keeps its note, and holds up no other.
     private List<Chore> chores() {
         OpenStore parts = site.store().parts;
         OpenStore.Beginning read = parts.beginApplied();
         Lineage lineage = Lineage.of(read, 0, parts.values());
+        Salvage salvage = new Salvage(read.set(), parts.damaged());
         List<Chore> chores = new ArrayList<>();
         try (ScanCursor notes = lineage.keys(SiteKeys.UNTIDY_ANY, Order.ASCENDING)) {
             while (chores.size() < KEYS_MAX && notes.next()) {
-                Key key = SiteKeys.owning(notes.key()).key();
-                chores.add(new Chore(
-                        notes.current(),
-                        lineage.floor(key),
-                        Reprise.neededBy(key, lineage),
-                        read.set()
-                                .find(key.stored(), read.revision())
-                                .orElseThrow()
-                                .at()
-                                .ordinal(),
-                        lineage.topRow(key, View.NEWEST)
-                                .filter(Held::isPut)
-                                .map(Held::revision)
-                                .orElse(0L)));
+                salvage.attempt(() -> Optional.of(chore(notes.current(), lineage, read)))
+                        .ifPresent(chores::add);
             }
             return chores;
         } catch (IOException e) {
@@ -91,6 +81,16 @@ record Tidying(SiteStore site) {
         } finally {
             parts.state().release(read.set());
         }
+    }
+
+    private static Chore chore(KeyValue note, Lineage lineage, OpenStore.Beginning read) throws IOException {
+        Key key = SiteKeys.owning(note.key()).key();
+        return new Chore(
+                note,
+                lineage.floor(key),
+                Reprise.neededBy(key, lineage),
+                read.set().find(key.stored(), read.revision()).orElseThrow().at().ordinal(),
+                lineage.topRow(key, View.NEWEST).filter(Held::isPut).map(Held::revision).orElse(0L));
     }
 
     private void purgeBelow(SiteKeys keys, Rank floor) {

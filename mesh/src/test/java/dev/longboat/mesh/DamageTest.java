@@ -3,6 +3,13 @@ package dev.longboat.mesh;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.api.CorruptionException;
+import dev.longboat.api.Key;
+import dev.longboat.api.NewValue;
+import dev.longboat.api.Operation;
+import dev.longboat.api.Rank;
+import dev.longboat.api.Transaction;
+import dev.longboat.api.Update;
+import dev.longboat.engine.SiteStore;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import java.util.ArrayList;
@@ -149,5 +156,23 @@ final class DamageTest {
         assertThat(stations)
                 .extracting(it -> store(it).get(key(KEYS / 2)).map(pair -> pair.value().text()))
                 .containsOnly(Optional.of(isSent ? "rotten" : "second"));
+    }
+
+    @Test
+    void keyOfTheBlockThatIsToBeTidied_holdsUpNoOther() {
+        bergen.start();
+        for (String key : List.of(key(KEYS / 2) + "a", "a later key")) {
+            long winner = store(bergen).put(key, "a mistake").revision();
+            Update loser = new Update(Key.of(key), Update.Kind.PUT, new Rank(1, 1, "gone", 1), "(gone)");
+            store(bergen)
+                    .commit(Transaction.of(new Operation.Merge(loser, NewValue.of(new byte[1]), 0))
+                            .by(SiteStore.authorOf(loser, "gone")));
+            store(bergen).commit(Transaction.of(new Operation.Erase(Key.of(key), winner)));
+        }
+
+        fillAndRot();
+        world.pass(3000);
+
+        assertThat(store(bergen).get("a later key")).isPresent();
     }
 }
