@@ -153,7 +153,8 @@ final class Lineage {
         return new Held(update, value, at.revision(), lender(at));
     }
 
-    /// Returns the lease that a row has at its origin, unless that is known to have ended.
+    /// Returns the lease that a row has at its origin, unless that is known to have ended. Other
+    /// sites never learn of its end, so they tell it only while the row or a reprise is the newest.
     private Optional<Operation.Grant> lease(Key key, Change change) throws IOException {
         long revision = change.at().revision();
         if (change instanceof Change.Put put && put.lease() != 0) {
@@ -163,6 +164,10 @@ final class Lineage {
         return lender(change.at()).isPresent()
                         && set.find(note, revision).orElse(null) instanceof Change.Put noted
                         && noted.at().revision() == revision
+                        && points.get(key)
+                                .map(KeyValue::version)
+                                .filter(live -> live.revision() == revision || Reprise.isAuthor(live.author()))
+                                .isPresent()
                 ? Optional.of(SiteKeys.grant(
                         ByteBuffer.wrap(values.pair(note, noted).value().bytes())))
                 : Optional.empty();

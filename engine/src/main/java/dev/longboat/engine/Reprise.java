@@ -41,6 +41,10 @@ record Reprise(Rank original, Optional<Value> value) {
         return name.startsWith("version ") ? '"' + name + '"' : name;
     }
 
+    static boolean isAuthor(String name) {
+        return AUTHOR.matcher(name).matches();
+    }
+
     static boolean is(Held held) {
         return originalOf(held.update()).isPresent();
     }

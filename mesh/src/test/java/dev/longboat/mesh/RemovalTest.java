@@ -223,6 +223,29 @@ final class RemovalTest {
         assertThat(stations).extracting(it -> text(it, A)).containsOnly("nothing");
     }
 
+    @Test
+    void restoredSite_getsNoLeaseBackWhoseKeysHaveEnded() {
+        Station bergen = station("bergen", ROOMY.toBuilder().leasesMax(3).build());
+        station("oslo", ROOMY);
+        meet();
+        bergen.backUp();
+        long lease = 0;
+        for (int i = 0; i < 5; i++) {
+            if (lease != 0) {
+                store(bergen).revoke(lease);
+            }
+            lease = store(bergen).grant(Duration.ofMinutes(10)).id();
+            commit(bergen, new Operation.Put(A, NewValue.of(new byte[1]), lease, 0));
+            world.pass(500);
+        }
+
+        bergen.restore();
+        meet();
+        world.pass(5000);
+
+        assertThat(store(bergen).get(A).orElseThrow().version().lease()).isEqualTo(lease);
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {5000, 600_000})
     void rottenValue_holdsUpNoOther(int length) {
