@@ -17,7 +17,8 @@ final class Fragments {
     private static final Pattern FRAGMENT =
             Pattern.compile("(.*/from/[^/]+/(?:all|to/[^/]+))/(\\d{1,6})-of-(\\d{1,6})");
     private static final int LETTER_BYTES_MAX = 4 << 20;
-    private static final int BEGUN_MAX = 8;
+    private static final int BEGUN_MAX = 256;
+    private static final int BEGUN_BYTES_MAX = 8 * LETTER_BYTES_MAX;
 
     /// The letters that lack fragments, by their topics, the least recent first.
     private final SequencedMap<String, Begun> begun = new LinkedHashMap<>();
@@ -55,7 +56,8 @@ final class Fragments {
             return Optional.of(letter.bytes().toByteArray());
         }
         begun.putLast(fragment.group(1), new Begun(letter.bytes(), number));
-        if (begun.size() > BEGUN_MAX) {
+        while (begun.size() > BEGUN_MAX
+                || begun.values().stream().mapToInt(it -> it.bytes().size()).sum() > BEGUN_BYTES_MAX) {
             begun.pollFirstEntry();
         }
         return Optional.empty();

@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /// Shows ME5, and that letters are the JSON which `docs/mesh.md` describes.
@@ -156,5 +157,19 @@ final class GateTest {
                             .flatMap(it -> fragments.take(it).stream()))
                     .containsExactly(letter);
         }
+    }
+
+    @Test
+    void fragmentsOfManySites_mayTakeTurns() {
+        byte[] letter = news("bergen");
+        Fragments fragments = new Fragments();
+
+        assertThat(IntStream.range(0, 2)
+                        .boxed()
+                        .flatMap(part -> IntStream.range(0, 50)
+                                .mapToObj(site -> "longboat/from/" + site + "/all")
+                                .map(topic -> Fragments.cut(topic, letter, letter.length - 1).get(part)))
+                        .flatMap(it -> fragments.take(it).stream()))
+                .hasSize(50);
     }
 }
