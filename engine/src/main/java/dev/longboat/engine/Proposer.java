@@ -168,11 +168,11 @@ final class Proposer {
     /// @param entryBytes the most that the entry takes with them
     private void checkRoom(List<Effect> effects, long entryBytes) {
         Optional<StoreException> refusal;
-        boolean removes = effects.stream().anyMatch(effect -> effect.change() instanceof Change.Removal);
+        boolean isUrgent = effects.stream().anyMatch(Proposer::isUrgent);
         if (effects.stream()
-                .anyMatch(effect -> effect.change() instanceof Change.Put && !(removes && isNote(effect)))) {
+                .anyMatch(effect -> effect.change() instanceof Change.Put && !(isUrgent && isNote(effect)))) {
             refusal = space.refusal();
-        } else if (removes) {
+        } else if (isUrgent) {
             refusal = space.refusalOfRemovals(entryBytes);
         } else {
             refusal = space.refusalOfDeletes(entryBytes);
@@ -182,7 +182,12 @@ final class Proposer {
         });
     }
 
-    /// Whether an effect may be what a site notes of a removal.
+    /// Whether an effect removes versions, or begins the epoch to which any removal must belong.
+    private static boolean isUrgent(Effect effect) {
+        return effect.change() instanceof Change.Removal || Arrays.equals(effect.storedKey(), SiteKeys.SELF.stored());
+    }
+
+    /// Whether an effect may be what a site notes of a removal or an epoch.
     private static boolean isNote(Effect effect) {
         return effect.storedKey()[0] == Keyspace.SITES.id();
     }

@@ -2,6 +2,7 @@ package dev.longboat.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyCursor;
@@ -20,6 +21,7 @@ import dev.longboat.api.View;
 import dev.longboat.api.WatchBatch;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.testkit.CrashChoice;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
@@ -364,6 +366,30 @@ final class SiteStoreTest {
         assertThat(valueIn(store, View.NEWEST)).isEqualTo("none");
         try (Snapshot now = oslo.store().snapshot()) {
             assertThat(now.history(KEY, Long.MAX_VALUE, 10)).isEmpty();
+        }
+    }
+
+    @Test
+    void olderCopyWithoutRoomForValues_deletesInANewEpoch() {
+        SimDisk disk = new SimDisk();
+        SimRandomness randomness = new SimRandomness(1);
+        SimDisk copy;
+        long epoch;
+        long lost;
+        try (Store store = Store.open(new StorePorts(disk, clock, randomness, false), StoreOptions.tiny())) {
+            epoch = SiteStore.begin(store, "ship").epoch();
+            store.put("a", "x".repeat(5000));
+            copy = disk.crash(CrashChoice.dropAll());
+            lost = store.put("b", "only at other sites").revision();
+        }
+        StorePorts ports = new StorePorts(copy, clock, randomness, false);
+        try (Store full = Store.open(ports, StoreOptions.tiny().toBuilder().quotaBytes(1).build())) {
+            var _ = catchThrowable(() -> SiteStore.begin(full, "ship")); // A server goes on if this fails.
+            full.delete("a");
+        }
+
+        try (Store store = Store.open(ports, StoreOptions.tiny())) {
+            assertThat(SiteStore.begin(store, "ship").hasPassed(epoch, lost)).isFalse();
         }
     }
 }
