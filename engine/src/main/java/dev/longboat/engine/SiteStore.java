@@ -1,5 +1,6 @@
 package dev.longboat.engine;
 
+import dev.longboat.api.Commit;
 import dev.longboat.api.Condition;
 import dev.longboat.api.CorruptionException;
 import dev.longboat.api.KeyCursor;
@@ -57,11 +58,16 @@ public final class SiteStore {
         }
         long number = 1 + Math.floorMod(store.ports.randomness().nextLong(), Rank.NUMBER_MAX);
         NewValue text = NewValue.of((name + " " + number).getBytes(StandardCharsets.UTF_8));
-        long revision = store.commit(Transaction.of(
-                        new Operation.Put(SiteKeys.SELF, text),
-                        new Operation.Put(SiteKeys.epoch(store.revision()), text)))
-                .revision();
-        return new SiteStore(store, new Lineage.Epoch(name, number, revision));
+        while (true) { // The key of an epoch must be in order, so no other may begin in between.
+            long before = store.revision();
+            Commit commit = store.commit(Transaction.when(
+                            Condition.on(SiteKeys.SELF).revision(Condition.Is.LESS, before + 1))
+                    .then(new Operation.Put(SiteKeys.SELF, text), new Operation.Put(SiteKeys.epoch(before), text)));
+            if (commit.succeeded()) {
+                return new SiteStore(store, new Lineage.Epoch(name, number, commit.revision()));
+            }
+            var _ = nameOf(store); // A replica catches up before it reads.
+        }
     }
 
     public Store store() {

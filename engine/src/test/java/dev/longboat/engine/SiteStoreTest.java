@@ -21,6 +21,7 @@ import dev.longboat.api.View;
 import dev.longboat.api.WatchBatch;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.disk.Randomness;
 import dev.longboat.testkit.CrashChoice;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
@@ -31,6 +32,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -390,6 +392,22 @@ final class SiteStoreTest {
 
         try (Store store = Store.open(ports, StoreOptions.tiny())) {
             assertThat(SiteStore.begin(store, "ship").hasPassed(epoch, lost)).isFalse();
+        }
+    }
+
+    @Test
+    void epochsThatBeginAtOnce_areAllKept() {
+        try (Store store =
+                Store.open(new StorePorts(new SimDisk(), clock, Randomness.system(), true), StoreOptions.defaults())) {
+            List<CompletableFuture<SiteStore>> starts = IntStream.range(0, 20)
+                    .mapToObj(_ -> CompletableFuture.supplyAsync(
+                            () -> SiteStore.begin(store, "ship"), Thread.ofPlatform()::start))
+                    .toList();
+            List<SiteStore> all = starts.stream().map(CompletableFuture::join).toList();
+
+            SiteStore last = SiteStore.begin(store, "ship");
+
+            assertThat(all).allMatch(it -> last.hasPassed(it.epoch(), it.begun()));
         }
     }
 }
