@@ -119,7 +119,7 @@ final class Evaluation {
             case Operation.Purge purge -> forget(purge.keys(), this::oldestKept);
             case Operation.Erase erase -> erase(erase);
             case Operation.Trim trim ->
-                forget(trim.keys(), key -> view.applied().oldestKept(key.stored(), trim.keep()));
+                forget(trim.keys(), key -> view.lineage().oldestKept(view.applied(), key, trim.keep()));
             case Operation.TrimBefore trim -> trimBefore(trim);
             case Operation.Grant grant -> new OperationResult.Grant(leases.grant(grant.lease(), grant.ttlMillis()));
             case Operation.Revoke revoke -> revoke(revoke);

@@ -24,6 +24,8 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /// Reads what a site knows of a key, by ranks. The rows of a key are the changes that have been its
@@ -370,6 +372,25 @@ final class Lineage {
                 ? findBeside(key, Long.MAX_VALUE, Held::isPut)
                         .map(put -> pair(put, put.value().orElseThrow()))
                 : Optional.empty();
+    }
+
+    /// Like [VersionReader#oldestKept], but a version that has to go may also lie beside the key.
+    OptionalLong oldestKept(VersionReader sight, Key key, int keep) throws IOException {
+        OptionalLong kept = sight.oldestKept(key.stored(), keep);
+        if (kept.isPresent() || putBeside(key).isEmpty()) {
+            return kept;
+        }
+        AtomicInteger puts = new AtomicInteger();
+        Optional<Held> oldest = findRow(key, View.NEWEST, row -> row.isPut() && puts.incrementAndGet() == keep);
+        if (oldest.isEmpty()) {
+            return kept;
+        }
+        Rank floor = Reprise.standsFor(topRow(key, View.NEWEST).orElseThrow(), this)
+                .filter(oldest.get().rank()::beats)
+                .orElse(oldest.get().rank());
+        return findBeside(key, floor.ordinal(), it -> it.isPut() && floor.beats(it.rank())).isPresent()
+                ? OptionalLong.of(oldest.get().revision())
+                : kept;
     }
 
     /// Returns the keys of [ScanCursor#remembered], and those that have versions only beside them.

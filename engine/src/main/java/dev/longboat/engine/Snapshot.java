@@ -130,7 +130,7 @@ public final class Snapshot implements AutoCloseable {
             return switch (sweep) {
                 case Sweep.Delete _, Sweep.Purge _ -> true;
                 case Sweep.Keep(int versions) ->
-                    reader.oldestKept(storedKey, versions).isPresent();
+                    lineage().oldestKept(reader, key, versions).isPresent();
                 case Sweep.Before(long before) ->
                     reader.trimmable(storedKey, before).isPresent();
             };

@@ -40,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Shows E24 by examples. The simulation of the room `mesh` shows it at length.
 final class SiteStoreTest {
@@ -409,5 +410,24 @@ final class SiteStoreTest {
 
             assertThat(all).allMatch(it -> last.hasPassed(it.epoch(), it.begun()));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void trimAtTheSiteOfTheWinner_endsTheConflict(boolean sweeps) {
+        put(oslo, "loser");
+        put(bergen, "winner");
+        exchange();
+
+        if (sweeps) {
+            bergen.store().sweep(KeyRange.all(), new Sweep.Keep(1));
+        } else {
+            bergen.store().commit(Transaction.of(new Operation.Trim(KeyRange.only(KEY), 1)));
+        }
+
+        assertThat(exchange()).allSatisfy(store -> {
+            assertThat(valueIn(store, View.NEWEST)).isEqualTo("winner");
+            assertThat(rivals(store)).isEmpty();
+        });
     }
 }
