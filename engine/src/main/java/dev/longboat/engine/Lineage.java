@@ -326,7 +326,18 @@ final class Lineage {
         return isBeaten
                 && (reach.limitsVersions()
                         || beside.revision() <= reach.horizon()
-                        || topRow(key, View.at(reach.horizon())).isPresent());
+                        || topRow(key, View.at(reach.horizon())).isPresent()
+                        || findBeside(key, Long.MAX_VALUE, it -> it.rank().beats(beside.rank()) && hides(it))
+                                .isPresent());
+    }
+
+    /// Whether a delete has taken the place of an erased version whose past had been forgotten.
+    private boolean hides(Held held) throws IOException {
+        Rank rank = held.rank();
+        Rank erased = new Rank(rank.ordinal(), rank.stampMs(), rank.site(), Math.max(0, rank.epoch() - 1));
+        return !held.isPut()
+                && beside(new SiteKeys(held.update().key()).beside(Update.Kind.ERASE, erased))
+                        .isPresent();
     }
 
     private static KeyValue pair(Held held, Value value) {

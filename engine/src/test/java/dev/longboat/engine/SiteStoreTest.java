@@ -430,4 +430,22 @@ final class SiteStoreTest {
             assertThat(rivals(store)).isEmpty();
         });
     }
+
+    @Test
+    void loserThatCameAfterTheHorizon_staysForgottenAfterAnErase() {
+        Store store = bergen.store();
+        put(oslo, "loser");
+        put(bergen, "winner", "second");
+        long second = store.revision();
+        send(oslo, bergen);
+        put(bergen, "third");
+        store.trimTo(second);
+
+        store.commit(Transaction.of(new Operation.Erase(KEY, second)));
+
+        try (Snapshot first = store.snapshot(View.NEWEST.ordinalMax(1));
+                KeyCursor keys = first.range(KeyRange.all(), Order.ASCENDING)) {
+            assertThat(keys.next()).as(() -> keys.current().value().text()).isFalse();
+        }
+    }
 }
