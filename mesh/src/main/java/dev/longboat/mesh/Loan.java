@@ -9,7 +9,7 @@ import java.util.Optional;
 /// be asked for again. Confined to the thread `mesh`.
 final class Loan implements AutoCloseable {
     /// After so long without a want, a loan lets go of its files and its memory.
-    private static final long PATIENCE_MILLIS = 60_000;
+    static final long PATIENCE_MILLIS = 60_000;
 
     private final Office office;
     private final long number;

@@ -52,6 +52,11 @@ final class Merger implements AutoCloseable {
         this.isShared = office.share().keys();
     }
 
+    /// How many bytes have come of a value that is not complete.
+    long unfinishedBytes() {
+        return offset;
+    }
+
     /// Merges items, and waits until they are durable.
     ///
     /// @param at a mark at which the other site held them

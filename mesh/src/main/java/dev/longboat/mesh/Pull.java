@@ -36,6 +36,9 @@ final class Pull implements AutoCloseable {
     private int repeats;
     private long askedMillis;
 
+    /// When the last page came.
+    private long takenMillis;
+
     private Pull(Office office, Link link, long number, Message.Query query) {
         this.office = office;
         this.link = link;
@@ -110,10 +113,14 @@ final class Pull implements AutoCloseable {
 
     /// Whether other sites should have their turn, because the pull is stuck or has brought all
     /// that there was when it began. It would never end if the lender writes faster than it lends.
+    /// A long value would begin again, so it keeps the turn for as long as its loan waits.
     boolean givesWay() {
         boolean hasArrived =
                 goal.flatMap(mark -> link.has().filter(it -> it.covers(mark))).isPresent();
-        return hasArrived || repeats >= REPEATS_MAX || !link.isHeard(office.millis());
+        boolean isStuck = repeats >= REPEATS_MAX || !link.isHeard(office.millis());
+        boolean hasMuchToLose = merger.unfinishedBytes() > office.sizes().pageBytesMax()
+                && office.millis() - takenMillis < Loan.PATIENCE_MILLIS;
+        return hasArrived || (isStuck && !hasMuchToLose);
     }
 
     boolean awaits(Message.Page answer) {
@@ -128,6 +135,7 @@ final class Pull implements AutoCloseable {
             return false; // The lender has begun again, and its pages may end at other places now.
         }
         loan = answer.loan();
+        takenMillis = office.millis();
         goal = goal.or(() -> Optional.of(at));
         switch (answer.outcome()) {
             case SET_BACK -> office.links().setBack(link);

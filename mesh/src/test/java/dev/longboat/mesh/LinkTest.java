@@ -6,6 +6,8 @@ import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -93,6 +95,35 @@ final class LinkTest {
         }
 
         assertThat(store(oslo).get("s")).isPresent();
+    }
+
+    @Test
+    void longValueOnALineThatIsOftenCut_arrives() {
+        Station ship = station("ship");
+        meet();
+        air.cut(ship);
+        store(bergen).put("a", "x".repeat(200_000));
+        world.pass(5000);
+        AtomicInteger pages = new AtomicInteger();
+        AtomicReference<String> lender = new AtomicReference<>("");
+        AtomicReference<String> late = new AtomicReference<>("");
+        air.sieve((letter, receiver) -> {
+            if (receiver.equals(ship) && letter.message() instanceof Message.Page && pages.incrementAndGet() % 10 == 0) {
+                lender.set(letter.from());
+                air.cut(ship);
+            }
+            return !(receiver.equals(ship) && letter.from().equals(late.get()));
+        });
+
+        for (int round = 0; round < 12; round++) {
+            air.mend();
+            late.set(lender.get());
+            world.pass(1500); // The ship hears the other site first.
+            late.set("");
+            world.pass(8000);
+        }
+
+        assertThat(store(ship).get("a")).isPresent();
     }
 
     private static boolean isNewsOfUpdates(Letter letter) {
