@@ -399,7 +399,8 @@ final class Lineage {
         Rank floor = Reprise.standsFor(topRow(key, View.NEWEST).orElseThrow(), this)
                 .filter(oldest.get().rank()::beats)
                 .orElse(oldest.get().rank());
-        return findBeside(key, floor.ordinal(), it -> it.isPut() && floor.beats(it.rank())).isPresent()
+        return findBeside(key, floor.ordinal(), it -> it.isPut() && floor.beats(it.rank()))
+                        .isPresent()
                 ? OptionalLong.of(oldest.get().revision())
                 : kept;
     }

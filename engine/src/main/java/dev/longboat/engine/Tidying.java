@@ -89,8 +89,15 @@ record Tidying(SiteStore site) {
                 note,
                 lineage.floor(key),
                 Reprise.neededBy(key, lineage),
-                read.set().find(key.stored(), read.revision()).orElseThrow().at().ordinal(),
-                lineage.topRow(key, View.NEWEST).filter(Held::isPut).map(Held::revision).orElse(0L));
+                read.set()
+                        .find(key.stored(), read.revision())
+                        .orElseThrow()
+                        .at()
+                        .ordinal(),
+                lineage.topRow(key, View.NEWEST)
+                        .filter(Held::isPut)
+                        .map(Held::revision)
+                        .orElse(0L));
     }
 
     private void purgeBelow(SiteKeys keys, Rank floor) {

@@ -386,7 +386,8 @@ final class SiteStoreTest {
             lost = store.put("b", "only at other sites").revision();
         }
         StorePorts ports = new StorePorts(copy, clock, randomness, false);
-        try (Store full = Store.open(ports, StoreOptions.tiny().toBuilder().quotaBytes(1).build())) {
+        try (Store full =
+                Store.open(ports, StoreOptions.tiny().toBuilder().quotaBytes(1).build())) {
             var _ = catchThrowable(() -> SiteStore.begin(full, "ship")); // A server goes on if this fails.
             full.delete("a");
         }

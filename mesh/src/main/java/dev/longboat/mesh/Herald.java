@@ -73,7 +73,8 @@ final class Herald {
     private boolean tell(Message.Parcel parcel) {
         omitted.putAll(parcel.omitted());
         List<Item> items = parcel.items();
-        if (parcel.hasHoles() || items.stream().anyMatch(item -> !item.isWhole() || item.revision() > parcel.through())) {
+        if (parcel.hasHoles()
+                || items.stream().anyMatch(item -> !item.isWhole() || item.revision() > parcel.through())) {
             // A revision is damaged, or too long for news. The others see the gap, and pull it.
             skip();
             send(List.of(), told);

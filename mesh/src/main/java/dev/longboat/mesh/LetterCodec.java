@@ -140,7 +140,8 @@ final class LetterCodec {
     }
 
     private static Message.Parcel parcel(JsonNode in) {
-        return new Message.Parcel(list(in, "updates", LetterCodec::item), number(in, "through"), marks(in, "omitted"), in.has("holes"));
+        return new Message.Parcel(
+                list(in, "updates", LetterCodec::item), number(in, "through"), marks(in, "omitted"), in.has("holes"));
     }
 
     private static void writeHoles(JsonGenerator out, boolean hasHoles) {
@@ -198,7 +199,12 @@ final class LetterCodec {
     static Standing standing(byte[] bytes) {
         JsonNode in = JSON.readTree(bytes);
         return new Standing(
-                share(in), mark(in, "has"), mark(in, "received"), number(in, "since"), number(in, "acknowledged"), in.has("holes"));
+                share(in),
+                mark(in, "has"),
+                mark(in, "received"),
+                number(in, "since"),
+                number(in, "acknowledged"),
+                in.has("holes"));
     }
 
     private static void write(JsonGenerator out, Share share) {

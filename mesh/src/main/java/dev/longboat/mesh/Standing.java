@@ -11,7 +11,8 @@ import java.util.Optional;
 /// @param since the revision of this site at which the link began, or began anew
 /// @param acknowledged the latest revision of this site whose mark the other one has confirmed
 /// @param hasHoles whether either site has passed by damage since they last began to compare
-record Standing(Share share, Optional<Mark> has, Optional<Mark> received, long since, long acknowledged, boolean hasHoles) {
+record Standing(
+        Share share, Optional<Mark> has, Optional<Mark> received, long since, long acknowledged, boolean hasHoles) {
     static Standing first(Share share, long revision) {
         return new Standing(share, Optional.empty(), Optional.empty(), revision, 0, false);
     }
@@ -37,7 +38,8 @@ record Standing(Share share, Optional<Mark> has, Optional<Mark> received, long s
     /// does not: a page lacks the versions that have been removed or forgotten up to `received`,
     /// and what has replaced them comes only with a later one.
     boolean isWhole() {
-        return !hasHoles && has.filter(mark -> received.map(mark::covers).orElse(true)).isPresent();
+        return !hasHoles
+                && has.filter(mark -> received.map(mark::covers).orElse(true)).isPresent();
     }
 
     /// Returns a mark of the other site that stands for all it has sent here after a revision of

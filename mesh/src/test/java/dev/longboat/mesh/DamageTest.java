@@ -154,7 +154,8 @@ final class DamageTest {
         world.pass(isSent ? 11 * 60_000 : 10_000);
 
         assertThat(stations)
-                .extracting(it -> store(it).get(key(KEYS / 2)).map(pair -> pair.value().text()))
+                .extracting(it ->
+                        store(it).get(key(KEYS / 2)).map(pair -> pair.value().text()))
                 .containsOnly(Optional.of(isSent ? "rotten" : "second"));
     }
 

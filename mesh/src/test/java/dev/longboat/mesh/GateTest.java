@@ -35,7 +35,8 @@ final class GateTest {
 
     private static byte[] news(Update put, byte[] value) {
         String from = put.rank().site();
-        Message.Parcel parcel = new Message.Parcel(List.of(new Item(put, 12, value, 0, value.length)), 12, Map.of(), false);
+        Message.Parcel parcel =
+                new Message.Parcel(List.of(new Item(put, 12, value, 0, value.length)), 12, Map.of(), false);
         Message news = new Message.News(11, parcel, Map.of("oslo", new Mark(5, 40)), List.of("oslo"));
         return LetterCodec.encode(
                 new Letter(from, Optional.empty(), new Mark(7, 12), 3, 1767225600050L, Share.ALL, news));
@@ -168,7 +169,8 @@ final class GateTest {
                         .boxed()
                         .flatMap(part -> IntStream.range(0, 50)
                                 .mapToObj(site -> "longboat/from/" + site + "/all")
-                                .map(topic -> Fragments.cut(topic, letter, letter.length - 1).get(part)))
+                                .map(topic -> Fragments.cut(topic, letter, letter.length - 1)
+                                        .get(part)))
                         .flatMap(it -> fragments.take(it).stream()))
                 .hasSize(50);
     }

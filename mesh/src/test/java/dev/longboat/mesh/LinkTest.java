@@ -108,7 +108,9 @@ final class LinkTest {
         AtomicReference<String> lender = new AtomicReference<>("");
         AtomicReference<String> late = new AtomicReference<>("");
         air.sieve((letter, receiver) -> {
-            if (receiver.equals(ship) && letter.message() instanceof Message.Page && pages.incrementAndGet() % 10 == 0) {
+            if (receiver.equals(ship)
+                    && letter.message() instanceof Message.Page
+                    && pages.incrementAndGet() % 10 == 0) {
                 lender.set(letter.from());
                 air.cut(ship);
             }
