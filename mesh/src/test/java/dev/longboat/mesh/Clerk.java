@@ -17,6 +17,7 @@ import dev.longboat.testkit.Samples;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Uses the store of a site as a program would, and tells the [Ledger]. Confined to the test's
@@ -161,7 +162,7 @@ final class Clerk {
                     .forEach(held -> ledger.mayTrim(
                             key, held.orElseThrow().update().rank().ordinal()));
         }
-        var _ = remove(site, key, operation);
+        var _ = remove(site, key, operation, _ -> true);
         world.require(
                 !(operation instanceof Operation.Purge)
                         || Sights.kept(site, key).stream()
@@ -170,11 +171,15 @@ final class Clerk {
     }
 
     /// Commits a removal, and returns the values that it has taken.
-    private List<String> remove(SiteStore site, Key key, Operation removal) {
+    ///
+    /// @param isMeant says which values it is for. Others that go with them are only forgotten here
+    private List<String> remove(SiteStore site, Key key, Operation removal, Predicate<String> isMeant) {
         List<Ledger.Written> gone = new ArrayList<>(Sights.kept(site, key));
         var _ = site.store().commit(Transaction.of(removal));
         gone.removeAll(Sights.kept(site, key));
-        gone.stream().filter(it -> it.value().isPresent()).forEach(it -> ledger.removed(site.name(), it));
+        gone.stream()
+                .filter(it -> it.value().filter(isMeant).isPresent())
+                .forEach(it -> ledger.removed(site.name(), it));
         return gone.stream().flatMap(it -> it.value().stream()).toList();
     }
 
@@ -196,7 +201,7 @@ final class Clerk {
         String name = nameOf(version.value());
         ledger.mayErase(key, name);
         Operation erase = new Operation.Erase(key, version.version().revision());
-        world.require(remove(site, key, erase).contains(name), () -> name + " cannot be erased");
+        world.require(remove(site, key, erase, name::equals).contains(name), () -> name + " cannot be erased");
     }
 
     private static List<KeyValue> versions(Store store, Key key) {
