@@ -24,6 +24,8 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /// Reads what a site knows of a key, by ranks. The rows of a key are the changes that have been its
@@ -153,7 +155,8 @@ final class Lineage {
         return new Held(update, value, at.revision(), lender(at));
     }
 
-    /// Returns the lease that a row has at its origin, unless that is known to have ended.
+    /// Returns the lease that a row has at its origin, unless that is known to have ended. Other
+    /// sites never learn of its end, so they tell it only while the row or a reprise is the newest.
     private Optional<Operation.Grant> lease(Key key, Change change) throws IOException {
         long revision = change.at().revision();
         if (change instanceof Change.Put put && put.lease() != 0) {
@@ -163,6 +166,10 @@ final class Lineage {
         return lender(change.at()).isPresent()
                         && set.find(note, revision).orElse(null) instanceof Change.Put noted
                         && noted.at().revision() == revision
+                        && points.get(key)
+                                .map(KeyValue::version)
+                                .filter(live -> live.revision() == revision || Reprise.isAuthor(live.author()))
+                                .isPresent()
                 ? Optional.of(SiteKeys.grant(
                         ByteBuffer.wrap(values.pair(note, noted).value().bytes())))
                 : Optional.empty();
@@ -319,7 +326,18 @@ final class Lineage {
         return isBeaten
                 && (reach.limitsVersions()
                         || beside.revision() <= reach.horizon()
-                        || topRow(key, View.at(reach.horizon())).isPresent());
+                        || topRow(key, View.at(reach.horizon())).isPresent()
+                        || findBeside(key, Long.MAX_VALUE, it -> it.rank().beats(beside.rank()) && hides(it))
+                                .isPresent());
+    }
+
+    /// Whether a delete has taken the place of an erased version whose past had been forgotten.
+    private boolean hides(Held held) throws IOException {
+        Rank rank = held.rank();
+        Rank erased = new Rank(rank.ordinal(), rank.stampMs(), rank.site(), Math.max(0, rank.epoch() - 1));
+        return !held.isPut()
+                && beside(new SiteKeys(held.update().key()).beside(Update.Kind.ERASE, erased))
+                        .isPresent();
     }
 
     private static KeyValue pair(Held held, Value value) {
@@ -365,6 +383,26 @@ final class Lineage {
                 ? findBeside(key, Long.MAX_VALUE, Held::isPut)
                         .map(put -> pair(put, put.value().orElseThrow()))
                 : Optional.empty();
+    }
+
+    /// Like [VersionReader#oldestKept], but a version that has to go may also lie beside the key.
+    OptionalLong oldestKept(VersionReader sight, Key key, int keep) throws IOException {
+        OptionalLong kept = sight.oldestKept(key.stored(), keep);
+        if (kept.isPresent() || putBeside(key).isEmpty()) {
+            return kept;
+        }
+        AtomicInteger puts = new AtomicInteger();
+        Optional<Held> oldest = findRow(key, View.NEWEST, row -> row.isPut() && puts.incrementAndGet() == keep);
+        if (oldest.isEmpty()) {
+            return kept;
+        }
+        Rank floor = Reprise.standsFor(topRow(key, View.NEWEST).orElseThrow(), this)
+                .filter(oldest.get().rank()::beats)
+                .orElse(oldest.get().rank());
+        return findBeside(key, floor.ordinal(), it -> it.isPut() && floor.beats(it.rank()))
+                        .isPresent()
+                ? OptionalLong.of(oldest.get().revision())
+                : kept;
     }
 
     /// Returns the keys of [ScanCursor#remembered], and those that have versions only beside them.

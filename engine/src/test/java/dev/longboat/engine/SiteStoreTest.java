@@ -2,6 +2,7 @@ package dev.longboat.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyCursor;
@@ -20,6 +21,8 @@ import dev.longboat.api.View;
 import dev.longboat.api.WatchBatch;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.disk.Randomness;
+import dev.longboat.testkit.CrashChoice;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
@@ -29,6 +32,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -36,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Shows E24 by examples. The simulation of the room `mesh` shows it at length.
 final class SiteStoreTest {
@@ -364,6 +369,84 @@ final class SiteStoreTest {
         assertThat(valueIn(store, View.NEWEST)).isEqualTo("none");
         try (Snapshot now = oslo.store().snapshot()) {
             assertThat(now.history(KEY, Long.MAX_VALUE, 10)).isEmpty();
+        }
+    }
+
+    @Test
+    void olderCopyWithoutRoomForValues_deletesInANewEpoch() {
+        SimDisk disk = new SimDisk();
+        SimRandomness randomness = new SimRandomness(1);
+        SimDisk copy;
+        long epoch;
+        long lost;
+        try (Store store = Store.open(new StorePorts(disk, clock, randomness, false), StoreOptions.tiny())) {
+            epoch = SiteStore.begin(store, "ship").epoch();
+            store.put("a", "x".repeat(5000));
+            copy = disk.crash(CrashChoice.dropAll());
+            lost = store.put("b", "only at other sites").revision();
+        }
+        StorePorts ports = new StorePorts(copy, clock, randomness, false);
+        try (Store full =
+                Store.open(ports, StoreOptions.tiny().toBuilder().quotaBytes(1).build())) {
+            var _ = catchThrowable(() -> SiteStore.begin(full, "ship")); // A server goes on if this fails.
+            full.delete("a");
+        }
+
+        try (Store store = Store.open(ports, StoreOptions.tiny())) {
+            assertThat(SiteStore.begin(store, "ship").hasPassed(epoch, lost)).isFalse();
+        }
+    }
+
+    @Test
+    void epochsThatBeginAtOnce_areAllKept() {
+        try (Store store =
+                Store.open(new StorePorts(new SimDisk(), clock, Randomness.system(), true), StoreOptions.defaults())) {
+            List<CompletableFuture<SiteStore>> starts = IntStream.range(0, 20)
+                    .mapToObj(_ -> CompletableFuture.supplyAsync(
+                            () -> SiteStore.begin(store, "ship"), Thread.ofPlatform()::start))
+                    .toList();
+            List<SiteStore> all = starts.stream().map(CompletableFuture::join).toList();
+
+            SiteStore last = SiteStore.begin(store, "ship");
+
+            assertThat(all).allMatch(it -> last.hasPassed(it.epoch(), it.begun()));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void trimAtTheSiteOfTheWinner_endsTheConflict(boolean sweeps) {
+        put(oslo, "loser");
+        put(bergen, "winner");
+        exchange();
+
+        if (sweeps) {
+            bergen.store().sweep(KeyRange.all(), new Sweep.Keep(1));
+        } else {
+            bergen.store().commit(Transaction.of(new Operation.Trim(KeyRange.only(KEY), 1)));
+        }
+
+        assertThat(exchange()).allSatisfy(store -> {
+            assertThat(valueIn(store, View.NEWEST)).isEqualTo("winner");
+            assertThat(rivals(store)).isEmpty();
+        });
+    }
+
+    @Test
+    void loserThatCameAfterTheHorizon_staysForgottenAfterAnErase() {
+        Store store = bergen.store();
+        put(oslo, "loser");
+        put(bergen, "winner", "second");
+        long second = store.revision();
+        send(oslo, bergen);
+        put(bergen, "third");
+        store.trimTo(second);
+
+        store.commit(Transaction.of(new Operation.Erase(KEY, second)));
+
+        try (Snapshot first = store.snapshot(View.NEWEST.ordinalMax(1));
+                KeyCursor keys = first.range(KeyRange.all(), Order.ASCENDING)) {
+            assertThat(keys.next()).as(() -> keys.current().value().text()).isFalse();
         }
     }
 }

@@ -9,7 +9,7 @@ import java.util.Optional;
 /// be asked for again. Confined to the thread `mesh`.
 final class Loan implements AutoCloseable {
     /// After so long without a want, a loan lets go of its files and its memory.
-    private static final long PATIENCE_MILLIS = 60_000;
+    static final long PATIENCE_MILLIS = 60_000;
 
     private final Office office;
     private final long number;
@@ -72,7 +72,7 @@ final class Loan implements AutoCloseable {
         }
         try {
             if (outflow.isEmpty()) {
-                outflow = Optional.of(new Outflow(source(), share, 0));
+                outflow = Optional.of(new Outflow(office.site(), source(), share, 0));
             }
             Outflow open = outflow.orElseThrow();
             Message.Parcel parcel =

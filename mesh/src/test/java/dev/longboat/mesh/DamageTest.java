@@ -3,10 +3,18 @@ package dev.longboat.mesh;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.api.CorruptionException;
+import dev.longboat.api.Key;
+import dev.longboat.api.NewValue;
+import dev.longboat.api.Operation;
+import dev.longboat.api.Rank;
+import dev.longboat.api.Transaction;
+import dev.longboat.api.Update;
+import dev.longboat.engine.SiteStore;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -43,9 +51,15 @@ final class DamageTest {
         return "k" + (KEYS + number);
     }
 
+    /// @param isLong whether the value in the middle is too long for a table
+    private void fill(boolean isLong) {
+        String rotten = (isLong ? "x".repeat(5000) : "") + "rotten";
+        IntStream.range(0, KEYS).forEach(i -> store(bergen).put(key(i), i == KEYS / 2 ? rotten : "sound"));
+    }
+
     /// Gives Bergen a table with a damaged block.
     private void fillAndRot() {
-        IntStream.range(0, KEYS).forEach(i -> store(bergen).put(key(i), i == KEYS / 2 ? "rotten" : "sound"));
+        fill(false);
         bergen.cutPower();
         bergen.rot("rotten");
         bergen.start();
@@ -93,5 +107,73 @@ final class DamageTest {
         world.pass(10_000);
 
         assertThat(store(bergen).get("later")).isPresent();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void updateThatItsOriginPassesBy_comesFromAThirdSite(boolean isLong) {
+        Station ship = station("ship");
+        stations.forEach(Station::start);
+        world.pass(3000);
+        air.cut(ship);
+        fill(isLong);
+        world.pass(3000);
+        bergen.cutPower();
+        bergen.rot("rotten");
+        bergen.start();
+
+        air.mend();
+        air.sieve((letter, receiver) -> !(letter.from().equals("oslo") && receiver.equals(ship)));
+        world.pass(10_000);
+        assertThat(store(ship).get(key(KEYS / 2))).isEmpty();
+        air.sieve((_, _) -> true);
+        world.pass(10_000);
+
+        assertThat(store(ship).get(key(KEYS / 2))).isPresent();
+    }
+
+    /// Damage ends when a search has mended it, or when another node of a cluster leads.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void updatesThatWerePassedBy_comeWhenTheDamageHasEnded(boolean isSent) {
+        bergen.start();
+        oslo.start();
+        world.pass(3000);
+        air.cut(oslo);
+        fillAndRot();
+        if (!isSent) {
+            store(oslo).put(key(KEYS / 2), "first");
+            store(oslo).put(key(KEYS / 2), "second");
+        }
+        air.mend();
+        world.pass(10_000);
+
+        bergen.cutPower();
+        bergen.rot("sotten"); // The same bit once more.
+        bergen.start();
+        world.pass(isSent ? 11 * 60_000 : 10_000);
+
+        assertThat(stations)
+                .extracting(it ->
+                        store(it).get(key(KEYS / 2)).map(pair -> pair.value().text()))
+                .containsOnly(Optional.of(isSent ? "rotten" : "second"));
+    }
+
+    @Test
+    void keyOfTheBlockThatIsToBeTidied_holdsUpNoOther() {
+        bergen.start();
+        for (String key : List.of(key(KEYS / 2) + "a", "a later key")) {
+            long winner = store(bergen).put(key, "a mistake").revision();
+            Update loser = new Update(Key.of(key), Update.Kind.PUT, new Rank(1, 1, "gone", 1), "(gone)");
+            store(bergen)
+                    .commit(Transaction.of(new Operation.Merge(loser, NewValue.of(new byte[1]), 0))
+                            .by(SiteStore.authorOf(loser, "gone")));
+            store(bergen).commit(Transaction.of(new Operation.Erase(Key.of(key), winner)));
+        }
+
+        fillAndRot();
+        world.pass(3000);
+
+        assertThat(store(bergen).get("a later key")).isPresent();
     }
 }
