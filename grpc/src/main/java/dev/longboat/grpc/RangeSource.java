@@ -2,9 +2,11 @@ package dev.longboat.grpc;
 
 import dev.longboat.access.GuardedSnapshot;
 import dev.longboat.access.GuardedStore;
+import dev.longboat.api.CorruptionException;
 import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.Order;
+import dev.longboat.api.RevisionException;
 import dev.longboat.proto.v1.RangeChunk;
 import dev.longboat.proto.v1.RangeEnd;
 import java.util.ArrayList;
@@ -102,7 +104,7 @@ final class RangeSource implements ReplySource {
         }
         while (room > 0 && rest.isEmpty()) {
             if (query.limit() > 0 && count == query.limit()) {
-                parts.add(end(pinned, pairs.next()));
+                parts.add(end(pinned, mayHaveMore(pairs)));
                 return Reply.of(parts);
             }
             if (!pairs.next()) {
@@ -115,6 +117,16 @@ final class RangeSource implements ReplySource {
             room -= pair.bytes();
         }
         return Reply.of(parts);
+    }
+
+    /// Whether there are keys beyond the limit, or may be. A key that cannot be read there is
+    /// refused only to a caller who asks for it.
+    private static boolean mayHaveMore(KeyCursor pairs) {
+        try {
+            return pairs.next();
+        } catch (RevisionException | CorruptionException _) {
+            return true;
+        }
     }
 
     /// Returns a pair with its whole value, or with as much of it as there is room for.

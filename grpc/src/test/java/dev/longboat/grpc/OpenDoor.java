@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.google.protobuf.ByteString;
 import com.google.rpc.ErrorInfo;
 import dev.longboat.access.Access;
+import dev.longboat.api.Retention;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
@@ -116,6 +117,11 @@ final class OpenDoor implements AutoCloseable {
 
     static OpenDoor at(Path directory) {
         return withBudget(directory, 320 << 20);
+    }
+
+    static OpenDoor keeping(Path directory, Retention retention) {
+        return new OpenDoor(
+                Store.open(directory, OPTIONS.toBuilder().retention(retention).build()), 320 << 20);
     }
 
     static OpenDoor ofSite(Path directory, Sites sites) {

@@ -12,6 +12,7 @@ import com.google.protobuf.ByteString;
 import dev.longboat.api.Key;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
+import dev.longboat.api.Retention;
 import dev.longboat.api.Transaction;
 import dev.longboat.proto.v1.KeyRange;
 import dev.longboat.proto.v1.KeyValue;
@@ -81,6 +82,23 @@ final class RangeTest {
         assertThat(answer.end)
                 .isEqualTo(RangeEnd.newBuilder().setRevision(7).setCount(3).build());
         assertThat(answer.firstRevision).isEqualTo(7);
+    }
+
+    @Test
+    void keyBeyondTheLimit_whoseVersionIsForgotten_refusesOnlyTheNextPage(@TempDir Path directory) {
+        door.close();
+        door = OpenDoor.keeping(directory.resolve("other"), new Retention.Versions(1));
+        door.set("a", "stays");
+        door.set("b", "forgotten");
+        ReadView past = ReadView.newBuilder().setRevision(door.store.revision()).build();
+        door.set("b", "newer");
+
+        Answer first = range(prefix("").setView(past).setLimit(1));
+
+        assertThat(first.keys()).containsExactly("a");
+        assertThat(first.end.getMore()).isTrue();
+        assertThat(OpenDoor.refused(() -> range(prefix("b").setView(past).setLimit(1))))
+                .contains("VERSION_FORGOTTEN");
     }
 
     @Test
