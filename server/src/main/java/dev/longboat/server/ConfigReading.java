@@ -94,7 +94,7 @@ final class ConfigReading {
                 ServerConfig.LogFormat.valueOf(
                         word(Setting.LOG_FORMAT, List.of("text", "json")).toUpperCase(Locale.ROOT)),
                 word(Setting.LOG_LEVEL, List.of("error", "warn", "info", "debug", "trace")),
-                (int) numberOrAuto(Setting.READERS, Math.max(4, 2L * machine.processors()), 1, 256),
+                (int) numberOrAuto(Setting.READERS, machine.readers(), 1, 256),
                 size(Setting.CALL_BUDGET, callBudgetBytes(network, heap), 16 * MIB),
                 (int) number(Setting.PATIENCE_SECONDS, 5, 86_400),
                 (int) numberOrAuto(Setting.CONNECTIONS_MAX, machine.connectionsMax(), 1, 1_000_000),

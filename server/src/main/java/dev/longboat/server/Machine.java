@@ -1,6 +1,7 @@
 package dev.longboat.server;
 
 import com.sun.management.OperatingSystemMXBean;
+import dev.longboat.classic.BasicDoor;
 import io.netty.util.internal.PlatformDependent;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -28,6 +29,11 @@ record Machine(int processors, long heapBytesMax, long networkBytesMax, long fil
     /// About how much heap a lease takes.
     private static final int LEASE_BYTES = 256;
 
+    /// The readers that any machine gets.
+    private static final int READERS_MIN = 4;
+
+    private static final int READERS_MAX = 256;
+
     static Machine here() {
         Runtime runtime = Runtime.getRuntime();
         return new Machine(
@@ -43,6 +49,17 @@ record Machine(int processors, long heapBytesMax, long networkBytesMax, long fil
     /// Returns how many leases fit into an eighth of the heap.
     int leasesMax() {
         return Math.clamp(heapBytesMax / 8 / LEASE_BYTES, 0, Integer.MAX_VALUE);
+    }
+
+    /// Returns two readers for each processor, as far as the heap has room for them.
+    int readers() {
+        return Math.clamp(Math.min(2L * processors, readersThatFit()), READERS_MIN, READERS_MAX);
+    }
+
+    /// Returns how many readers fit into a quarter of the heap. Each may hold a whole answer before
+    /// that is counted.
+    private long readersThatFit() {
+        return heapBytesMax / 4 / BasicDoor.COMMON_ANSWER_BYTES_MAX;
     }
 
     /// Returns the soft limit of open files from `/proc`. Asking the virtual machine's own bean
