@@ -1,11 +1,6 @@
 package dev.longboat.grpc;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.longboat.proto.v1.ErrorReason;
-import java.util.ArrayDeque;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.Queue;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -23,26 +18,26 @@ public final class ReaderPool {
 
     private final Executor threads;
     private final int waitingMax;
-
-    /// The work that waits, by connection. The connection whose turn is next stands first.
-    @GuardedBy("this")
-    private final LinkedHashMap<Account, Queue<Runnable>> waiting = new LinkedHashMap<>();
-
-    @GuardedBy("this")
-    private int waitingCount;
+    private final ReaderTurns turns;
 
     /// @param threads a few threads with a queue that refuses nothing
     /// @param waitingMax how much of all connections may wait for a thread, besides the few places
     ///     that each of them has of its own
     public ReaderPool(Executor threads, int waitingMax) {
+        this(threads, waitingMax, SpareReaders.NONE);
+    }
+
+    /// Makes a pool in which long turns do not hold up other connections.
+    public ReaderPool(Executor threads, int waitingMax, SpareReaders spares) {
         this.threads = threads;
         this.waitingMax = waitingMax;
+        this.turns = new ReaderTurns(spares);
     }
 
     /// Returns whether new work of a connection would be accepted.
-    synchronized boolean hasRoom(Account account) {
-        Queue<Runnable> own = waiting.get(account);
-        return own == null || own.size() < Math.max(OWN_PLACES, (waitingMax - waitingCount) / FREE_SHARES);
+    boolean hasRoom(Account account) {
+        int own = turns.waiting(account);
+        return own < OWN_PLACES || own < (waitingMax - turns.waiting()) / FREE_SHARES;
     }
 
     /// Runs new work of a connection and returns true, unless too much of it is waiting already.
@@ -116,26 +111,28 @@ public final class ReaderPool {
     /// Runs the next step of work that was accepted before. If the threads have ended with the
     /// server, such a step only gives something back, so it runs on the calling thread.
     public void execute(Account account, Runnable work) {
-        synchronized (this) {
-            waiting.computeIfAbsent(account, _ -> new ArrayDeque<>()).add(work);
-            waitingCount++;
-        }
+        turns.add(account, work);
+        askForAThread();
+    }
+
+    private void askForAThread() {
         try {
-            threads.execute(() -> next().run());
+            threads.execute(this::runNext);
         } catch (RejectedExecutionException _) {
-            next().run();
+            runNext();
         }
     }
 
-    /// Takes the first work of the connection whose turn it is. The connection then stands last.
-    private synchronized Runnable next() {
-        Map.Entry<Account, Queue<Runnable>> turn = waiting.pollFirstEntry();
-        Runnable work = turn.getValue().remove();
-        if (!turn.getValue().isEmpty()) {
-            waiting.putLast(turn.getKey(), turn.getValue());
-        }
-        waitingCount--;
-        return work;
+    private void runNext() {
+        turns.begin().ifPresent(turn -> {
+            try {
+                turn.run();
+            } finally {
+                for (int freed = turns.end(turn); freed > 0; freed--) {
+                    askForAThread();
+                }
+            }
+        });
     }
 
     /// Returns the failure that a caller gets when too much is waiting.

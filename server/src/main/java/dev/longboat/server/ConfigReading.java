@@ -95,6 +95,7 @@ final class ConfigReading {
                         word(Setting.LOG_FORMAT, List.of("text", "json")).toUpperCase(Locale.ROOT)),
                 word(Setting.LOG_LEVEL, List.of("error", "warn", "info", "debug", "trace")),
                 (int) numberOrAuto(Setting.READERS, machine.readers(), 1, 256),
+                machine.spareReaders(),
                 size(Setting.CALL_BUDGET, callBudgetBytes(network, heap), 16 * MIB),
                 (int) number(Setting.PATIENCE_SECONDS, 5, 86_400),
                 (int) numberOrAuto(Setting.CONNECTIONS_MAX, machine.connectionsMax(), 1, 1_000_000),

@@ -1,15 +1,16 @@
 package dev.longboat.server;
 
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import dev.longboat.grpc.ReaderPool;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// The threads of the doors: a few readers that may wait for the disk, and one timer. Safe for
 /// concurrent use.
-record DoorThreads(ExecutorService readers, ScheduledExecutorService timer) {
+record DoorThreads(ThreadPoolExecutor readers, ScheduledExecutorService timer) {
     private static final System.Logger LOGGER = System.getLogger(DoorThreads.class.getName());
 
     static DoorThreads start(int readers) {
@@ -18,9 +19,21 @@ record DoorThreads(ExecutorService readers, ScheduledExecutorService timer) {
                 1, work -> Thread.ofPlatform().daemon().name("lb-timer").unstarted(work));
         timer.setRemoveOnCancelPolicy(true);
         return new DoorThreads(
-                Executors.newFixedThreadPool(
-                        readers, work -> new Thread(work, "lb-reader-" + number.incrementAndGet())),
+                new ThreadPoolExecutor(
+                        readers,
+                        readers,
+                        0,
+                        TimeUnit.SECONDS,
+                        new LinkedBlockingQueue<>(),
+                        work -> new Thread(work, "lb-reader-" + number.incrementAndGet())),
                 timer);
+    }
+
+    /// Returns the pool over the readers. Must be called only once.
+    ///
+    /// @param spares how many readers it may add while long turns hold all the others
+    ReaderPool pool(int waitingMax, int spares) {
+        return new ReaderPool(readers, waitingMax, SpareThreads.of(readers, spares, timer));
     }
 
     /// Cancels what the timer has not begun, and waits up to five seconds for the readers to finish

@@ -34,6 +34,9 @@ record Machine(int processors, long heapBytesMax, long networkBytesMax, long fil
 
     private static final int READERS_MAX = 256;
 
+    private static final int SPARE_READERS_MIN = 2;
+    private static final int SPARE_READERS_MAX = 32;
+
     static Machine here() {
         Runtime runtime = Runtime.getRuntime();
         return new Machine(
@@ -54,6 +57,11 @@ record Machine(int processors, long heapBytesMax, long networkBytesMax, long fil
     /// Returns two readers for each processor, as far as the heap has room for them.
     int readers() {
         return Math.clamp(Math.min(2L * processors, readersThatFit()), READERS_MIN, READERS_MAX);
+    }
+
+    /// Returns how many readers may be added for a while.
+    int spareReaders() {
+        return Math.clamp(readersThatFit() - readers(), SPARE_READERS_MIN, SPARE_READERS_MAX);
     }
 
     /// Returns how many readers fit into a quarter of the heap. Each may hold a whole answer before

@@ -8,7 +8,6 @@ import dev.longboat.grpc.DoorResources;
 import dev.longboat.grpc.DoorStatistics;
 import dev.longboat.grpc.Draining;
 import dev.longboat.grpc.Patience;
-import dev.longboat.grpc.ReaderPool;
 import dev.longboat.grpc.SingleServer;
 import dev.longboat.grpc.Sites;
 import dev.longboat.web.CallTimer;
@@ -120,7 +119,7 @@ final class RunningServer implements Running {
         DoorResources resources = new DoorResources(
                 protection.access(),
                 new DoorStatistics(Clock.system()),
-                new ReaderPool(threads.readers(), READS_WAITING_MAX),
+                threads.pool(READS_WAITING_MAX, config.spareReaders()),
                 new ByteBudget(config.callBudgetBytes()),
                 threads.timer(),
                 draining,

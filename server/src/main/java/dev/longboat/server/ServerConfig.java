@@ -30,6 +30,7 @@ import java.util.OptionalInt;
 ///     there are no users
 /// @param logLevel the least important messages that are logged, such as `info`
 /// @param readers how many threads there are for reads that may wait for the disk
+/// @param spareReaders how many may be added while long turns hold all of those
 /// @param callBudgetBytes how many bytes of requests and answers may be under way
 /// @param patienceSeconds how long a client may leave a request unfinished or an answer unread
 /// @param connectionsMax how many connections all ports together may have
@@ -57,6 +58,7 @@ record ServerConfig(
         LogFormat logFormat,
         String logLevel,
         int readers,
+        int spareReaders,
         long callBudgetBytes,
         int patienceSeconds,
         int connectionsMax,

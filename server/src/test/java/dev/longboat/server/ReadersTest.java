@@ -1,9 +1,15 @@
 package dev.longboat.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import dev.longboat.grpc.Account;
+import dev.longboat.grpc.ByteBudget;
+import dev.longboat.grpc.ReaderPool;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /// Tests how many threads read from the disk.
@@ -22,5 +28,35 @@ final class ReadersTest {
         assertThat(config(32, 2048).readers()).isEqualTo(32);
         assertThat(config(4, 2048).readers()).isEqualTo(8);
         assertThat(config(1, 128).readers()).isEqualTo(4);
+    }
+
+    @Test
+    void longTurnsOfOneConnection_keepNoReaderFromOthers() {
+        ByteBudget budget = new ByteBudget(16 * MIB);
+        Account greedy = budget.open();
+        DoorThreads threads = DoorThreads.start(2);
+        ReaderPool pool = threads.pool(100, 8);
+        CompletableFuture<Boolean> released = new CompletableFuture<>();
+        AtomicInteger begun = new AtomicInteger();
+        AtomicInteger served = new AtomicInteger();
+        try {
+            for (int i = 0; i < 20; i++) {
+                pool.execute(greedy, () -> {
+                    begun.incrementAndGet();
+                    released.join();
+                });
+            }
+            await().until(() -> begun.get() == 2);
+            pool.execute(budget.open(), served::incrementAndGet);
+
+            await().until(() -> served.get() == 1);
+            assertThat(begun).hasValue(2);
+
+            released.complete(true);
+            await().until(() -> begun.get() == 20 && threads.readers().getPoolSize() == 2);
+        } finally {
+            released.complete(true);
+            threads.end();
+        }
     }
 }

@@ -1,0 +1,140 @@
+package dev.longboat.grpc;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+
+/// The work of a [ReaderPool], and whose turn is next.
+///
+/// Not all work can be cut into short turns: a range may pass millions of keys that it does not
+/// see, and a login waits for its commit. So while all usual threads are taken, the turns are
+/// looked at now and then. One that two looks have met is long, and there is always one thread more
+/// than long turns, as far as [SpareReaders] go. A connection with a long turn gets no spare
+/// thread, so it holds up only itself. Safe for concurrent use.
+final class ReaderTurns {
+    private final SpareReaders spares;
+
+    /// The work that waits, by connection. The connection whose turn is next stands first.
+    @GuardedBy("this")
+    private final LinkedHashMap<Account, Queue<Runnable>> waiting = new LinkedHashMap<>();
+
+    @GuardedBy("this")
+    private int waitingCount;
+
+    @GuardedBy("this")
+    private final List<Turn> running = new ArrayList<>();
+
+    /// How often a thread was sent away although work was waiting.
+    @GuardedBy("this")
+    private int postponed;
+
+    /// Whether another look is to come.
+    @GuardedBy("this")
+    private boolean isWatched;
+
+    /// Work that has a thread. Guarded by its owner.
+    static final class Turn {
+        private final Account account;
+        private final Runnable work;
+        private boolean isSeen;
+        private boolean isLong;
+
+        private Turn(Account account, Runnable work) {
+            this.account = account;
+            this.work = work;
+        }
+
+        void run() {
+            work.run();
+        }
+    }
+
+    ReaderTurns(SpareReaders spares) {
+        this.spares = spares;
+    }
+
+    synchronized void add(Account account, Runnable work) {
+        waiting.computeIfAbsent(account, _ -> new ArrayDeque<>()).add(work);
+        waitingCount++;
+    }
+
+    /// Returns how much work of all connections waits.
+    synchronized int waiting() {
+        return waitingCount;
+    }
+
+    /// Returns how much work of a connection waits.
+    synchronized int waiting(Account account) {
+        Queue<Runnable> own = waiting.get(account);
+        return own == null ? 0 : own.size();
+    }
+
+    /// Takes the first work of the connection whose turn it is. The connection then stands last.
+    /// Must be called once for each piece of work, and as often again as [#end] says.
+    ///
+    /// @return empty if only those wait who get no spare thread
+    synchronized Optional<Turn> begin() {
+        for (Account account : waiting.keySet()) {
+            if (running.size() < spares.usual() || !hasLongTurn(account)) {
+                return Optional.of(begin(account));
+            }
+        }
+        postponed++;
+        return Optional.empty();
+    }
+
+    @GuardedBy("this")
+    private Turn begin(Account account) {
+        Queue<Runnable> own = Objects.requireNonNull(waiting.remove(account));
+        Turn turn = new Turn(account, own.remove());
+        if (!own.isEmpty()) {
+            waiting.putLast(account, own);
+        }
+        waitingCount--;
+        running.add(turn);
+        if (!isWatched && running.size() >= spares.usual()) {
+            isWatched = true;
+            spares.later().execute(this::look);
+        }
+        return turn;
+    }
+
+    @GuardedBy("this")
+    private boolean hasLongTurn(Account account) {
+        return running.stream().anyMatch(turn -> turn.isLong && turn.account.equals(account));
+    }
+
+    /// Ends a turn.
+    ///
+    /// @return how much postponed work may begin now
+    synchronized int end(Turn turn) {
+        running.remove(turn);
+        int freed = turn.isLong ? postponed : Math.min(postponed, running.size() < spares.usual() ? 1 : 0);
+        postponed -= freed;
+        return freed;
+    }
+
+    private void look() {
+        spares.resize().accept(threadsNeeded());
+    }
+
+    private synchronized int threadsNeeded() {
+        isWatched = running.size() >= spares.usual();
+        if (!isWatched) {
+            return spares.usual();
+        }
+        int longTurns = 0;
+        for (Turn turn : running) {
+            turn.isLong = turn.isSeen;
+            turn.isSeen = true;
+            longTurns += turn.isLong ? 1 : 0;
+        }
+        spares.later().execute(this::look);
+        return Math.clamp(longTurns + 1, spares.usual(), spares.usual() + spares.max());
+    }
+}
