@@ -115,6 +115,12 @@ public final class ReaderPool {
         askForAThread();
     }
 
+    /// Runs work of a connection that never has more than one piece of work here.
+    public void executeAlone(Runnable work) {
+        turns.add(new Object(), work);
+        askForAThread();
+    }
+
     private void askForAThread() {
         try {
             threads.execute(this::runNext);

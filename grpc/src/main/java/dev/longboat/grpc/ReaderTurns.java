@@ -21,7 +21,7 @@ final class ReaderTurns {
 
     /// The work that waits, by connection. The connection whose turn is next stands first.
     @GuardedBy("this")
-    private final LinkedHashMap<Account, Queue<Runnable>> waiting = new LinkedHashMap<>();
+    private final LinkedHashMap<Object, Queue<Runnable>> waiting = new LinkedHashMap<>();
 
     @GuardedBy("this")
     private int waitingCount;
@@ -39,13 +39,13 @@ final class ReaderTurns {
 
     /// Work that has a thread. Guarded by its owner.
     static final class Turn {
-        private final Account account;
+        private final Object connection;
         private final Runnable work;
         private boolean isSeen;
         private boolean isLong;
 
-        private Turn(Account account, Runnable work) {
-            this.account = account;
+        private Turn(Object connection, Runnable work) {
+            this.connection = connection;
             this.work = work;
         }
 
@@ -58,8 +58,9 @@ final class ReaderTurns {
         this.spares = spares;
     }
 
-    synchronized void add(Account account, Runnable work) {
-        waiting.computeIfAbsent(account, _ -> new ArrayDeque<>()).add(work);
+    /// @param connection stands for the connection whose work this is
+    synchronized void add(Object connection, Runnable work) {
+        waiting.computeIfAbsent(connection, _ -> new ArrayDeque<>()).add(work);
         waitingCount++;
     }
 
@@ -69,8 +70,8 @@ final class ReaderTurns {
     }
 
     /// Returns how much work of a connection waits.
-    synchronized int waiting(Account account) {
-        Queue<Runnable> own = waiting.get(account);
+    synchronized int waiting(Object connection) {
+        Queue<Runnable> own = waiting.get(connection);
         return own == null ? 0 : own.size();
     }
 
@@ -79,9 +80,9 @@ final class ReaderTurns {
     ///
     /// @return empty if only those wait who get no spare thread
     synchronized Optional<Turn> begin() {
-        for (Account account : waiting.keySet()) {
-            if (running.size() < spares.usual() || !hasLongTurn(account)) {
-                return Optional.of(begin(account));
+        for (Object connection : waiting.keySet()) {
+            if (running.size() < spares.usual() || !hasLongTurn(connection)) {
+                return Optional.of(begin(connection));
             }
         }
         postponed++;
@@ -89,11 +90,11 @@ final class ReaderTurns {
     }
 
     @GuardedBy("this")
-    private Turn begin(Account account) {
-        Queue<Runnable> own = Objects.requireNonNull(waiting.remove(account));
-        Turn turn = new Turn(account, own.remove());
+    private Turn begin(Object connection) {
+        Queue<Runnable> own = Objects.requireNonNull(waiting.remove(connection));
+        Turn turn = new Turn(connection, own.remove());
         if (!own.isEmpty()) {
-            waiting.putLast(account, own);
+            waiting.putLast(connection, own);
         }
         waitingCount--;
         running.add(turn);
@@ -105,8 +106,8 @@ final class ReaderTurns {
     }
 
     @GuardedBy("this")
-    private boolean hasLongTurn(Account account) {
-        return running.stream().anyMatch(turn -> turn.isLong && turn.account.equals(account));
+    private boolean hasLongTurn(Object connection) {
+        return running.stream().anyMatch(turn -> turn.isLong && turn.connection.equals(connection));
     }
 
     /// Ends a turn.

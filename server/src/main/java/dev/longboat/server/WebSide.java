@@ -6,6 +6,7 @@ import dev.longboat.console.ConsoleSites;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.Store;
 import dev.longboat.grpc.DoorResources;
+import dev.longboat.grpc.ReaderPool;
 import dev.longboat.web.CallTimer;
 import dev.longboat.web.Health;
 import dev.longboat.web.Metrics;
@@ -23,6 +24,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +58,9 @@ final class WebSide implements AutoCloseable {
                 parts.resources().sites()::health);
         this.threads = Threads.start();
         try {
-            this.door = WebDoor.start(parts.network(listening, network), content(), threads.forWeb(), Clock.system());
+            WebThreads forWeb = threads.forWeb(
+                    parts.config().spareReaders(), parts.resources().timer());
+            this.door = WebDoor.start(parts.network(listening, network), content(), forWeb, Clock.system());
         } catch (IOException e) {
             threads.interrupt();
             throw e;
@@ -82,8 +86,8 @@ final class WebSide implements AutoCloseable {
     }
 
     /// The threads that answer requests. Safe for concurrent use.
-    private record Threads(
-            ExecutorService requests, ExecutorService reading, ExecutorService longWork, ExecutorService reverts) {
+    record Threads(
+            ExecutorService requests, ThreadPoolExecutor reading, ExecutorService longWork, ExecutorService reverts) {
         private static final int READING = 4;
         private static final int LONG_WORK = 2;
         private static final int IDLE_SECONDS = 10;
@@ -98,7 +102,7 @@ final class WebSide implements AutoCloseable {
         }
 
         /// Returns a few threads, which there are only while they are needed.
-        private static ExecutorService few(int count, String name) {
+        private static ThreadPoolExecutor few(int count, String name) {
             ThreadPoolExecutor threads = new ThreadPoolExecutor(
                     count,
                     count,
@@ -110,8 +114,10 @@ final class WebSide implements AutoCloseable {
             return threads;
         }
 
-        WebThreads forWeb() {
-            return new WebThreads(requests, reading, longWork, reverts);
+        /// @param spares how many reading threads may be added while long turns hold all the others
+        WebThreads forWeb(int spares, ScheduledExecutorService timer) {
+            ReaderPool pool = new ReaderPool(reading, 0, SpareThreads.of(reading, spares, timer));
+            return new WebThreads(requests, pool::executeAlone, longWork, reverts);
         }
 
         /// Interrupts whatever is under way.

@@ -9,6 +9,7 @@ import dev.longboat.grpc.ReaderPool;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -57,6 +58,27 @@ final class ReadersTest {
         } finally {
             released.complete(true);
             threads.end();
+        }
+    }
+
+    @Test
+    void longTurnsOfFourVisitors_keepNoThreadOfTheConsoleFromOthers() {
+        DoorThreads doors = DoorThreads.start(1);
+        WebSide.Threads threads = WebSide.Threads.start();
+        Executor reading = threads.forWeb(2, doors.timer()).reading();
+        CompletableFuture<Boolean> released = new CompletableFuture<>();
+        AtomicInteger served = new AtomicInteger();
+        try {
+            for (int i = 0; i < 4; i++) {
+                reading.execute(released::join);
+            }
+            reading.execute(served::incrementAndGet);
+
+            await().until(() -> served.get() == 1);
+        } finally {
+            released.complete(true);
+            threads.interrupt();
+            doors.end();
         }
     }
 }
