@@ -1,6 +1,7 @@
 package dev.longboat.server;
 
 import com.sun.management.OperatingSystemMXBean;
+import dev.longboat.classic.BasicDoor;
 import io.netty.util.internal.PlatformDependent;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -28,6 +29,14 @@ record Machine(int processors, long heapBytesMax, long networkBytesMax, long fil
     /// About how much heap a lease takes.
     private static final int LEASE_BYTES = 256;
 
+    /// The readers that any machine gets.
+    private static final int READERS_MIN = 4;
+
+    private static final int READERS_MAX = 256;
+
+    private static final int SPARE_READERS_MIN = 2;
+    private static final int SPARE_READERS_MAX = 32;
+
     static Machine here() {
         Runtime runtime = Runtime.getRuntime();
         return new Machine(
@@ -43,6 +52,22 @@ record Machine(int processors, long heapBytesMax, long networkBytesMax, long fil
     /// Returns how many leases fit into an eighth of the heap.
     int leasesMax() {
         return Math.clamp(heapBytesMax / 8 / LEASE_BYTES, 0, Integer.MAX_VALUE);
+    }
+
+    /// Returns two readers for each processor, as far as the heap has room for them.
+    int readers() {
+        return Math.clamp(Math.min(2L * processors, readersThatFit()), READERS_MIN, READERS_MAX);
+    }
+
+    /// Returns how many readers may be added for a while.
+    int spareReaders() {
+        return Math.clamp(readersThatFit() - readers(), SPARE_READERS_MIN, SPARE_READERS_MAX);
+    }
+
+    /// Returns how many readers fit into a quarter of the heap. Each may hold a whole answer before
+    /// that is counted.
+    private long readersThatFit() {
+        return heapBytesMax / 4 / BasicDoor.COMMON_ANSWER_BYTES_MAX;
     }
 
     /// Returns the soft limit of open files from `/proc`. Asking the virtual machine's own bean

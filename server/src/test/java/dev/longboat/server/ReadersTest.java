@@ -1,0 +1,84 @@
+package dev.longboat.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.longboat.grpc.Account;
+import dev.longboat.grpc.ByteBudget;
+import dev.longboat.grpc.ReaderPool;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+/// Tests how many threads read from the disk.
+final class ReadersTest {
+    private static final long MIB = 1 << 20;
+
+    private static ServerConfig config(int processors, long heapMib) throws ConfigException {
+        Machine machine = new Machine(processors, heapMib * MIB, 1024 * MIB, 1024);
+        return ConfigReading.config(new Settings(Map.of(), List.of(), List.of()), machine);
+    }
+
+    /// Each reader may hold a value of 16 MiB that is not counted yet.
+    @Test
+    void manyProcessors_getOnlyTheReadersThatTheHeapHasRoomFor() throws ConfigException {
+        assertThat(config(32, 256).readers()).isEqualTo(4);
+        assertThat(config(32, 2048).readers()).isEqualTo(32);
+        assertThat(config(4, 2048).readers()).isEqualTo(8);
+        assertThat(config(1, 128).readers()).isEqualTo(4);
+    }
+
+    @Test
+    void longTurnsOfOneConnection_keepNoReaderFromOthers() {
+        ByteBudget budget = new ByteBudget(16 * MIB);
+        Account greedy = budget.open();
+        DoorThreads threads = DoorThreads.start(2);
+        ReaderPool pool = threads.pool(100, 8);
+        CompletableFuture<Boolean> released = new CompletableFuture<>();
+        AtomicInteger begun = new AtomicInteger();
+        AtomicInteger served = new AtomicInteger();
+        try {
+            for (int i = 0; i < 20; i++) {
+                pool.execute(greedy, () -> {
+                    begun.incrementAndGet();
+                    released.join();
+                });
+            }
+            await().until(() -> begun.get() == 2);
+            pool.execute(budget.open(), served::incrementAndGet);
+
+            await().until(() -> served.get() == 1);
+            assertThat(begun).hasValue(2);
+
+            released.complete(true);
+            await().until(() -> begun.get() == 20 && threads.readers().getPoolSize() == 2);
+        } finally {
+            released.complete(true);
+            threads.end();
+        }
+    }
+
+    @Test
+    void longTurnsOfFourVisitors_keepNoThreadOfTheConsoleFromOthers() {
+        DoorThreads doors = DoorThreads.start(1);
+        WebSide.Threads threads = WebSide.Threads.start();
+        Executor reading = threads.forWeb(2, doors.timer()).reading();
+        CompletableFuture<Boolean> released = new CompletableFuture<>();
+        AtomicInteger served = new AtomicInteger();
+        try {
+            for (int i = 0; i < 4; i++) {
+                reading.execute(released::join);
+            }
+            reading.execute(served::incrementAndGet);
+
+            await().until(() -> served.get() == 1);
+        } finally {
+            released.complete(true);
+            threads.interrupt();
+            doors.end();
+        }
+    }
+}
