@@ -3,23 +3,12 @@ package dev.longboat.peers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.google.protobuf.ByteString;
-import dev.longboat.disk.Clock;
 import dev.longboat.disk.ForeignFormatException;
 import dev.longboat.disk.LockedException;
-import dev.longboat.disk.SealedText;
 import dev.longboat.engine.Store;
-import dev.longboat.engine.StoreOptions;
-import dev.longboat.grpc.RefusedException;
-import dev.longboat.proto.peers.Answer;
-import dev.longboat.proto.peers.Claim;
-import dev.longboat.proto.peers.Question;
-import dev.longboat.proto.v1.ClusterChange;
-import dev.longboat.proto.v1.ClusterChanged;
 import dev.longboat.proto.v1.ClusterStatus;
 import dev.longboat.proto.v1.NodeState;
 import dev.longboat.raft.Node;
-import dev.longboat.raft.NodeOptions;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -28,112 +17,16 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Runs members with real sockets and directories, and does to them what operators do.
-final class MemberTest {
-    private static final StoreOptions STORE = StoreOptions.defaults().toBuilder()
-            .memoryBytes(16 << 20)
-            .ballastBytes(0)
-            .build();
-
-    private final Plan plan =
-            Plan.parse("n1=" + Samples.freeAddress() + ",n2=" + Samples.freeAddress() + ",n3=" + Samples.freeAddress());
-    private final List<Member> opened = new ArrayList<>();
-    private final Map<String, Duration> ahead = new ConcurrentHashMap<>();
-
-    @TempDir
-    Path folder;
-
-    @AfterEach
-    void stop() throws IOException {
-        for (Member member : opened) {
-            member.close();
-        }
-    }
-
-    private Member open(String directory, Entrance entrance, Optional<Address> address) throws IOException {
-        MemberOptions options = new MemberOptions(
-                entrance,
-                address,
-                false,
-                NodeOptions.of(STORE),
-                "test",
-                invited -> invited.issuer() + " " + invited.ticket().text());
-        opened.add(Member.open(folder.resolve(directory), options, new Clock() {
-            @Override
-            public long wallMillis() {
-                return System.currentTimeMillis()
-                        + ahead.getOrDefault(directory, Duration.ZERO).toMillis();
-            }
-
-            @Override
-            public long monotonicNanos() {
-                return System.nanoTime();
-            }
-        }));
-        return opened.getLast();
-    }
-
-    private Member listed(String directory, String name, boolean isSecure) throws IOException {
-        return open(directory, new Entrance.Listed(name, plan, isSecure), Optional.empty());
-    }
-
-    private Member invited(String directory, String command) throws IOException {
-        String[] words = command.split(" ", -1);
-        Entrance entrance = new Entrance.Invited(Address.parse(words[0]), Ticket.parse(words[1]));
-        return open(directory, entrance, Optional.of(Samples.freeAddress()));
-    }
-
-    private Member front(String name, Member member) throws IOException {
-        return open(name, Entrance.front(name, member.address()), Optional.of(Samples.freeAddress()));
-    }
-
-    private List<Member> three() throws IOException {
-        List<Member> three = List.of(listed("n1", "n1", false), listed("n2", "n2", false), listed("n3", "n3", false));
-        for (Member member : three) {
-            awaitVerdict(member, "Healthy. One more node may fail.");
-        }
-        return three;
-    }
-
-    private static void await(Callable<Boolean> condition) {
-        Awaitility.await().atMost(Duration.ofMinutes(1)).until(condition);
-    }
-
-    private static void awaitVerdict(Member asked, String verdict) {
-        Awaitility.await()
-                .atMost(Duration.ofMinutes(1))
-                .untilAsserted(
-                        () -> assertThat(asked.status().join().getVerdict()).isEqualTo(verdict));
-    }
-
-    private static ClusterChanged change(Member asked, ClusterChange.Builder change) {
-        return asked.change(change.build()).join();
-    }
-
-    private static void assertRefused(Member asked, ClusterChange.Builder change, String reason) {
-        assertThatThrownBy(() -> change(asked, change))
-                .cause()
-                .isInstanceOf(RefusedException.class)
-                .hasMessageContaining(reason);
-    }
-
-    private static ClusterChange.Builder asking() {
-        return ClusterChange.newBuilder();
-    }
-
+final class MemberTest extends MemberGround {
     /// PE2.
     @Test
     void removedLeader_handsOver_saysSo_andStaysOut() throws IOException {
@@ -233,42 +126,6 @@ final class MemberTest {
         await(() -> List.of("n2", "n3").contains(three.get(0).here().getLeader()));
     }
 
-    /// PE4.
-    @Test
-    void ticket_letsInOneNode_untilItExpires() throws IOException {
-        Member founder = listed("n1", "n1", true);
-        founder.node().join().store().put("greeting", "hello");
-        String command =
-                change(founder, asking().setAdd("n4").setAsLearner(true)).getJoinCommand();
-        assertThat(Files.readString(folder.resolve("n1/PEERS")))
-                .doesNotContain(Ticket.parse(command.split(" ", -1)[1]).secret());
-
-        Member learner = invited("n4", command);
-        await(() -> learner.here().getReady());
-        assertThat(learner.node().join().store().get("greeting")).isPresent();
-        assertThatThrownBy(() -> invited("thief", command).node().join()).hasMessageContaining("has been used");
-        assertThat(folder.resolve("thief/tls")).doesNotExist();
-
-        learner.close();
-        Member moved = invited("n4", command);
-        await(() -> moved.here().getReady());
-        ClusterStatus status = founder.status().join();
-        assertThat(status.getNodes(1).getRole()).isEqualTo(NodeState.Role.LEARNER);
-        assertThat(status.getNodes(1).getPeerAddress())
-                .isEqualTo(moved.address().toString());
-        assertThat(change(moved, asking().setPromote("n4")).getMessage()).isEqualTo("n4 has a vote now.");
-
-        String withdrawn = change(founder, asking().setAdd("n6")).getJoinCommand();
-        assertThat(moved.status().join().getNodes(0).getInvitedList()).containsExactly("n6");
-        assertThat(change(founder, asking().setRemove("n6")).getMessage()).contains("withdrawn");
-        assertThatThrownBy(() -> invited("n6", withdrawn).node().join()).hasMessageContaining("withdrawn");
-
-        String late = change(founder, asking().setAdd("n5")).getJoinCommand();
-        ahead.put("n1", Tickets.LIFE);
-        assertThat(founder.here().getInvitedList()).isEmpty();
-        assertThatThrownBy(() -> invited("n5", late).node().join()).hasMessageContaining("has expired");
-    }
-
     @Test
     void front_needsNoTicket_servesWithoutAVote_andComesBackAfterItWasForgotten() throws IOException {
         Member n1 = listed("n1", "n1", false);
@@ -333,57 +190,6 @@ final class MemberTest {
     }
 
     @Test
-    void removalOfAMember_withdrawsTheTicketOfItsSuccessor() throws IOException {
-        List<Member> three = three();
-        Member n1 = three.getFirst();
-        three.getLast().retire().join();
-        three.getLast().close();
-        awaitVerdict(n1, "Degraded: n3 does not answer. If one more voter fails, the store stops.");
-        String command = change(n1, asking().setAdd("n3")).getJoinCommand();
-
-        assertThat(change(n1, asking().setRemove("n3")).getMessage()).contains("removed", "withdrawn");
-
-        assertThatThrownBy(() -> invited("new", command).node().join()).hasMessageContaining("withdrawn");
-    }
-
-    /// PE4.
-    @Test
-    void ticketWhoseHolderStaysSilent_isNotCalledUnused_orWithdrawn() throws IOException {
-        Member founder = listed("n1", "n1", true);
-        await(() -> founder.here().getReady());
-        Ticket ticket = Ticket.parse(
-                change(founder, asking().setAdd("n4")).getJoinCommand().split(" ", -1)[1]);
-        PeerTls tls = PeerTls.trusting(ticket.fingerprint().orElseThrow(), Clock.system());
-        try (PeersDriver driver = new PeersDriver();
-                Outgoing thief = new Switchboard(driver, Optional.of(tls), false).dial(founder.address())) {
-            Claim.Builder claim = Claim.newBuilder().setNode(77).setSecret(ByteString.copyFromUtf8(ticket.secret()));
-            Answer answer = thief.ask(Question.newBuilder().setClaim(claim));
-            assertThat(answer.getWelcome().getAuthorityKey()).isNotEmpty();
-        }
-
-        List<String> invited = founder.here().getInvitedList();
-        String told = change(founder, asking().setRemove("n4")).getMessage();
-
-        assertThat(told).contains("used already").doesNotContain("withdrawn");
-        assertThat(invited).isEmpty();
-    }
-
-    @Test
-    void withdrawalThatCannotBeWritten_isRefused_andCanBeRepeated() throws IOException {
-        Member founder = listed("n1", "n1", true);
-        await(() -> founder.here().getReady());
-        String command = change(founder, asking().setAdd("n4")).getJoinCommand();
-        Path obstacle = folder.resolve("n1").resolve(SealedText.beingMade(RosterFile.NAME));
-        Path content = Files.createDirectories(obstacle.resolve("content"));
-
-        assertRefused(founder, asking().setRemove("n4"), "the ticket of n4 cannot be withdrawn");
-
-        Files.delete(content);
-        assertThat(change(founder, asking().setRemove("n4")).getMessage()).contains("has been withdrawn");
-        assertThatThrownBy(() -> invited("n4", command).node().join()).hasMessageContaining("withdrawn");
-    }
-
-    @Test
     void frontOfAFormerCluster_saysWhyItIsTurnedAway() throws IOException {
         Entrance founder = new Entrance.Listed("n1", new Plan(plan.places().subList(0, 1)), false);
         Member former = open("former", founder, Optional.empty());
@@ -398,24 +204,6 @@ final class MemberTest {
 
         await(() -> again.here().getTrouble().contains("turned away"));
         assertThat(again.here().getTrouble()).contains("different clusters", "empty directory");
-    }
-
-    /// PE4.
-    @Test
-    void frontOfASecureCluster_getsNothingForABlankTicket() throws IOException {
-        Member founder = listed("n1", "n1", true);
-        founder.node().join();
-        String[] words = change(founder, asking().setAdd("f1")).getJoinCommand().split(" ", -1);
-        Ticket ticket = Ticket.parse(words[1]);
-        Ticket blank = new Ticket("thief", Optional.empty(), ticket.fingerprint(), "");
-
-        Member thief =
-                open("thief", new Entrance.Invited(founder.address(), blank, true), Optional.of(Samples.freeAddress()));
-        Member front = open(
-                "f1", new Entrance.Invited(founder.address(), ticket).asFront(), Optional.of(Samples.freeAddress()));
-
-        assertThatThrownBy(() -> thief.node().join()).hasCauseInstanceOf(EntranceException.class);
-        await(() -> front.here().getRole() == NodeState.Role.FRONT);
     }
 
     /// PE1.

@@ -1,0 +1,118 @@
+package dev.longboat.peers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.longboat.disk.Clock;
+import dev.longboat.engine.StoreOptions;
+import dev.longboat.grpc.RefusedException;
+import dev.longboat.proto.v1.ClusterChange;
+import dev.longboat.proto.v1.ClusterChanged;
+import dev.longboat.raft.NodeOptions;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Opens members with real sockets and directories, and closes them after each test. Confined to
+/// the thread of the test.
+abstract class MemberGround {
+    static final StoreOptions STORE = StoreOptions.defaults().toBuilder()
+            .memoryBytes(16 << 20)
+            .ballastBytes(0)
+            .build();
+
+    final Plan plan =
+            Plan.parse("n1=" + Samples.freeAddress() + ",n2=" + Samples.freeAddress() + ",n3=" + Samples.freeAddress());
+    private final List<Member> opened = new ArrayList<>();
+    final Map<String, Duration> ahead = new ConcurrentHashMap<>();
+
+    @TempDir
+    Path folder;
+
+    @AfterEach
+    void stop() throws IOException {
+        for (Member member : opened) {
+            member.close();
+        }
+    }
+
+    Member open(String directory, Entrance entrance, Optional<Address> address) throws IOException {
+        MemberOptions options = new MemberOptions(
+                entrance,
+                address,
+                false,
+                NodeOptions.of(STORE),
+                "test",
+                invited -> invited.issuer() + " " + invited.ticket().text());
+        opened.add(Member.open(folder.resolve(directory), options, new Clock() {
+            @Override
+            public long wallMillis() {
+                return System.currentTimeMillis()
+                        + ahead.getOrDefault(directory, Duration.ZERO).toMillis();
+            }
+
+            @Override
+            public long monotonicNanos() {
+                return System.nanoTime();
+            }
+        }));
+        return opened.getLast();
+    }
+
+    Member listed(String directory, String name, boolean isSecure) throws IOException {
+        return open(directory, new Entrance.Listed(name, plan, isSecure), Optional.empty());
+    }
+
+    Member invited(String directory, String command) throws IOException {
+        String[] words = command.split(" ", -1);
+        Entrance entrance = new Entrance.Invited(Address.parse(words[0]), Ticket.parse(words[1]));
+        return open(directory, entrance, Optional.of(Samples.freeAddress()));
+    }
+
+    Member front(String name, Member member) throws IOException {
+        return open(name, Entrance.front(name, member.address()), Optional.of(Samples.freeAddress()));
+    }
+
+    List<Member> three() throws IOException {
+        List<Member> three = List.of(listed("n1", "n1", false), listed("n2", "n2", false), listed("n3", "n3", false));
+        for (Member member : three) {
+            awaitVerdict(member, "Healthy. One more node may fail.");
+        }
+        return three;
+    }
+
+    static void await(Callable<Boolean> condition) {
+        Awaitility.await().atMost(Duration.ofMinutes(1)).until(condition);
+    }
+
+    static void awaitVerdict(Member asked, String verdict) {
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .untilAsserted(
+                        () -> assertThat(asked.status().join().getVerdict()).isEqualTo(verdict));
+    }
+
+    static ClusterChanged change(Member asked, ClusterChange.Builder change) {
+        return asked.change(change.build()).join();
+    }
+
+    static void assertRefused(Member asked, ClusterChange.Builder change, String reason) {
+        assertThatThrownBy(() -> change(asked, change))
+                .cause()
+                .isInstanceOf(RefusedException.class)
+                .hasMessageContaining(reason);
+    }
+
+    static ClusterChange.Builder asking() {
+        return ClusterChange.newBuilder();
+    }
+}

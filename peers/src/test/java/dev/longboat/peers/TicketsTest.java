@@ -1,0 +1,127 @@
+package dev.longboat.peers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import dev.longboat.disk.Clock;
+import dev.longboat.disk.SealedText;
+import dev.longboat.proto.peers.Answer;
+import dev.longboat.proto.peers.Claim;
+import dev.longboat.proto.peers.Question;
+import dev.longboat.proto.v1.ClusterStatus;
+import dev.longboat.proto.v1.NodeState;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/// Issues, uses and withdraws the tickets of real members.
+final class TicketsTest extends MemberGround {
+    /// PE4.
+    @Test
+    void ticket_letsInOneNode_untilItExpires() throws IOException {
+        Member founder = listed("n1", "n1", true);
+        founder.node().join().store().put("greeting", "hello");
+        String command =
+                change(founder, asking().setAdd("n4").setAsLearner(true)).getJoinCommand();
+        assertThat(Files.readString(folder.resolve("n1/PEERS")))
+                .doesNotContain(Ticket.parse(command.split(" ", -1)[1]).secret());
+
+        Member learner = invited("n4", command);
+        await(() -> learner.here().getReady());
+        assertThat(learner.node().join().store().get("greeting")).isPresent();
+        assertThatThrownBy(() -> invited("thief", command).node().join()).hasMessageContaining("has been used");
+        assertThat(folder.resolve("thief/tls")).doesNotExist();
+
+        learner.close();
+        Member moved = invited("n4", command);
+        await(() -> moved.here().getReady());
+        ClusterStatus status = founder.status().join();
+        assertThat(status.getNodes(1).getRole()).isEqualTo(NodeState.Role.LEARNER);
+        assertThat(status.getNodes(1).getPeerAddress())
+                .isEqualTo(moved.address().toString());
+        assertThat(change(moved, asking().setPromote("n4")).getMessage()).isEqualTo("n4 has a vote now.");
+
+        String withdrawn = change(founder, asking().setAdd("n6")).getJoinCommand();
+        assertThat(moved.status().join().getNodes(0).getInvitedList()).containsExactly("n6");
+        assertThat(change(founder, asking().setRemove("n6")).getMessage()).contains("withdrawn");
+        assertThatThrownBy(() -> invited("n6", withdrawn).node().join()).hasMessageContaining("withdrawn");
+
+        String late = change(founder, asking().setAdd("n5")).getJoinCommand();
+        ahead.put("n1", Tickets.LIFE);
+        assertThat(founder.here().getInvitedList()).isEmpty();
+        assertThatThrownBy(() -> invited("n5", late).node().join()).hasMessageContaining("has expired");
+    }
+
+    @Test
+    void removalOfAMember_withdrawsTheTicketOfItsSuccessor() throws IOException {
+        List<Member> three = three();
+        Member n1 = three.getFirst();
+        three.getLast().retire().join();
+        three.getLast().close();
+        awaitVerdict(n1, "Degraded: n3 does not answer. If one more voter fails, the store stops.");
+        String command = change(n1, asking().setAdd("n3")).getJoinCommand();
+
+        assertThat(change(n1, asking().setRemove("n3")).getMessage()).contains("removed", "withdrawn");
+
+        assertThatThrownBy(() -> invited("new", command).node().join()).hasMessageContaining("withdrawn");
+    }
+
+    /// PE4.
+    @Test
+    void ticketWhoseHolderStaysSilent_isNotCalledUnused_orWithdrawn() throws IOException {
+        Member founder = listed("n1", "n1", true);
+        await(() -> founder.here().getReady());
+        Ticket ticket = Ticket.parse(
+                change(founder, asking().setAdd("n4")).getJoinCommand().split(" ", -1)[1]);
+        PeerTls tls = PeerTls.trusting(ticket.fingerprint().orElseThrow(), Clock.system());
+        try (PeersDriver driver = new PeersDriver();
+                Outgoing thief = new Switchboard(driver, Optional.of(tls), false).dial(founder.address())) {
+            Claim.Builder claim = Claim.newBuilder().setNode(77).setSecret(ByteString.copyFromUtf8(ticket.secret()));
+            Answer answer = thief.ask(Question.newBuilder().setClaim(claim));
+            assertThat(answer.getWelcome().getAuthorityKey()).isNotEmpty();
+        }
+
+        List<String> invited = founder.here().getInvitedList();
+        String told = change(founder, asking().setRemove("n4")).getMessage();
+
+        assertThat(told).contains("used already").doesNotContain("withdrawn");
+        assertThat(invited).isEmpty();
+    }
+
+    @Test
+    void withdrawalThatCannotBeWritten_isRefused_andCanBeRepeated() throws IOException {
+        Member founder = listed("n1", "n1", true);
+        await(() -> founder.here().getReady());
+        String command = change(founder, asking().setAdd("n4")).getJoinCommand();
+        Path obstacle = folder.resolve("n1").resolve(SealedText.beingMade(RosterFile.NAME));
+        Path content = Files.createDirectories(obstacle.resolve("content"));
+
+        assertRefused(founder, asking().setRemove("n4"), "the ticket of n4 cannot be withdrawn");
+
+        Files.delete(content);
+        assertThat(change(founder, asking().setRemove("n4")).getMessage()).contains("has been withdrawn");
+        assertThatThrownBy(() -> invited("n4", command).node().join()).hasMessageContaining("withdrawn");
+    }
+
+    /// PE4.
+    @Test
+    void frontOfASecureCluster_getsNothingForABlankTicket() throws IOException {
+        Member founder = listed("n1", "n1", true);
+        founder.node().join();
+        String[] words = change(founder, asking().setAdd("f1")).getJoinCommand().split(" ", -1);
+        Ticket ticket = Ticket.parse(words[1]);
+        Ticket blank = new Ticket("thief", Optional.empty(), ticket.fingerprint(), "");
+
+        Member thief =
+                open("thief", new Entrance.Invited(founder.address(), blank, true), Optional.of(Samples.freeAddress()));
+        Member front = open(
+                "f1", new Entrance.Invited(founder.address(), ticket).asFront(), Optional.of(Samples.freeAddress()));
+
+        assertThatThrownBy(() -> thief.node().join()).hasCauseInstanceOf(EntranceException.class);
+        await(() -> front.here().getRole() == NodeState.Role.FRONT);
+    }
+}
