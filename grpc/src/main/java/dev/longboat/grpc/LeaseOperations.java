@@ -27,16 +27,18 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /// Carries out the calls about leases. Finding the keys of a lease may wait for the disk, and
-/// finding the leases that a caller may use can take long, so both run on the reader pool. Safe for
-/// concurrent use.
+/// so runs on the reader pool. A list may wait for the leader many times, so lists are made one
+/// after the other. Safe for concurrent use.
 final class LeaseOperations {
     private static final int PAGE_MAX = 1000;
     private static final int ID_BITS = 53;
 
     private final DoorResources resources;
+    private final ReaderPool lists;
 
     LeaseOperations(DoorResources resources) {
         this.resources = resources;
+        this.lists = OneByOne.pool(resources);
     }
 
     /// Returns a source of ids that no lease has. They have 53 bits, because many JSON readers turn
@@ -157,7 +159,7 @@ final class LeaseOperations {
     }
 
     void list(ListLeasesRequest request, Responder responder) {
-        resources.readers().read(responder, () -> responder.answer(Reply.of(page(request, responder.store()))));
+        lists.read(responder, () -> responder.answer(Reply.of(page(request, responder.store()))));
     }
 
     private static ListLeasesResponse page(ListLeasesRequest request, GuardedStore store) {

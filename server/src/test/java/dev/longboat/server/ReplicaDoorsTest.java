@@ -100,7 +100,7 @@ final class ReplicaDoorsTest {
         Cluster cluster = new Cluster(new UUID(2, 0), List.copyOf(disks.keySet()));
         for (Map.Entry<NodeId, Disk> each : disks.entrySet()) {
             ServedNode node = new ServedNode(
-                    cluster, each.getValue(), new SimRandomness(10 + NODES.size()), ReplicaDoorsTest::deliver);
+                    cluster, each.getValue(), new SimRandomness(10 + NODES.size()), ReplicaDoorsTest::deliver, 1);
             if (NODES.isEmpty()) {
                 AT_THE_START.put(
                         "get",

@@ -35,7 +35,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// A real node behind all doors, with a single reader thread. A test can hold back the letters that
+/// A real node behind all doors, with few reader threads. A test can hold back the letters that
 /// come to it, and move its clock forward. Its membership knows only this node and always calls it
 /// ready, so whatever says otherwise comes from the doors. Safe for concurrent use.
 final class ServedNode implements Clock, Membership {
@@ -43,7 +43,7 @@ final class ServedNode implements Clock, Membership {
 
     final Node node;
     final Access access;
-    final DoorThreads threads = DoorThreads.start(1);
+    final DoorThreads threads;
     final DoorResources resources;
     final Visit visit;
 
@@ -55,7 +55,9 @@ final class ServedNode implements Clock, Membership {
     private boolean isHolding;
     private volatile Optional<String> lastWords = Optional.empty();
 
-    ServedNode(Cluster cluster, Disk disk, Randomness randomness, Network network) throws IOException, ConfigException {
+    ServedNode(Cluster cluster, Disk disk, Randomness randomness, Network network, int readers)
+            throws IOException, ConfigException {
+        threads = DoorThreads.start(readers);
         StoreOptions options = StoreOptions.defaults().toBuilder()
                 .memoryBytes(32 * MIB)
                 .callbacksBlock(false)
@@ -121,6 +123,10 @@ final class ServedNode implements Clock, Membership {
     /// Holds back all letters to this node. Its own still leave.
     synchronized void hold() {
         isHolding = true;
+    }
+
+    synchronized boolean isHolding() {
+        return isHolding;
     }
 
     /// Holds back all letters to this node from the moment at which it sends one with this text.
