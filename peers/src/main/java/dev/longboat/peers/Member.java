@@ -1,8 +1,10 @@
 package dev.longboat.peers;
 
+import dev.longboat.api.NotLeadingException;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.Randomness;
 import dev.longboat.grpc.Membership;
+import dev.longboat.grpc.RefusedException;
 import dev.longboat.proto.v1.ClusterChange;
 import dev.longboat.proto.v1.ClusterChanged;
 import dev.longboat.proto.v1.ClusterStatus;
@@ -236,7 +238,8 @@ public final class Member implements Membership, Closeable {
         return changed;
     }
 
-    /// A removal also withdraws the tickets that this node has issued for the name.
+    /// A removal also withdraws the tickets that this node has issued for the name, even if it
+    /// is refused.
     private ClusterChanged reform(ClusterChange change) {
         String name = change.getRemove();
         Optional<String> withdrawn = book.roster().member(name).isEmpty() ? withdraw(name) : Optional.empty();
@@ -246,12 +249,27 @@ public final class Member implements Membership, Closeable {
                     .setLeader(here().getLeader())
                     .build();
         }
-        ClusterChanged changed = reforms.ask(change);
+        ClusterChanged changed;
+        try {
+            changed = reforms.ask(change);
+        } catch (RefusedException e) {
+            throw withdrawDespite(e, name);
+        } catch (NotLeadingException e) {
+            throw e.perhapsDone() ? e : withdrawDespite(e, name);
+        }
         return withdraw(name)
                 .map(told -> changed.toBuilder()
                         .setMessage(changed.getMessage() + " " + told)
                         .build())
                 .orElse(changed);
+    }
+
+    /// Withdraws the tickets of a member that stays, and returns what the caller is told.
+    private RuntimeException withdrawDespite(RuntimeException refusal, String name) {
+        return withdraw(name)
+                .<RuntimeException>map(
+                        told -> Reforms.refusal(name + " has not been removed: " + refusal.getMessage() + ". " + told))
+                .orElse(refusal);
     }
 
     private Optional<String> withdraw(String name) {

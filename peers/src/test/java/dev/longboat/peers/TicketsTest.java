@@ -9,6 +9,7 @@ import dev.longboat.disk.SealedText;
 import dev.longboat.proto.peers.Answer;
 import dev.longboat.proto.peers.Claim;
 import dev.longboat.proto.peers.Question;
+import dev.longboat.proto.v1.ClusterChanged;
 import dev.longboat.proto.v1.ClusterStatus;
 import dev.longboat.proto.v1.NodeState;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /// Issues, uses and withdraws the tickets of real members.
@@ -68,6 +70,23 @@ final class TicketsTest extends MemberGround {
         assertThat(change(n1, asking().setRemove("n3")).getMessage()).contains("removed", "withdrawn");
 
         assertThatThrownBy(() -> invited("new", command).node().join()).hasMessageContaining("withdrawn");
+    }
+
+    @Test
+    void removalThatIsRefused_withdrawsTheTicketOfTheSuccessor_andSaysSo() throws IOException {
+        Member n1 = listed("n1", "n1", true);
+        await(() -> n1.here().getReady());
+        Member n2 = invited("n2", change(n1, asking().setAdd("n2")).getJoinCommand());
+        await(() -> n1.status().join().getNodesList().stream().filter(NodeState::getVoter).count() == 2);
+        n2.close();
+        await(() -> n1.here().getTrouble().contains("knows of no leader"));
+        String command = change(n1, asking().setAdd("n2")).getJoinCommand();
+
+        CompletableFuture<ClusterChanged> removal = n1.change(asking().setRemove("n2").build());
+
+        await(removal::isDone);
+        assertThatThrownBy(() -> invited("thief", command).node().join()).hasMessageContaining("withdrawn");
+        assertThatThrownBy(removal::join).hasMessageContainingAll("n2 has not been removed", "has been withdrawn");
     }
 
     /// PE4.
