@@ -24,7 +24,7 @@ package dev.longboat.api;
 /// @param rowsForgotten the number of rows that merges left out
 /// @param leases the number of leases
 /// @param leasesMax how many leases there may be: what the settings allow, or fewer if this process
-///     has room for fewer
+///     or another member of its cluster has room for fewer
 /// @param damagedFiles the number of files that are known to be damaged
 /// @param space the disk space that the store takes and has
 public record StoreStatistics(

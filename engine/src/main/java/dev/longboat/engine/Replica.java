@@ -49,6 +49,11 @@ public final class Replica implements AutoCloseable {
         /// within [Replica#propose()], which may take seconds, and must not change the replica.
         void pulse();
 
+        /// How many leases the other replicas have room for.
+        default int leasesHeldMax() {
+            return Integer.MAX_VALUE;
+        }
+
         /// Whether the calling thread is the one that runs the replica, and so must not wait for
         /// it.
         boolean isRunningHere();

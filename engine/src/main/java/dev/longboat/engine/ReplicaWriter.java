@@ -425,6 +425,11 @@ final class ReplicaWriter implements Writer, Replicator {
         return errands.ask(question, new Caller(), new CompletableFuture<>());
     }
 
+    @Override
+    public int leasesHeldMax() {
+        return host.leasesHeldMax();
+    }
+
     /// A leader does the work on the calling thread, so that an interrupt can end it.
     @Override
     public <T> T perform(Request.Work<T> work, Store here) {

@@ -73,6 +73,11 @@ interface Replicator {
     /// @throws dev.longboat.api.NotLeadingException when this node cannot tell
     default void awaitRevision(long revision) {}
 
+    /// How many leases the other nodes have room for.
+    default int leasesHeldMax() {
+        return Integer.MAX_VALUE;
+    }
+
     /// Has the leader answer a question.
     default <T> CompletableFuture<T> ask(Request.FromMemory<T> question, OpenStore here) {
         return CompletableFuture.completedFuture(question.answer(here));

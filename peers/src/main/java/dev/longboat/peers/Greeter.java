@@ -19,6 +19,7 @@ final class Greeter {
     private final AddressBook book;
     private final Presence presence;
     private final Clock clock;
+    private final int leasesHeldMax;
     private final Map<NodeId, Guest> guests = new ConcurrentHashMap<>();
     private final long begunNanos;
 
@@ -31,10 +32,11 @@ final class Greeter {
     /// A node that is no member, and when it was heard last.
     private record Guest(Contact contact, long heardNanos) {}
 
-    Greeter(AddressBook book, Presence presence, Clock clock) {
+    Greeter(AddressBook book, Presence presence, Clock clock, int leasesHeldMax) {
         this.book = book;
         this.presence = presence;
         this.clock = clock;
+        this.leasesHeldMax = leasesHeldMax;
         this.begunNanos = clock.monotonicNanos();
     }
 
@@ -47,6 +49,7 @@ final class Greeter {
                 .addAllOthers(roster.others().stream().map(Contact::text).toList())
                 .setState(presence.state())
                 .setApplying(isApplying(roster))
+                .setLeasesHeldMax(leasesHeldMax)
                 .setWallMillis(clock.wallMillis());
     }
 

@@ -12,13 +12,15 @@ import java.util.Optional;
 /// @param census empty while it has no cluster
 /// @param others the contacts of the members, as far as it knows them
 /// @param isApplying whether it wants to become a member; if it has no cluster, of a new one
+/// @param leasesHeldMax how many leases its heap has room for
 record Greeting(
         Contact contact,
         Optional<Plan> plan,
         Optional<Census> census,
         List<Contact> others,
         NodeState state,
-        boolean isApplying) {
+        boolean isApplying,
+        int leasesHeldMax) {
     /// @throws IllegalArgumentException when a part of the hello cannot be read
     static Greeting of(Hello hello) {
         return new Greeting(
@@ -27,7 +29,8 @@ record Greeting(
                 Optional.of(hello.getCensus()).filter(text -> !text.isEmpty()).map(Census::parse),
                 hello.getOthersList().stream().map(Contact::parse).toList(),
                 hello.getState(),
-                hello.getApplying());
+                hello.getApplying(),
+                hello.hasLeasesHeldMax() ? hello.getLeasesHeldMax() : Integer.MAX_VALUE);
     }
 
     NodeId id() {

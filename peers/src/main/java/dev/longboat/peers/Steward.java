@@ -10,14 +10,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What a leader does unasked: it lets nodes in, and hands over if its clock is wrong. Confined to
-/// the thread of the steward.
+/// What a leader does unasked: it lets nodes in, keeps its leases to what they have room for, and
+/// hands over if its clock is wrong. Confined to the thread of the steward.
 final class Steward {
     private static final System.Logger LOGGER = System.getLogger(Steward.class.getName());
 
     private final Home home;
     private final AddressBook book;
     private final Neighbours neighbours;
+
+    /// For how many leases the other members had room when they were heard last.
+    private final Map<NodeId, Integer> leasesHeldMax = new HashMap<>();
 
     /// What this node has seen since it has begun to lead.
     private Admissions admissions = new Admissions();
@@ -32,6 +35,7 @@ final class Steward {
     void step(Node node) throws IOException {
         NodeStatus status = node.status();
         Roster roster = book.roster();
+        node.othersHoldLeases(leasesOfTheSmallest(roster));
         boolean isCurrent = roster.census().orElseThrow().members().equals(status.members());
         if (status.role() != NodeStatus.Role.LEADING) {
             admissions = new Admissions();
@@ -57,6 +61,13 @@ final class Steward {
         if (successor.isPresent()) {
             var _ = isMade(node, new Reform.HandOver(successor.get()), roster.name(successor.get()));
         }
+    }
+
+    /// Fronts do not count, or anybody who started a small one would stop all grants.
+    private int leasesOfTheSmallest(Roster roster) {
+        neighbours.greetings().forEach(other -> leasesHeldMax.put(other.id(), other.leasesHeldMax()));
+        leasesHeldMax.keySet().removeIf(other -> other.isFront() || !roster.isMember(other));
+        return leasesHeldMax.values().stream().reduce(Integer.MAX_VALUE, Math::min);
     }
 
     private static String name(NodeId node, Roster roster, List<Greeting> answering) {

@@ -35,6 +35,9 @@ abstract class MemberGround {
     private final List<Member> opened = new ArrayList<>();
     final Map<String, Duration> ahead = new ConcurrentHashMap<>();
 
+    /// The options of the stores that do not have the usual ones, by their directories.
+    final Map<String, StoreOptions> stores = new ConcurrentHashMap<>();
+
     @TempDir
     Path folder;
 
@@ -50,7 +53,7 @@ abstract class MemberGround {
                 entrance,
                 address,
                 false,
-                NodeOptions.of(STORE),
+                NodeOptions.of(stores.getOrDefault(directory, STORE)),
                 "test",
                 invited -> invited.issuer() + " " + invited.ticket().text());
         opened.add(Member.open(folder.resolve(directory), options, new Clock() {

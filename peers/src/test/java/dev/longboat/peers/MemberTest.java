@@ -3,6 +3,8 @@ package dev.longboat.peers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longboat.api.Operation;
+import dev.longboat.api.Transaction;
 import dev.longboat.disk.ForeignFormatException;
 import dev.longboat.disk.LockedException;
 import dev.longboat.engine.Store;
@@ -116,6 +118,29 @@ final class MemberTest extends MemberGround {
             over.complete(null);
         }
         awaitVerdict(n1, "Healthy. One more node may fail.");
+    }
+
+    @Test
+    void leader_grantsNoMoreLeases_thanEveryVoterHasRoomFor_evenOneThatIsAway() throws IOException {
+        stores.put("n3", STORE.toBuilder().leasesHeldMax(2).build());
+        stores.put("f1", STORE.toBuilder().leasesHeldMax(1).build());
+        List<Member> three = three();
+        Member n1 = three.getFirst();
+        change(n1, asking().setTransfer("n1"));
+        Member front = front("f1", n1);
+        await(() -> front.here().getReady());
+        Store store = n1.node().join().store();
+        await(() -> store.statistics().leasesMax() == 2);
+        three.getLast().close();
+        awaitVerdict(n1, "Degraded: n3 does not answer. If one more voter fails, the store stops.");
+
+        store.commit(Transaction.of(new Operation.Grant(1, 3_600_000), new Operation.Grant(2, 3_600_000)));
+        Transaction third = Transaction.of(new Operation.Grant(3, 3_600_000));
+        assertThatThrownBy(() -> store.commit(third)).hasMessageContaining("leases");
+
+        change(n1, asking().setRemove("n3"));
+        await(() -> store.statistics().leasesMax() > 2);
+        store.commit(third);
     }
 
     @Test

@@ -54,7 +54,8 @@ final class Samples {
                 roster.census(),
                 roster.others(),
                 NodeState.newBuilder().setReady(isMember).build(),
-                !isMember);
+                !isMember,
+                Integer.MAX_VALUE);
     }
 
     /// Returns a new port on an address of the loopback that only this process uses.

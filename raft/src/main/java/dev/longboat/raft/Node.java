@@ -45,6 +45,7 @@ public final class Node implements AutoCloseable {
     private volatile Peer peer;
     private volatile NodeStatus status;
     private volatile boolean closing;
+    private volatile int leasesHeldMax = Integer.MAX_VALUE;
 
     /// Whether reads wait in the inbox without waking the thread. The answer that they must wait
     /// for anyway will wake it.
@@ -161,6 +162,12 @@ public final class Node implements AutoCloseable {
         CompletableFuture<Long> passed = new CompletableFuture<>();
         call(new Call.Read(passed));
         return passed;
+    }
+
+    /// Says how many leases the other nodes have room for. While this node leads, it grants no
+    /// more.
+    public void othersHoldLeases(int count) {
+        leasesHeldMax = count;
     }
 
     /// Changes the members or the leader. Only the leader does this.
@@ -317,6 +324,11 @@ public final class Node implements AutoCloseable {
         @Override
         public void pulse() {
             peer.pulse();
+        }
+
+        @Override
+        public int leasesHeldMax() {
+            return leasesHeldMax;
         }
 
         @Override
