@@ -97,11 +97,14 @@ final class ServedNode implements Clock, Membership {
 
     private Network overheard(Network network) {
         return (to, letter) -> {
-            if (lastWords.filter(new String(letter, ISO_8859_1)::contains).isPresent()) {
-                hold();
-            }
+            overhear(new String(letter, ISO_8859_1));
             network.send(to, letter);
         };
+    }
+
+    /// Looks and holds in one step, so that a letter that is sent again cannot undo a release.
+    private synchronized void overhear(String letter) {
+        isHolding |= lastWords.filter(letter::contains).isPresent();
     }
 
     Store store() {
