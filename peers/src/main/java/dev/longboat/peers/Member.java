@@ -60,7 +60,8 @@ public final class Member implements Membership, Closeable {
         this.book = book;
         this.tickets = new Tickets(book, switchboard, home.clock(), home.randomness());
         this.presence = new Presence(book, neighbours, tickets, options.version());
-        Greeter greeter = new Greeter(book, presence, home.clock(), options.node().store().leasesHeldMax());
+        Greeter greeter =
+                new Greeter(book, presence, home.clock(), options.node().store().leasesHeldMax());
         this.links = new Links(address -> new Link(address, switchboard, greeter, neighbours, home.clock()), driver);
         this.reforms = new Reforms(book, presence, neighbours, driver);
         switchboard.serve(new Dispatcher(presence, greeter, tickets, reforms));

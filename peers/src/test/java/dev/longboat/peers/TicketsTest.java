@@ -77,12 +77,16 @@ final class TicketsTest extends MemberGround {
         Member n1 = listed("n1", "n1", true);
         await(() -> n1.here().getReady());
         Member n2 = invited("n2", change(n1, asking().setAdd("n2")).getJoinCommand());
-        await(() -> n1.status().join().getNodesList().stream().filter(NodeState::getVoter).count() == 2);
+        await(() -> n1.status().join().getNodesList().stream()
+                        .filter(NodeState::getVoter)
+                        .count()
+                == 2);
         n2.close();
         await(() -> n1.here().getTrouble().contains("knows of no leader"));
         String command = change(n1, asking().setAdd("n2")).getJoinCommand();
 
-        CompletableFuture<ClusterChanged> removal = n1.change(asking().setRemove("n2").build());
+        CompletableFuture<ClusterChanged> removal =
+                n1.change(asking().setRemove("n2").build());
 
         await(removal::isDone);
         assertThatThrownBy(() -> invited("thief", command).node().join()).hasMessageContaining("withdrawn");
