@@ -1,8 +1,10 @@
 package dev.longboat.peers;
 
+import dev.longboat.api.NotLeadingException;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.Randomness;
 import dev.longboat.grpc.Membership;
+import dev.longboat.grpc.RefusedException;
 import dev.longboat.proto.v1.ClusterChange;
 import dev.longboat.proto.v1.ClusterChanged;
 import dev.longboat.proto.v1.ClusterStatus;
@@ -58,7 +60,8 @@ public final class Member implements Membership, Closeable {
         this.book = book;
         this.tickets = new Tickets(book, switchboard, home.clock(), home.randomness());
         this.presence = new Presence(book, neighbours, tickets, options.version());
-        Greeter greeter = new Greeter(book, presence, home.clock());
+        Greeter greeter =
+                new Greeter(book, presence, home.clock(), options.node().store().leasesHeldMax());
         this.links = new Links(address -> new Link(address, switchboard, greeter, neighbours, home.clock()), driver);
         this.reforms = new Reforms(book, presence, neighbours, driver);
         switchboard.serve(new Dispatcher(presence, greeter, tickets, reforms));
@@ -236,7 +239,8 @@ public final class Member implements Membership, Closeable {
         return changed;
     }
 
-    /// A removal also withdraws the tickets that this node has issued for the name.
+    /// A removal also withdraws the tickets that this node has issued for the name, even if it
+    /// is refused.
     private ClusterChanged reform(ClusterChange change) {
         String name = change.getRemove();
         Optional<String> withdrawn = book.roster().member(name).isEmpty() ? withdraw(name) : Optional.empty();
@@ -246,12 +250,27 @@ public final class Member implements Membership, Closeable {
                     .setLeader(here().getLeader())
                     .build();
         }
-        ClusterChanged changed = reforms.ask(change);
+        ClusterChanged changed;
+        try {
+            changed = reforms.ask(change);
+        } catch (RefusedException e) {
+            throw withdrawDespite(e, name);
+        } catch (NotLeadingException e) {
+            throw e.perhapsDone() ? e : withdrawDespite(e, name);
+        }
         return withdraw(name)
                 .map(told -> changed.toBuilder()
                         .setMessage(changed.getMessage() + " " + told)
                         .build())
                 .orElse(changed);
+    }
+
+    /// Withdraws the tickets of a member that stays, and returns what the caller is told.
+    private RuntimeException withdrawDespite(RuntimeException refusal, String name) {
+        return withdraw(name)
+                .<RuntimeException>map(
+                        told -> Reforms.refusal(name + " has not been removed: " + refusal.getMessage() + ". " + told))
+                .orElse(refusal);
     }
 
     private Optional<String> withdraw(String name) {
