@@ -31,10 +31,11 @@ final class PurgedRange implements ReplySource {
     /// The bytes of keys at which a chunk ends early.
     private static final int CHUNK_BYTES_MAX = 256 << 10;
 
-    /// How many copies of a key, and how many more bytes, a chunk keeps until it is committed.
-    /// These are the key itself and the ranges of its condition and its purge.
+    /// The copies of a key that a chunk keeps until it is committed: the key itself, and the ranges
+    /// of its condition and its purge.
     private static final int KEY_COPIES = 3;
 
+    /// What the condition and the purge of one key take besides those copies.
     private static final int STEPS_BYTES = 256;
 
     private final GuardedStore store;

@@ -144,8 +144,8 @@ final class GlobalOptions {
         }
         Optional<LoginContext> login =
                 chosen.filter(known -> known.isFor(servers) && !known.token().isEmpty());
-        Optional<LoginContext> other = chosen.filter(known -> !known.isFor(servers));
-        return new Target(servers, authority, login.map(LoginContext::token).orElse(""), certified, login, other);
+        Optional<LoginContext> unused = chosen.filter(known -> !known.isFor(servers));
+        return new Target(servers, authority, login.map(LoginContext::token).orElse(""), certified, login, unused);
     }
 
     /// Returns whether a token or a certificate of the environment says who the user is, instead of

@@ -13,14 +13,14 @@ import java.util.Optional;
 /// @param token     the token that is sent with each call; empty for none
 /// @param certified whether the client has a certificate of its own
 /// @param context   the context from which the token comes; empty if it does not come from one
-/// @param other     the context in use, if its login has not named all of the servers
+/// @param unused    the context in use, if its login has not named all of the servers
 record Target(
         Servers servers,
         String authority,
         String token,
         boolean certified,
         Optional<LoginContext> context,
-        Optional<LoginContext> other) {
+        Optional<LoginContext> unused) {
     /// Stands for no server. Runs that use only this machine have it.
     static final Target NONE =
             new Target(Servers.of(new Endpoint("localhost", Endpoint.PORT_DEFAULT)), "", "", false, Optional.empty());
@@ -41,7 +41,7 @@ record Target(
             return Phrase.of(
                     "LONGBOAT_CERT does not log you in; it must be a valid certificate from an authority of this server");
         }
-        if (other.filter(login -> login.isForSomeOf(servers)).isPresent()) {
+        if (unused.filter(login -> login.isForSomeOf(servers)).isPresent()) {
             return otherLogin().orElseThrow();
         }
         if (token.isEmpty()) {
@@ -54,7 +54,7 @@ record Target(
 
     /// Returns what to say if the login in use is not for these servers, and how to extend it.
     Optional<Phrase> otherLogin() {
-        return other.map(login -> Phrase.of(
+        return unused.map(login -> Phrase.of(
                 "your login is only for %s; to add nodes of the same cluster: lbclient login longboat://%s@%s",
                 login.servers(), login.user(), login.servers().and(servers)));
     }

@@ -21,8 +21,8 @@ import java.util.List;
 ///     [ClusterCalls#status] knows this
 /// @param freeBytes     the bytes that may still be written to its disk; -1 if that is not known
 /// @param serverVersion its version, such as `0.1.0`
-/// @param invited       the names for which it has issued tickets that are still good; the ten
-///     newest at most
+/// @param invited       the names for which it has issued tickets that are unused and still good;
+///     the ten newest at most
 public record NodeState(
         String name,
         String id,

@@ -199,7 +199,7 @@ final class Committer {
         try (InFlight inFlight = new InFlight(state.revision(), commitTime())) {
             Allowance allowance = new Allowance(replicator::pulse);
             ProposalView view = new ProposalView(set, state, values, inFlight, revocations, allowance);
-            int leasesMax = Math.min(state.settings().leasesMax(), Math.min(leasesHeldMax, replicator.leasesHeldMax()));
+            int leasesMax = Math.min(state.settings().leasesMax(), replicator.leasesHeldMax(leasesHeldMax));
             Proposer proposer = new Proposer(view, pins, space, payloadBytesLimit, leasesMax);
             for (Lane lane : lanes) {
                 gather(waiting, lane, proposer, term.isPresent());

@@ -325,7 +325,7 @@ record OpenStore(
                 compactions.bytesWritten(),
                 compactions.rowsForgotten(),
                 state.leases().count(),
-                Math.min(state.settings().leasesMax(), Math.min(leasesHeldMax, replicator.leasesHeldMax())),
+                Math.min(state.settings().leasesMax(), replicator.leasesHeldMax(leasesHeldMax)),
                 damaged.list().size(),
                 space.statistics());
     }

@@ -47,7 +47,7 @@ final class RangeFigures {
     /// places of a sample may lie in one key, whose lookup may pass many removals.
     private byte[] lookedUp = {};
 
-    private long seen;
+    private long lookedUpRevision;
 
     RangeFigures(TableSet set, VersionReader reader, ValueReader values, KeyRange range) {
         this.set = set;
@@ -145,10 +145,10 @@ final class RangeFigures {
     /// `newest`; 0 when there is none.
     private long seen(byte[] key, long newest) throws IOException {
         if (!Arrays.equals(key, lookedUp)) {
-            seen = reader.find(key).map(put -> put.at().revision()).orElse(0L);
+            lookedUpRevision = reader.find(key).map(put -> put.at().revision()).orElse(0L);
             lookedUp = key;
         }
-        return seen <= newest ? seen : 0;
+        return lookedUpRevision <= newest ? lookedUpRevision : 0;
     }
 
     // ---- When the range last changed

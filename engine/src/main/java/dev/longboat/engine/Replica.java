@@ -50,7 +50,7 @@ public final class Replica implements AutoCloseable {
         void pulse();
 
         /// How many leases the other replicas have room for.
-        default int leasesHeldMax() {
+        default int othersLeasesHeldMax() {
             return Integer.MAX_VALUE;
         }
 

@@ -426,8 +426,8 @@ final class ReplicaWriter implements Writer, Replicator {
     }
 
     @Override
-    public int leasesHeldMax() {
-        return host.leasesHeldMax();
+    public int leasesHeldMax(int hereMax) {
+        return Math.min(hereMax, host.othersLeasesHeldMax());
     }
 
     /// A leader does the work on the calling thread, so that an interrupt can end it.

@@ -73,9 +73,9 @@ interface Replicator {
     /// @throws dev.longboat.api.NotLeadingException when this node cannot tell
     default void awaitRevision(long revision) {}
 
-    /// How many leases the other nodes have room for.
-    default int leasesHeldMax() {
-        return Integer.MAX_VALUE;
+    /// How many leases all nodes have room for, if this one has room for so many.
+    default int leasesHeldMax(int hereMax) {
+        return hereMax;
     }
 
     /// Has the leader answer a question.

@@ -216,7 +216,7 @@ public final class Store implements AutoCloseable {
     /// Grants a lease with a random id.
     ///
     /// @param ttl how long the lease lives unless it is renewed, 1 ms to [Lease#TTL_MILLIS_MAX]
-    /// @throws ResourceExhaustedException when there already are [StoreSettings#leasesMax()] leases
+    /// @throws ResourceExhaustedException at [StoreStatistics#leasesMax()] leases
     public Lease grant(Duration ttl) {
         Commit commit = commit(Transaction.of(new Operation.Grant(drawLease(), TimeUnit.MILLISECONDS.convert(ttl))));
         return ((OperationResult.Grant) commit.results().getFirst()).lease();

@@ -43,7 +43,8 @@ public final class Watch implements AutoCloseable {
     /// How many revisions without events one call may pass.
     private static final int REVISIONS_MAX = 4096;
 
-    /// About how many rows one call may read to find changed keys, and how many to tell of them.
+    /// About how many rows one call may read to find changed keys. It may read as many again
+    /// to make their events.
     private static final int ROWS_MAX = 1 << 16;
     private static final byte[] NO_KEY = {};
 

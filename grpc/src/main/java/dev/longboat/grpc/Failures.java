@@ -31,7 +31,7 @@ public final class Failures {
     private static final AtomicLong INCIDENTS = new AtomicLong();
 
     /// How often each kind of failure has been met. Each damaged file is a kind of its own.
-    private static final Map<String, AtomicLong> REFUSALS = new ConcurrentHashMap<>();
+    private static final Map<String, AtomicLong> COUNTS = new ConcurrentHashMap<>();
 
     private Failures() {}
 
@@ -167,7 +167,7 @@ public final class Failures {
 
     private static long count(Failure failure) {
         String kind = failure.reason() + " " + failure.metadata().getOrDefault("file", "");
-        return REFUSALS.computeIfAbsent(kind, _ -> new AtomicLong()).incrementAndGet();
+        return COUNTS.computeIfAbsent(kind, _ -> new AtomicLong()).incrementAndGet();
     }
 
     /// Logs the first failure of its kind, the second, the fourth and so on, because a client that

@@ -115,16 +115,18 @@ final class ReaderTurns {
     /// @return how much postponed work may begin now
     synchronized int end(Turn turn) {
         running.remove(turn);
+        // The end of a long turn may free any work, and that of a short one frees one thread.
         int freed = turn.isLong ? postponed : Math.min(postponed, running.size() < spares.usual() ? 1 : 0);
         postponed -= freed;
         return freed;
     }
 
     private void look() {
-        spares.resize().accept(threadsNeeded());
+        spares.resize().accept(markLongTurns());
     }
 
-    private synchronized int threadsNeeded() {
+    /// @return how many threads are needed
+    private synchronized int markLongTurns() {
         isWatched = running.size() >= spares.usual();
         if (!isWatched) {
             return spares.usual();

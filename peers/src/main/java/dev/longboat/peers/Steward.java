@@ -35,7 +35,7 @@ final class Steward {
     void step(Node node) throws IOException {
         NodeStatus status = node.status();
         Roster roster = book.roster();
-        node.othersHoldLeases(leasesOfTheSmallest(roster));
+        node.noteOthersLeasesHeldMax(leasesOfTheSmallest(roster));
         boolean isCurrent = roster.census().orElseThrow().members().equals(status.members());
         if (status.role() != NodeStatus.Role.LEADING) {
             admissions = new Admissions();

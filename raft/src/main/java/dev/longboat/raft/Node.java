@@ -45,7 +45,7 @@ public final class Node implements AutoCloseable {
     private volatile Peer peer;
     private volatile NodeStatus status;
     private volatile boolean closing;
-    private volatile int leasesHeldMax = Integer.MAX_VALUE;
+    private volatile int othersLeasesHeldMax = Integer.MAX_VALUE;
 
     /// Whether reads wait in the inbox without waking the thread. The answer that they must wait
     /// for anyway will wake it.
@@ -166,8 +166,8 @@ public final class Node implements AutoCloseable {
 
     /// Says how many leases the other nodes have room for. While this node leads, it grants no
     /// more.
-    public void othersHoldLeases(int count) {
-        leasesHeldMax = count;
+    public void noteOthersLeasesHeldMax(int count) {
+        othersLeasesHeldMax = count;
     }
 
     /// Changes the members or the leader. Only the leader does this.
@@ -215,6 +215,8 @@ public final class Node implements AutoCloseable {
         try {
             if (!closing) {
                 long pause = work();
+                // The flag is written before the inbox is looked at, so a read that has woken
+                // nobody is found here.
                 isAsking = peer.isAsking();
                 return OptionalLong.of(isAsking || inbox.count() == 0 ? pause : 0);
             }
@@ -327,8 +329,8 @@ public final class Node implements AutoCloseable {
         }
 
         @Override
-        public int leasesHeldMax() {
-            return leasesHeldMax;
+        public int othersLeasesHeldMax() {
+            return othersLeasesHeldMax;
         }
 
         @Override

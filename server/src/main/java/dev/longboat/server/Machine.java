@@ -34,9 +34,6 @@ record Machine(int processors, long heapBytesMax, long networkBytesMax, long fil
 
     private static final int READERS_MAX = 256;
 
-    private static final int SPARE_READERS_MIN = 2;
-    private static final int SPARE_READERS_MAX = 32;
-
     static Machine here() {
         Runtime runtime = Runtime.getRuntime();
         return new Machine(
@@ -50,7 +47,7 @@ record Machine(int processors, long heapBytesMax, long networkBytesMax, long fil
     }
 
     /// Returns how many leases fit into an eighth of the heap.
-    int leasesMax() {
+    int leasesHeldMax() {
         return Math.clamp(heapBytesMax / 8 / LEASE_BYTES, 0, Integer.MAX_VALUE);
     }
 
@@ -59,14 +56,9 @@ record Machine(int processors, long heapBytesMax, long networkBytesMax, long fil
         return Math.clamp(Math.min(2L * processors, readersThatFit()), READERS_MIN, READERS_MAX);
     }
 
-    /// Returns how many readers may be added for a while.
-    int spareReaders() {
-        return Math.clamp(readersThatFit() - readers(), SPARE_READERS_MIN, SPARE_READERS_MAX);
-    }
-
     /// Returns how many readers fit into a quarter of the heap. Each may hold a whole answer before
     /// that is counted.
-    private long readersThatFit() {
+    long readersThatFit() {
         return heapBytesMax / 4 / BasicDoor.COMMON_ANSWER_BYTES_MAX;
     }
 

@@ -30,7 +30,7 @@ import java.util.OptionalInt;
 ///     there are no users
 /// @param logLevel the least important messages that are logged, such as `info`
 /// @param readers how many threads there are for reads that may wait for the disk
-/// @param spareReaders how many may be added while long turns hold all of those
+/// @param readersThatFit how many of them the heap has room for
 /// @param callBudgetBytes how many bytes of requests and answers may be under way
 /// @param patienceSeconds how long a client may leave a request unfinished or an answer unread
 /// @param connectionsMax how many connections all ports together may have
@@ -58,7 +58,7 @@ record ServerConfig(
         LogFormat logFormat,
         String logLevel,
         int readers,
-        int spareReaders,
+        long readersThatFit,
         long callBudgetBytes,
         int patienceSeconds,
         int connectionsMax,
@@ -76,6 +76,9 @@ record ServerConfig(
         Map<Setting, Given> given) {
     /// Stands for a ballast whose size is chosen when the disk is known.
     static final long BALLAST_THAT_SUITS_THE_DISK = -1;
+
+    private static final int SPARE_READERS_MIN = 2;
+    private static final int SPARE_READERS_MAX = 32;
 
     /// Stands for the usual port of HTTP, or the next one that is free.
     static final int USUAL_HTTP_PORT = -1;
@@ -98,5 +101,11 @@ record ServerConfig(
     enum LogFormat {
         TEXT,
         JSON
+    }
+
+    /// Returns how many readers may be added while long turns hold all the others. The console may
+    /// add as many to its own.
+    int spareReaders() {
+        return Math.clamp((readersThatFit - readers) / 2, SPARE_READERS_MIN, SPARE_READERS_MAX);
     }
 }

@@ -137,7 +137,8 @@ enum Setting {
             "N",
             "as-is",
             "leases that there may be from now on, 0 to 100000000, each of which takes some 250 bytes of the heap; as-is"
-                    + " changes nothing, and a new store allows 1000000"),
+                    + " keeps the limit of the store, 1000000 in a new one, but lets leases take an eighth of the heap"
+                    + " at most"),
     DRAIN_SECONDS("drain-seconds", "N", "10", "how long a stop waits for calls in flight, 0 to 3600"),
     TEXT_PORT("text-port", "N", "off", "TCP port of the text protocol, 0 to 65535; 0 takes a free one, off is none"),
     TEXT_IDLE_SECONDS(

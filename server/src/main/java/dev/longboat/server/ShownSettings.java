@@ -13,7 +13,7 @@ final class ShownSettings {
 
     /// Returns every setting with the place where it was given.
     ///
-    /// @param store what the store itself keeps
+    /// @param store what the store itself keeps, with the limit of leases that holds now
     static ServerSettings of(ServerConfig config, StoreSettings store) {
         return new ServerSettings(Arrays.stream(Setting.values())
                 .map(setting -> {
@@ -49,7 +49,7 @@ final class ShownSettings {
             case CONNECTIONS_MAX -> " (" + config.connectionsMax() + ")";
             case RETENTION -> " (" + RetentionText.told(store.retention()) + ")";
             case COMPRESSION -> " (" + store.compression().orElse(ServerConfig.NO_COMPRESSION) + ")";
-            case LEASES -> " (" + Math.min(store.leasesMax(), config.leasesHeldMax()) + ")";
+            case LEASES -> " (" + store.leasesMax() + ")";
             default -> "";
         };
     }

@@ -3,6 +3,7 @@ package dev.longboat.server;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.longboat.api.StoreException;
 import dev.longboat.console.ConsoleSites;
+import dev.longboat.console.ServerSettings;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.Store;
 import dev.longboat.grpc.DoorResources;
@@ -206,11 +207,13 @@ final class WebSide implements AutoCloseable {
         return new WebContent(
                 health,
                 this::metrics,
-                () -> ConsoleSites.of(
-                        parts.resources(),
-                        parts.store(),
-                        ShownSettings.of(parts.config(), parts.store().settings())),
+                () -> ConsoleSites.of(parts.resources(), parts.store(), settings()),
                 new Visitors(parts.resources().access(), session -> parts.tls().flatMap(it -> it.user(session))));
+    }
+
+    private ServerSettings settings() {
+        int leasesMax = parts.store().statistics().leasesMax();
+        return ShownSettings.of(parts.config(), parts.store().settings().withLeasesMax(leasesMax));
     }
 
     /// Returns the metrics. They are made when somebody asks for them first, because they then

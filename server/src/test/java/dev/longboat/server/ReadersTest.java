@@ -22,6 +22,13 @@ final class ReadersTest {
         return ConfigReading.config(new Settings(Map.of(), List.of(), List.of()), machine);
     }
 
+    @Test
+    void spareReaders_shareWhatIsLeftWithThoseOfTheConsole() throws ConfigException {
+        ServerConfig config = config(4, 2048);
+
+        assertThat(config.readers() + 2 * config.spareReaders()).isEqualTo(32);
+    }
+
     /// Each reader may hold a value of 16 MiB that is not counted yet.
     @Test
     void manyProcessors_getOnlyTheReadersThatTheHeapHasRoomFor() throws ConfigException {

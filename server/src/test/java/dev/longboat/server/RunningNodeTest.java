@@ -63,12 +63,21 @@ final class RunningNodeTest {
     }
 
     private static ServerConfig config(Map<Setting, String> settings) throws ConfigException {
+        return config(settings, Machine.here());
+    }
+
+    private static ServerConfig config(Map<Setting, String> settings, Machine machine) throws ConfigException {
         Map<Setting, Given> given = new EnumMap<>(Setting.class);
         settings.forEach((setting, text) -> given.put(setting, new Given(text, setting.option())));
-        return ConfigReading.config(new Settings(given, List.of(), List.of()), Machine.here());
+        return ConfigReading.config(new Settings(given, List.of(), List.of()), machine);
     }
 
     private CompletableFuture<Optional<RunningNode>> begin(String directory, Map<Setting, String> settings) {
+        return begin(directory, settings, Machine.here());
+    }
+
+    private CompletableFuture<Optional<RunningNode>> begin(
+            String directory, Map<Setting, String> settings, Machine machine) {
         Map<Setting, String> all = new EnumMap<>(Map.of(
                 Setting.DATA, folder.resolve(directory).toString(),
                 Setting.LISTEN, HOST,
@@ -81,7 +90,7 @@ final class RunningNodeTest {
         return CompletableFuture.supplyAsync(
                 () -> {
                     try {
-                        Optional<RunningNode> node = RunningNode.start(config(all), "test", stop);
+                        Optional<RunningNode> node = RunningNode.start(config(all, machine), "test", stop);
                         node.ifPresent(started::add);
                         return node;
                     } catch (ConfigException | IOException e) {
@@ -166,6 +175,19 @@ final class RunningNodeTest {
         for (int turn = 0; turn < 3; turn++) {
             restartUnderLoad(three, turn);
         }
+    }
+
+    @Test
+    void console_showsTheLimitOfLeasesOfTheSmallestMember() throws IOException {
+        Machine small = new Machine(2, 256 << 20, 192 << 20, 4096);
+        var first = begin("n1", Map.of(Setting.NODE, "n1", Setting.CLUSTER, LIST));
+        var _ = begin("n2", Map.of(Setting.NODE, "n2", Setting.CLUSTER, LIST));
+        var _ = begin("n3", Map.of(Setting.NODE, "n3", Setting.CLUSTER, LIST), small);
+        RunningNode large = first.join().orElseThrow();
+        awaitHealth(List.of(large));
+        await(() -> large.server().store().statistics().leasesMax() == 131_072);
+
+        assertThat(visit(large, "/api/v1/settings")).contains("as-is (131072)");
     }
 
     @Test

@@ -52,7 +52,7 @@ final class TableCursor implements RowCursor {
         begin();
         index.seek(target);
         if (index.valid()) {
-            if (opensBlock()) {
+            if (tryOpenBlock()) {
                 block.seek(target);
             }
             if (!block.valid()) {
@@ -116,9 +116,9 @@ final class TableCursor implements RowCursor {
         enterBlock();
     }
 
-    /// Moves to the first row from the block on to which the index points.
+    /// Moves to the first row of the block at the index, or of the next that is not passed by.
     private void enterBlock() throws IOException {
-        while (index.valid() && !opensBlock()) {
+        while (index.valid() && !tryOpenBlock()) {
             index.next();
         }
         if (index.valid()) {
@@ -127,7 +127,7 @@ final class TableCursor implements RowCursor {
     }
 
     /// Opens the block, and returns false if it is passed by instead.
-    private boolean opensBlock() throws IOException {
+    private boolean tryOpenBlock() throws IOException {
         try {
             openBlock();
             return true;
