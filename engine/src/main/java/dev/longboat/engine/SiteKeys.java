@@ -57,9 +57,14 @@ record SiteKeys(Key key) {
         }
     }
 
-    /// Returns the key of an epoch that begins after a revision.
+    /// Returns the key of an epoch whose predecessor ends with a revision.
     static Key epoch(long revision) {
         return Key.ofStored(join(EPOCHS.storedFrom(), u64(~revision)));
+    }
+
+    /// Returns the revision that a key of [#epoch] names.
+    static long endBefore(Key epoch) {
+        return ~ByteBuffer.wrap(epoch.stored()).getLong(EPOCHS.storedFrom().length);
     }
 
     /// Reads the program's key out of one of these keys, and returns all keys kept for it.

@@ -47,7 +47,8 @@ public final class SiteStore {
         }
     }
 
-    /// Begins a new epoch, which ends the one before. The store is a site from now on.
+    /// Begins a new epoch. The store is a site from now on. An epoch from before the store was opened
+    /// has ended then, because an older copy uses the revisions after that a second time.
     ///
     /// @throws IllegalArgumentException when no site may have this name, or the store has another
     public static SiteStore begin(Store store, String name) {
@@ -58,8 +59,8 @@ public final class SiteStore {
         }
         long number = 1 + Math.floorMod(store.ports.randomness().nextLong(), Rank.NUMBER_MAX);
         NewValue text = NewValue.of((name + " " + number).getBytes(StandardCharsets.UTF_8));
+        long before = store.isReplica() ? store.revision() : store.openedRevision;
         while (true) { // The key of an epoch must be in order, so no other may begin in between.
-            long before = store.revision();
             Commit commit = store.commit(Transaction.when(
                             Condition.on(SiteKeys.SELF).revision(Condition.Is.LESS, before + 1))
                     .then(new Operation.Put(SiteKeys.SELF, text), new Operation.Put(SiteKeys.epoch(before), text)));
@@ -67,6 +68,7 @@ public final class SiteStore {
                 return new SiteStore(store, new Lineage.Epoch(name, number, commit.revision()));
             }
             var _ = nameOf(store); // A replica catches up before it reads.
+            before = store.revision();
         }
     }
 
@@ -108,11 +110,10 @@ public final class SiteStore {
         try (Snapshot now = store.snapshot();
                 KeyCursor epochs = now.keys(SiteKeys.EPOCHS, Order.ASCENDING)) {
             while (epochs.next()) {
-                Lineage.Epoch each = Lineage.Epoch.of(epochs.current());
-                if (each.number() == epochNumber) {
+                if (Lineage.Epoch.of(epochs.current()).number() == epochNumber) {
                     return revision <= end;
                 }
-                end = each.revision() - 1;
+                end = SiteKeys.endBefore(epochs.current().key());
             }
         }
         return false;

@@ -91,14 +91,18 @@ public final class Store implements AutoCloseable {
     /// Brings ranges of keys back. Tests use it directly.
     final Reverts reverts;
 
+    /// The revision that the directory had when the store was opened.
+    final long openedRevision;
+
     final StorePorts ports;
     private final AtomicBoolean closed = new AtomicBoolean();
 
     /// Reaches 0 when the directory has been released.
     private final CountDownLatch released = new CountDownLatch(1);
 
-    Store(OpenStore parts, Compressor compressor, StoreOptions options, StorePorts ports) {
+    Store(OpenStore parts, long openedRevision, Compressor compressor, StoreOptions options, StorePorts ports) {
         this.parts = parts;
+        this.openedRevision = openedRevision;
         this.scrub = new Scrub(parts, ports.clock(), ports.threads());
         this.intake = new Intake(
                 parts.writer(),

@@ -211,7 +211,8 @@ final class StoreOpening implements FrameVisitor {
             values.attach(journal, state);
             log.attach(journal);
             files.deleteOrphans(manifest.state().tables());
-            return Optional.of(new Store(wire(journal), compressor, options, ports));
+            long found = state.revision(); // Leases can end as soon as the parts are wired.
+            return Optional.of(new Store(wire(journal), found, compressor, options, ports));
         } catch (DiskFullException e) {
             try {
                 if (withBallast && ballast.release()) {

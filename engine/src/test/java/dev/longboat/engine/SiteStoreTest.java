@@ -449,4 +449,27 @@ final class SiteStoreTest {
             assertThat(keys.next()).as(() -> keys.current().value().text()).isFalse();
         }
     }
+
+    @Test
+    void olderCopyThatIsWrittenToBeforeItsEpochBegins_isSeenToBeOlder() {
+        SimDisk disk = new SimDisk();
+        SimRandomness randomness = new SimRandomness(1);
+        SimDisk copy;
+        long epoch;
+        long lost;
+        try (Store store = Store.open(new StorePorts(disk, clock, randomness, false), StoreOptions.tiny())) {
+            epoch = SiteStore.begin(store, "ship").epoch();
+            store.put("a", "in the copy");
+            copy = disk.crash(CrashChoice.dropAll());
+            lost = store.put("b", "only at other sites").revision();
+        }
+
+        try (Store store = Store.open(new StorePorts(copy, clock, randomness, false), StoreOptions.tiny())) {
+            store.delete("a"); // As when its lease ends while a server starts.
+            SiteStore site = SiteStore.begin(store, "ship");
+
+            assertThat(site.hasPassed(epoch, lost - 1)).isTrue();
+            assertThat(site.hasPassed(epoch, lost)).isFalse();
+        }
+    }
 }
