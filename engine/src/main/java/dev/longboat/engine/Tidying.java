@@ -102,9 +102,18 @@ record Tidying(SiteStore site) {
 
     private void purgeBelow(SiteKeys keys, Rank floor) {
         for (SiteKeys.Shelf shelf : SiteKeys.Shelf.values()) {
-            var _ = site.store().sweep(keys.below(shelf, floor), new Sweep.Purge());
+            purge(keys.below(shelf, floor));
         }
-        var _ = site.store().sweep(keys.contested(0, floor.ordinal()), new Sweep.Purge());
+        purge(keys.contested(0, floor.ordinal()));
+    }
+
+    /// What a damaged block keeps from being purged is hidden by the floor, and only takes room.
+    private void purge(KeyRange range) {
+        try {
+            var _ = site.store().sweep(range, new Sweep.Purge());
+        } catch (CorruptionException e) {
+            site.passBy(e);
+        }
     }
 
     private void finish(Key key, Chore chore) {

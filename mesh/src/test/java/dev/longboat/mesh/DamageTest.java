@@ -12,6 +12,7 @@ import dev.longboat.api.Update;
 import dev.longboat.engine.SiteStore;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -175,5 +176,30 @@ final class DamageTest {
         world.pass(3000);
 
         assertThat(store(bergen).get("a later key")).isPresent();
+    }
+
+    @Test
+    void damagedLosersThatAreToBePurged_holdUpNoOtherKey() {
+        bergen.start();
+        merge("a", Update.Kind.PUT, KEYS, "winner");
+        IntStream.range(1, KEYS).forEach(i -> merge("a", Update.Kind.PUT, i, i == KEYS / 4 ? "rotten" : "sound"));
+        merge("a", Update.Kind.TRIM, KEYS, "");
+        long winner = store(bergen).put("later", "a mistake").revision();
+        merge("later", Update.Kind.PUT, 1, "good");
+        store(bergen).commit(Transaction.of(new Operation.Erase(Key.of("later"), winner)));
+
+        bergen.cutPower();
+        bergen.rot("rotten");
+        bergen.start();
+        world.pass(3000);
+
+        assertThat(store(bergen).get("later")).isPresent();
+    }
+
+    private void merge(String key, Update.Kind kind, int ordinal, String text) {
+        Update update = new Update(Key.of(key), kind, new Rank(ordinal, ordinal, "gone", 1), "(gone)");
+        NewValue value = NewValue.of(text.getBytes(StandardCharsets.UTF_8));
+        store(bergen)
+                .commit(Transaction.of(new Operation.Merge(update, value, 0)).by(SiteStore.authorOf(update, "gone")));
     }
 }
