@@ -156,7 +156,7 @@ final class Lineage {
     }
 
     /// Returns the lease that a row has at its origin, unless that is known to have ended. Other
-    /// sites never learn of its end, so they tell it only while the row or a reprise is the newest.
+    /// sites never learn of its end, so they tell it only while the row or its reprise is the newest.
     private Optional<Operation.Grant> lease(Key key, Change change) throws IOException {
         long revision = change.at().revision();
         if (change instanceof Change.Put put && put.lease() != 0) {
@@ -166,13 +166,21 @@ final class Lineage {
         return lender(change.at()).isPresent()
                         && set.find(note, revision).orElse(null) instanceof Change.Put noted
                         && noted.at().revision() == revision
-                        && points.get(key)
-                                .map(KeyValue::version)
-                                .filter(live -> live.revision() == revision || Reprise.isAuthor(live.author()))
-                                .isPresent()
+                        && isShown(key, change.at())
                 ? Optional.of(SiteKeys.grant(
                         ByteBuffer.wrap(values.pair(note, noted).value().bytes())))
                 : Optional.empty();
+    }
+
+    /// Whether the newest version of a key is a row from another site, or a reprise of the same put.
+    private boolean isShown(Key key, Moment at) throws IOException {
+        String author = author(at);
+        String again = Reprise.isAuthor(author) ? author : Reprise.authorFor(rank(key, at));
+        return points.get(key)
+                .map(KeyValue::version)
+                .filter(live ->
+                        live.revision() == at.revision() || live.author().equals(again))
+                .isPresent();
     }
 
     /// Returns an erase that names no version, if only the last row of a key says that it has come

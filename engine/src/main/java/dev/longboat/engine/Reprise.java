@@ -118,7 +118,11 @@ record Reprise(Rank original, Optional<Value> value) {
                 key,
                 value.isPresent() ? Update.Kind.PUT : Update.Kind.DELETE,
                 withOrdinal(original, ordinal),
-                "version " + original.ordinal() + " again (" + original.site() + ")");
+                authorFor(original));
+    }
+
+    static String authorFor(Rank original) {
+        return "version " + original.ordinal() + " again (" + original.site() + ")";
     }
 
     private static Rank withOrdinal(Rank rank, long ordinal) {

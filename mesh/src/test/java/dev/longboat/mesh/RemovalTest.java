@@ -432,4 +432,28 @@ final class RemovalTest {
 
         assertThat(stations).extracting(it -> text(it, A)).containsOnly("nothing");
     }
+
+    @Test
+    void restoredSite_getsNoEndedLeaseBackFromBehindAReprise() {
+        Station bergen = station("bergen", ROOMY);
+        Station oslo = station("oslo", ROOMY);
+        meet();
+        bergen.backUp();
+        long ended = store(bergen).grant(Duration.ofMinutes(10)).id();
+        commit(bergen, new Operation.Put(A, NewValue.of(new byte[1]), ended, 0));
+        world.pass(500);
+        store(bergen).revoke(ended);
+        long living = store(bergen).grant(Duration.ofMinutes(10)).id();
+        commit(bergen, new Operation.Put(A, NewValue.of(new byte[] {'2'}), living, 0));
+        world.pass(500);
+        Rank original = held(bergen).getLast().update().rank();
+        merge(oslo, new Rank(5, original.stampMs(), "bergen", original.epoch()), "version 2 again (bergen)", "2");
+
+        bergen.restore();
+        meet();
+        world.pass(5000);
+
+        assertThat(store(bergen).get(A).orElseThrow().version().lease()).isEqualTo(living);
+        assertThat(store(bergen).renew(ended)).isEmpty();
+    }
 }
