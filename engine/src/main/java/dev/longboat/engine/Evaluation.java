@@ -257,7 +257,7 @@ final class Evaluation {
         if (trim.revision() >= revision) {
             throw RevisionException.future(trim.revision(), revision - 1);
         }
-        return forget(trim.keys(), key -> view.applied().trimmable(key.stored(), trim.revision()));
+        return forget(trim.keys(), key -> view.lineage().trimmable(view.applied(), key, trim.revision()));
     }
 
     /// Returns the keys of a range of which a version can be seen, whether they exist or were

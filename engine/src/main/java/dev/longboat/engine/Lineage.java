@@ -400,9 +400,21 @@ final class Lineage {
             return kept;
         }
         AtomicInteger puts = new AtomicInteger();
-        Optional<Held> oldest = findRow(key, View.NEWEST, row -> row.isPut() && puts.incrementAndGet() == keep);
+        return aboveALoser(key, findRow(key, View.NEWEST, row -> row.isPut() && puts.incrementAndGet() == keep));
+    }
+
+    /// Like [VersionReader#trimmable], but a version that has to go may also lie beside the key.
+    OptionalLong trimmable(VersionReader sight, Key key, long revision) throws IOException {
+        OptionalLong kept = sight.trimmable(key.stored(), revision);
+        return kept.isPresent() || revision < 1 || putBeside(key).isEmpty()
+                ? kept
+                : aboveALoser(key, topRow(key, View.at(Math.min(revision, reader.began()))));
+    }
+
+    /// Returns the revision of the oldest row that a trim keeps, if it takes a put beside the key.
+    private OptionalLong aboveALoser(Key key, Optional<Held> oldest) throws IOException {
         if (oldest.isEmpty()) {
-            return kept;
+            return OptionalLong.empty();
         }
         Rank floor = Reprise.standsFor(topRow(key, View.NEWEST).orElseThrow(), this)
                 .filter(oldest.get().rank()::beats)
@@ -410,7 +422,7 @@ final class Lineage {
         return findBeside(key, floor.ordinal(), it -> it.isPut() && floor.beats(it.rank()))
                         .isPresent()
                 ? OptionalLong.of(oldest.get().revision())
-                : kept;
+                : OptionalLong.empty();
     }
 
     /// Returns the keys of [ScanCursor#remembered], and those that have versions only beside them.

@@ -125,15 +125,12 @@ public final class Snapshot implements AutoCloseable {
 
     /// Whether a sweep would change this key, which comes from [#sweepable].
     boolean isSwept(Key key, Sweep sweep) {
-        return read(() -> {
-            byte[] storedKey = key.stored();
-            return switch (sweep) {
-                case Sweep.Delete _, Sweep.Purge _ -> true;
-                case Sweep.Keep(int versions) ->
-                    lineage().oldestKept(reader, key, versions).isPresent();
-                case Sweep.Before(long before) ->
-                    reader.trimmable(storedKey, before).isPresent();
-            };
+        return read(() -> switch (sweep) {
+            case Sweep.Delete _, Sweep.Purge _ -> true;
+            case Sweep.Keep(int versions) ->
+                lineage().oldestKept(reader, key, versions).isPresent();
+            case Sweep.Before(long before) ->
+                lineage().trimmable(reader, key, before).isPresent();
         });
     }
 

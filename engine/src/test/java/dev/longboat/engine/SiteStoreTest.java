@@ -414,21 +414,24 @@ final class SiteStoreTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void trimAtTheSiteOfTheWinner_endsTheConflict(boolean sweeps) {
+    @ValueSource(strings = {"keep", "sweep and keep", "before", "sweep before"})
+    void trimAtTheSiteOfTheWinner_endsTheConflict(String way) {
+        Store store = bergen.store();
         put(oslo, "loser");
         put(bergen, "winner");
         exchange();
 
-        if (sweeps) {
-            bergen.store().sweep(KeyRange.all(), new Sweep.Keep(1));
-        } else {
-            bergen.store().commit(Transaction.of(new Operation.Trim(KeyRange.only(KEY), 1)));
+        switch (way) {
+            case "keep" -> store.commit(Transaction.of(new Operation.Trim(KeyRange.only(KEY), 1)));
+            case "sweep and keep" -> store.sweep(KeyRange.all(), new Sweep.Keep(1));
+            case "before" ->
+                store.commit(Transaction.of(new Operation.TrimBefore(KeyRange.only(KEY), store.revision())));
+            default -> store.sweep(KeyRange.all(), new Sweep.Before(store.revision()));
         }
 
-        assertThat(exchange()).allSatisfy(store -> {
-            assertThat(valueIn(store, View.NEWEST)).isEqualTo("winner");
-            assertThat(rivals(store)).isEmpty();
+        assertThat(exchange()).allSatisfy(each -> {
+            assertThat(valueIn(each, View.NEWEST)).isEqualTo("winner");
+            assertThat(rivals(each)).isEmpty();
         });
     }
 
