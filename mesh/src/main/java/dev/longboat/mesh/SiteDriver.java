@@ -5,6 +5,7 @@ import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.StoreException;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.Randomness;
+import dev.longboat.engine.SiteStore;
 import dev.longboat.engine.Store;
 import java.util.List;
 import java.util.Optional;
@@ -40,6 +41,10 @@ public final class SiteDriver implements AutoCloseable {
     private volatile SiteStatus status = SiteStatus.SILENT;
     private volatile boolean isClosing;
 
+    /// The epoch of a start that has failed. The next try takes it, so that tries do not fill the
+    /// disk. Confined to the thread `mesh` once that runs.
+    private Optional<SiteStore> unused = Optional.empty();
+
     private SiteDriver(Store store, SiteOptions options) {
         this.options = options;
         this.keyring = new Keyring(store, options.name(), Randomness.system());
@@ -59,7 +64,9 @@ public final class SiteDriver implements AutoCloseable {
     /// @return empty when the store cannot be written now
     private Optional<Tenure> begin() {
         try {
-            Tenure tenure = new Tenure(options, keyring, Clock.system(), this::receive);
+            unused = unused.or(() -> Optional.of(SiteStore.begin(keyring.store(), options.name())));
+            Tenure tenure = new Tenure(unused.orElseThrow(), options, keyring, Clock.system(), this::receive);
+            unused = Optional.empty();
             status = tenure.status();
             return Optional.of(tenure);
         } catch (StoreException e) {
@@ -112,6 +119,7 @@ public final class SiteDriver implements AutoCloseable {
             if (!isClosing && options.surroundings().speaks()) {
                 return begin();
             }
+            unused = Optional.empty();
             status = SiteStatus.SILENT;
         } catch (IllegalArgumentException e) {
             cannotBegin(e);

@@ -33,8 +33,8 @@ final class Tenure implements AutoCloseable {
     private long troubleMillis;
 
     /// @param receiver takes the letters that come, which are then to be given to [#take]
-    Tenure(SiteOptions options, Keyring keyring, Clock clock, Consumer<byte[]> receiver) {
-        this.site = SiteStore.begin(keyring.store(), options.name());
+    Tenure(SiteStore site, SiteOptions options, Keyring keyring, Clock clock, Consumer<byte[]> receiver) {
+        this.site = site;
         this.options = options;
         this.keyring = keyring;
         this.clock = clock;

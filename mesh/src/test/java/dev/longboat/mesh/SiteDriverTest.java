@@ -1,0 +1,60 @@
+package dev.longboat.mesh;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longboat.disk.Clock;
+import dev.longboat.disk.Randomness;
+import dev.longboat.engine.Store;
+import dev.longboat.engine.StoreOptions;
+import dev.longboat.engine.StorePorts;
+import dev.longboat.testkit.SimDisk;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/// Tries the thread of a site that cannot start.
+@Timeout(120)
+final class SiteDriverTest {
+    /// Counts how often the site is about to start.
+    private record Counting(CountDownLatch starts) implements SiteOptions.Surroundings {
+        @Override
+        public boolean speaks() {
+            starts.countDown();
+            return true;
+        }
+
+        @Override
+        public boolean acceptsAnybody() {
+            return false;
+        }
+
+        @Override
+        public List<Introduction> exchange(Introduction own) {
+            return List.of();
+        }
+    }
+
+    @Test
+    void siteWithoutRoomForItsKey_beginsOnlyOneEpoch() throws InterruptedException {
+        StorePorts ports = new StorePorts(new SimDisk(), Clock.system(), Randomness.system(), true);
+        try (Store store = Store.open(ports, StoreOptions.tiny())) {
+            store.put("a", "x".repeat(5000));
+        }
+        CountDownLatch starts = new CountDownLatch(5);
+        BrokerOptions broker = new BrokerOptions("127.0.0.1", 1, "longboat", Optional.empty(), Optional.empty());
+        SiteOptions options = new SiteOptions("bergen", Share.ALL, broker, new Counting(starts));
+
+        try (Store full =
+                Store.open(ports, StoreOptions.tiny().toBuilder().quotaBytes(1).build())) {
+            long before = full.revision();
+            try (SiteDriver driver = SiteDriver.start(full, options)) {
+                starts.await();
+                assertThat(driver.status().storeTrouble()).isPresent();
+            }
+
+            assertThat(full.revision()).isEqualTo(before + 1);
+        }
+    }
+}
