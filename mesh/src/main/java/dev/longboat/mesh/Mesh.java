@@ -256,6 +256,7 @@ final class Mesh implements AutoCloseable {
                                 .mapToObj(heard -> Duration.ofMillis(now - heard))
                                 .findAny(),
                         link.isDeaf(),
+                        link.standing().hasHoles(),
                         link.revisionsBehind(),
                         Math.max(0, herald.written() - link.standing().acknowledged()),
                         Duration.ofMillis(link.clockAheadMillis()),

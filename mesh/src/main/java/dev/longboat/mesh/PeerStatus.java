@@ -9,6 +9,7 @@ import java.util.OptionalLong;
 ///
 /// @param silence how long ago it was last heard; empty if it has not been since this site started
 /// @param isDeaf whether it does not take the letters of this site
+/// @param hasHoles whether updates of it have been left out because either site is damaged
 /// @param behind how many of its revisions this site has yet to get; empty while they compare
 /// @param waiting how many revisions of this site it has yet to confirm
 /// @param clockAhead how far its clock is ahead of this site's, less the time that letters take
@@ -17,6 +18,7 @@ public record PeerStatus(
         String name,
         Optional<Duration> silence,
         boolean isDeaf,
+        boolean hasHoles,
         OptionalLong behind,
         long waiting,
         Duration clockAhead,
@@ -24,7 +26,14 @@ public record PeerStatus(
     /// Returns the status of a site that has been introduced, and was never heard.
     static PeerStatus unheard(String name, long waiting) {
         return new PeerStatus(
-                name, Optional.empty(), false, OptionalLong.empty(), waiting, Duration.ZERO, new Share(List.of()));
+                name,
+                Optional.empty(),
+                false,
+                false,
+                OptionalLong.empty(),
+                waiting,
+                Duration.ZERO,
+                new Share(List.of()));
     }
 
     /// Says in a word how a site is.

@@ -202,4 +202,16 @@ final class DamageTest {
         store(bergen)
                 .commit(Transaction.of(new Operation.Merge(update, value, 0)).by(SiteStore.authorOf(update, "gone")));
     }
+
+    @Test
+    void soundSiteThatLacksUpdates_saysSo() {
+        bergen.start();
+        fillAndRot();
+        oslo.start();
+        world.pass(10_000);
+
+        SiteStatus status = new SiteStatus(true, Optional.empty(), Optional.empty(), oslo.peers(), List.of());
+
+        assertThat(status.verdict()).contains("Some updates of bergen are left out");
+    }
 }
