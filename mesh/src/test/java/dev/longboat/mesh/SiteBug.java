@@ -18,7 +18,7 @@ enum SiteBug implements Runnable {
 
     // Removals
     PURGE_LEAVES_NO_TOMBSTONE(Mutation.dropped("engine.SiteEvaluation", "trim", "SiteEvaluation.raiseFloor")),
-    TOMBSTONE_IS_DROPPED_EARLY(Mutation.replaced("engine.Tidying", "purgeBelow", "Store.sweep")),
+    TOMBSTONE_IS_DROPPED_EARLY(Mutation.replaced("engine.Tidying", "purge", "Store.sweep")),
     ERASED_VERSION_COMES_BACK(Mutation.dropped("engine.SiteEvaluation", "isObsolete", "SiteEvaluation.exists")),
     PURGED_ORDINAL_IS_USED_AGAIN(Mutation.dropped("engine.SiteEvaluation", "mergeTrim", "SiteEvaluation.catchUpWith")),
 
