@@ -156,7 +156,7 @@ final class Lineage {
     }
 
     /// Returns the lease that a row has at its origin, unless that is known to have ended. Other
-    /// sites never learn of its end, so they tell it only while the row or a reprise is the newest.
+    /// sites never learn of its end, so they tell it only while the row or its reprise is the newest.
     private Optional<Operation.Grant> lease(Key key, Change change) throws IOException {
         long revision = change.at().revision();
         if (change instanceof Change.Put put && put.lease() != 0) {
@@ -166,13 +166,21 @@ final class Lineage {
         return lender(change.at()).isPresent()
                         && set.find(note, revision).orElse(null) instanceof Change.Put noted
                         && noted.at().revision() == revision
-                        && points.get(key)
-                                .map(KeyValue::version)
-                                .filter(live -> live.revision() == revision || Reprise.isAuthor(live.author()))
-                                .isPresent()
+                        && isShown(key, change.at())
                 ? Optional.of(SiteKeys.grant(
                         ByteBuffer.wrap(values.pair(note, noted).value().bytes())))
                 : Optional.empty();
+    }
+
+    /// Whether the newest version of a key is a row from another site, or a reprise of the same put.
+    private boolean isShown(Key key, Moment at) throws IOException {
+        String author = author(at);
+        String again = Reprise.isAuthor(author) ? author : Reprise.authorFor(rank(key, at));
+        return points.get(key)
+                .map(KeyValue::version)
+                .filter(live ->
+                        live.revision() == at.revision() || live.author().equals(again))
+                .isPresent();
     }
 
     /// Returns an erase that names no version, if only the last row of a key says that it has come
@@ -392,9 +400,21 @@ final class Lineage {
             return kept;
         }
         AtomicInteger puts = new AtomicInteger();
-        Optional<Held> oldest = findRow(key, View.NEWEST, row -> row.isPut() && puts.incrementAndGet() == keep);
+        return aboveALoser(key, findRow(key, View.NEWEST, row -> row.isPut() && puts.incrementAndGet() == keep));
+    }
+
+    /// Like [VersionReader#trimmable], but a version that has to go may also lie beside the key.
+    OptionalLong trimmable(VersionReader sight, Key key, long revision) throws IOException {
+        OptionalLong kept = sight.trimmable(key.stored(), revision);
+        return kept.isPresent() || revision < 1 || putBeside(key).isEmpty()
+                ? kept
+                : aboveALoser(key, topRow(key, View.at(Math.min(revision, reader.began()))));
+    }
+
+    /// Returns the revision of the oldest row that a trim keeps, if it takes a put beside the key.
+    private OptionalLong aboveALoser(Key key, Optional<Held> oldest) throws IOException {
         if (oldest.isEmpty()) {
-            return kept;
+            return OptionalLong.empty();
         }
         Rank floor = Reprise.standsFor(topRow(key, View.NEWEST).orElseThrow(), this)
                 .filter(oldest.get().rank()::beats)
@@ -402,7 +422,7 @@ final class Lineage {
         return findBeside(key, floor.ordinal(), it -> it.isPut() && floor.beats(it.rank()))
                         .isPresent()
                 ? OptionalLong.of(oldest.get().revision())
-                : kept;
+                : OptionalLong.empty();
     }
 
     /// Returns the keys of [ScanCursor#remembered], and those that have versions only beside them.

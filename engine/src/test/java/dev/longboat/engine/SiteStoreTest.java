@@ -414,21 +414,24 @@ final class SiteStoreTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void trimAtTheSiteOfTheWinner_endsTheConflict(boolean sweeps) {
+    @ValueSource(strings = {"keep", "sweep and keep", "before", "sweep before"})
+    void trimAtTheSiteOfTheWinner_endsTheConflict(String way) {
+        Store store = bergen.store();
         put(oslo, "loser");
         put(bergen, "winner");
         exchange();
 
-        if (sweeps) {
-            bergen.store().sweep(KeyRange.all(), new Sweep.Keep(1));
-        } else {
-            bergen.store().commit(Transaction.of(new Operation.Trim(KeyRange.only(KEY), 1)));
+        switch (way) {
+            case "keep" -> store.commit(Transaction.of(new Operation.Trim(KeyRange.only(KEY), 1)));
+            case "sweep and keep" -> store.sweep(KeyRange.all(), new Sweep.Keep(1));
+            case "before" ->
+                store.commit(Transaction.of(new Operation.TrimBefore(KeyRange.only(KEY), store.revision())));
+            default -> store.sweep(KeyRange.all(), new Sweep.Before(store.revision()));
         }
 
-        assertThat(exchange()).allSatisfy(store -> {
-            assertThat(valueIn(store, View.NEWEST)).isEqualTo("winner");
-            assertThat(rivals(store)).isEmpty();
+        assertThat(exchange()).allSatisfy(each -> {
+            assertThat(valueIn(each, View.NEWEST)).isEqualTo("winner");
+            assertThat(rivals(each)).isEmpty();
         });
     }
 
@@ -447,6 +450,29 @@ final class SiteStoreTest {
         try (Snapshot first = store.snapshot(View.NEWEST.ordinalMax(1));
                 KeyCursor keys = first.range(KeyRange.all(), Order.ASCENDING)) {
             assertThat(keys.next()).as(() -> keys.current().value().text()).isFalse();
+        }
+    }
+
+    @Test
+    void olderCopyThatIsWrittenToBeforeItsEpochBegins_isSeenToBeOlder() {
+        SimDisk disk = new SimDisk();
+        SimRandomness randomness = new SimRandomness(1);
+        SimDisk copy;
+        long epoch;
+        long lost;
+        try (Store store = Store.open(new StorePorts(disk, clock, randomness, false), StoreOptions.tiny())) {
+            epoch = SiteStore.begin(store, "ship").epoch();
+            store.put("a", "in the copy");
+            copy = disk.crash(CrashChoice.dropAll());
+            lost = store.put("b", "only at other sites").revision();
+        }
+
+        try (Store store = Store.open(new StorePorts(copy, clock, randomness, false), StoreOptions.tiny())) {
+            store.delete("a"); // As when its lease ends while a server starts.
+            SiteStore site = SiteStore.begin(store, "ship");
+
+            assertThat(site.hasPassed(epoch, lost - 1)).isTrue();
+            assertThat(site.hasPassed(epoch, lost)).isFalse();
         }
     }
 }
