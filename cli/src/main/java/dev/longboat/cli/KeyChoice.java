@@ -52,6 +52,9 @@ final class KeyChoice {
             }
             return KeyRange.only(only);
         }
+        if (to != null && call.key(to).size() == 0) {
+            throw new UsageException("--to is empty; leave it out to go on to the last key");
+        }
         return prefix != null
                 ? new KeyRange.Prefix(call.key(prefix))
                 : new KeyRange.Between(call.key(from == null ? "" : from), call.key(to == null ? "" : to));

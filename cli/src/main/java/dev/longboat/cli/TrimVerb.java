@@ -2,6 +2,7 @@ package dev.longboat.cli;
 
 import dev.longboat.client.Sweep;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -27,22 +28,22 @@ final class TrimVerb implements Verb {
     private SweepKeys keys = new SweepKeys();
 
     @Option(names = "--keep", paramLabel = "N", description = "How many of the newest versions stay; default 1.")
-    private int keep;
+    private @Nullable Integer keep;
 
     @Option(
             names = "--to-revision",
             paramLabel = "N",
             description = "Versions stay that can be seen at this revision or later.")
-    private long revision;
+    private @Nullable Long revision;
 
     @Override
     public ExitCode run(Call call) throws IOException {
-        if (keep != 0 && revision != 0) {
+        if (keep != null && revision != null) {
             throw new UsageException("give either --keep or --to-revision, not both");
         }
-        if (keep < 0 || revision < 0) {
+        if ((keep != null && keep < 1) || (revision != null && revision < 1)) {
             throw new UsageException("--keep and --to-revision are at least 1");
         }
-        return keys.run(call, revision != 0 ? new Sweep.Before(revision) : new Sweep.Keep(Math.max(1, keep)));
+        return keys.run(call, revision != null ? new Sweep.Before(revision) : new Sweep.Keep(keep == null ? 1 : keep));
     }
 }

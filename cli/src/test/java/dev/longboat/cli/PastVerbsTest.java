@@ -271,6 +271,28 @@ final class PastVerbsTest {
     }
 
     @Test
+    void trimWithAZero_isRefused_andForgetsNothing() {
+        set("k", "old");
+        set("k", "new");
+
+        int code = served.lbclient("trim", "k", "--to-revision", "0");
+
+        assertThat(told("history", "k")).isEqualTo("k\tnew\nk\told\n");
+        assertThat(code).isEqualTo(2);
+        assertThat(served.lbclient("trim", "k", "--keep", "0")).isEqualTo(2);
+    }
+
+    @Test
+    void purgeUpToAnEmptyKey_isRefused_andRemovesNothing() {
+        set("k", "stays");
+
+        int code = served.lbclient("purge", "--from", "a", "--to", "");
+
+        assertThat(served.lbclient("exists", "k")).isZero();
+        assertThat(code).isEqualTo(2);
+    }
+
+    @Test
     void purgeThatIsRefusedMidway_saysWhatItHasChanged_andIsTakenUp() {
         for (int i = 0; i < 1_500; i++) {
             served.store().put(Key.of("a/" + i), new byte[1]);
