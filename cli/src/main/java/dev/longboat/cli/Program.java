@@ -77,12 +77,22 @@ final class Program {
     /// Ends the program and all processes that it has started. They get some time to end by
     /// themselves and are then killed. May be called by any thread.
     void end() {
-        List<ProcessHandle> all = Stream.concat(process.descendants(), Stream.of(process.toHandle()))
-                .toList();
+        List<ProcessHandle> all = withDescendants(List.of(process.toHandle()));
         all.forEach(ProcessHandle::destroy);
         CompletableFuture.allOf(all.stream().map(ProcessHandle::onExit).toArray(CompletableFuture[]::new))
                 .completeOnTimeout(null, PATIENCE_SECONDS, TimeUnit.SECONDS)
                 .join();
-        all.forEach(ProcessHandle::destroyForcibly);
+        // A script that handles the signal may have begun its next step meanwhile.
+        withDescendants(all).forEach(ProcessHandle::destroyForcibly);
+    }
+
+    /// Returns the living ones of these processes and all that they have started. Parents come
+    /// first, because a script whose step ends before it would begin the next one.
+    private static List<ProcessHandle> withDescendants(List<ProcessHandle> processes) {
+        return processes.stream()
+                .filter(ProcessHandle::isAlive)
+                .flatMap(parent -> Stream.concat(Stream.of(parent), parent.descendants()))
+                .distinct()
+                .toList();
     }
 }

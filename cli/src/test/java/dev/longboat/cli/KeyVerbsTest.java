@@ -1,6 +1,7 @@
 package dev.longboat.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.longboat.api.Key;
 import dev.longboat.engine.StoreOptions;
@@ -154,6 +155,30 @@ final class KeyVerbsTest {
         told("lease", "revoke", Long.toString(lease));
         assertThat(code.join()).isEqualTo(5);
         assertThat(served.err()).contains("the lock was lost");
+    }
+
+    /// The script handles the signal and goes on with its next step.
+    @Test
+    void lock_thatIsLost_endsWhatTheCommandStartsWhileItIsStopped() throws IOException {
+        String step = "sleep 600 >/dev/null 2>&1 & echo $! >>" + file + "; wait; ";
+        CompletableFuture<Integer> code = CompletableFuture.supplyAsync(
+                () -> served.lbclient("lock", "l", "--ttl", "3s", "--", "sh", "-c", "trap : TERM; " + step + step));
+        await().until(() -> Files.exists(file));
+
+        served.store()
+                .revoke(served.store().get(Key.of("l")).orElseThrow().version().lease());
+
+        assertThat(code.join()).isEqualTo(5);
+        List<ProcessHandle> steps = Files.readAllLines(file).stream()
+                .flatMap(id -> ProcessHandle.of(Long.parseLong(id)).stream())
+                .toList();
+        try {
+            // A process that has ended has no command, even if nobody has waited for it.
+            await().until(() ->
+                    steps.stream().allMatch(each -> each.info().command().isEmpty()));
+        } finally {
+            steps.forEach(ProcessHandle::destroyForcibly);
+        }
     }
 
     @Test
