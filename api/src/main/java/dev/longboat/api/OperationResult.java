@@ -82,7 +82,7 @@ public sealed interface OperationResult {
     /// The result of an [Operation.Range].
     ///
     /// @param pairs the keys with their values, in the order that was asked for
-    /// @param more whether the limit cut the answer short
+    /// @param more whether the limit cut the answer short; also true if damage follows the limit
     record Range(List<KeyValue> pairs, boolean more) implements OperationResult {
         public Range {
             pairs = List.copyOf(pairs);

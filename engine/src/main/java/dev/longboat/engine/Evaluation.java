@@ -327,10 +327,10 @@ final class Evaluation {
         List<KeyValue> found = new ArrayList<>();
         try (LiveKeys keys = view.liveKeys(read.keys(), read.order(), own)) {
             while (keys.next()) {
-                if (read.limit() > 0 && found.size() == read.limit()) {
-                    return new OperationResult.Range(found, true);
-                }
                 found.add(gathered(keys.current()));
+                if (found.size() == read.limit()) {
+                    return new OperationResult.Range(found, keys.mayHaveMore());
+                }
             }
         }
         return new OperationResult.Range(found, false);

@@ -1,5 +1,6 @@
 package dev.longboat.engine;
 
+import dev.longboat.api.CorruptionException;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
@@ -106,6 +107,16 @@ final class LiveKeys implements AutoCloseable {
             if (laid.isPresent()) {
                 return true;
             }
+        }
+    }
+
+    /// Returns whether a key is left, or may be: damage is refused only to a caller who asks for
+    /// what is in it. Nothing but [#close] may follow.
+    boolean mayHaveMore() {
+        try {
+            return next();
+        } catch (CorruptionException _) {
+            return true;
         }
     }
 

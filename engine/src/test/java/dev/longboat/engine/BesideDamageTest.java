@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.api.CorruptionException;
 import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
 import dev.longboat.api.Lease;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
+import dev.longboat.api.OperationResult;
+import dev.longboat.api.Order;
 import dev.longboat.api.Transaction;
 import dev.longboat.backup.Image;
 import dev.longboat.journal.JournalFiles;
@@ -18,6 +21,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -103,6 +107,28 @@ final class BesideDamageTest {
             assertThatThrownBy(pairs.next().value()::text).isInstanceOf(CorruptionException.class);
             assertThat(pairs.next().value().text()).startsWith("last");
         }
+    }
+
+    @Test
+    void rangeOfATransaction_whoseLimitEndsBeforeARottenBlock_isAnswered() throws IOException {
+        for (String key : List.of("a", "b", "c", "d")) {
+            store.put(key.repeat(300), key.equals("d") ? "rotten" : "whole");
+        }
+        rot("tables/", "rotten");
+        AtomicInteger whole = new AtomicInteger();
+        try (RangeCursor pairs = store.prefix("")) {
+            assertThatThrownBy(() -> pairs.forEachRemaining(_ -> whole.incrementAndGet()))
+                    .isInstanceOf(CorruptionException.class);
+        }
+
+        assertThat(firstKeys(whole.get()).pairs()).hasSize(whole.get());
+        assertThat(firstKeys(whole.get()).more()).isTrue();
+        assertThatThrownBy(() -> firstKeys(whole.get() + 1)).isInstanceOf(CorruptionException.class);
+    }
+
+    private OperationResult.Range firstKeys(int limit) {
+        Transaction read = Transaction.of(new Operation.Range(KeyRange.all(), Order.ASCENDING, limit));
+        return (OperationResult.Range) store.commit(read).results().getFirst();
     }
 
     @Test
