@@ -1,6 +1,7 @@
 package dev.longboat.access;
 
 import dev.longboat.api.Activity;
+import dev.longboat.api.CorruptionException;
 import dev.longboat.api.EventCursor;
 import dev.longboat.api.EventSample;
 import dev.longboat.api.Key;
@@ -58,6 +59,23 @@ public final class GuardedSnapshot implements AutoCloseable {
     /// See [Snapshot#history].
     public List<KeyEvent> history(Key key, long before, int limit) {
         return snapshot.history(checked(key), before, limit);
+    }
+
+    /// A page of the history of a key. Immutable.
+    ///
+    /// @param more whether older events are left, or may be behind damage
+    public record Events(List<KeyEvent> events, boolean more) {}
+
+    /// Like [#history], and says whether there is more. Damage beyond the limit is refused only to
+    /// a caller who asks for the next page.
+    public Events historyPage(Key key, long before, int limit) {
+        try {
+            List<KeyEvent> found = history(key, before, limit + 1);
+            return new Events(found.subList(0, Math.min(limit, found.size())), found.size() > limit);
+        } catch (CorruptionException _) {
+            List<KeyEvent> found = history(key, before, limit);
+            return new Events(found, found.size() == limit);
+        }
     }
 
     /// See [Snapshot#range].

@@ -173,17 +173,17 @@ final class ValueCalls {
         long before = question.number("before", Long.MAX_VALUE, 1, Long.MAX_VALUE);
         int limit = (int) question.number("limit", EVENTS, 1, EVENTS_MAX);
         try (GuardedSnapshot snapshot = question.store().snapshot(View.at(question.at()))) {
-            List<KeyEvent> found = snapshot.history(key, before, limit + 1);
+            GuardedSnapshot.Events page = snapshot.historyPage(key, before, limit);
+            List<KeyEvent> found = page.events();
             if (found.isEmpty() && before == Long.MAX_VALUE) {
                 throw unknownThen();
             }
             ValueReading values = ValueReading.whole();
             Rows events = Rows.main();
             boolean _ = found.stream()
-                    .limit(limit)
                     .map(event -> ShownEvent.of(event, values::read))
                     .allMatch(events::add);
-            return new Events(snapshot.revision(), events, Json.ifTrue(found.size() > events.size()));
+            return new Events(snapshot.revision(), events, Json.ifTrue(page.more() || found.size() > events.size()));
         }
     }
 }

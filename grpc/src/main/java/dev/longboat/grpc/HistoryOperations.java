@@ -59,11 +59,11 @@ final class HistoryOperations {
     private static HistoryResponse page(
             GuardedStore store, Key key, View view, long before, int limit, boolean keysOnly) {
         try (GuardedSnapshot snapshot = store.snapshot(view)) {
-            List<KeyEvent> found = snapshot.history(key, before, limit + 1);
+            GuardedSnapshot.Events found = snapshot.historyPage(key, before, limit);
             List<HistoryEvent> events = new ArrayList<>();
             long bytesLeft = PAGE_BYTES_MAX;
-            for (KeyEvent event : found) {
-                if (events.size() == limit || bytesLeft <= 0) {
+            for (KeyEvent event : found.events()) {
+                if (bytesLeft <= 0) {
                     break;
                 }
                 HistoryEvent made = event(event, keysOnly);
@@ -72,7 +72,7 @@ final class HistoryOperations {
             }
             return HistoryResponse.newBuilder()
                     .addAllEvents(events)
-                    .setMore(events.size() < found.size())
+                    .setMore(found.more() || events.size() < found.events().size())
                     .build();
         }
     }

@@ -3,8 +3,16 @@ package dev.longboat.grpc;
 import static dev.longboat.grpc.OpenDoor.bytes;
 import static dev.longboat.grpc.OpenDoor.reason;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.awaitility.Awaitility.await;
 
+import dev.longboat.api.CorruptionException;
+import dev.longboat.api.Key;
+import dev.longboat.api.View;
+import dev.longboat.engine.Snapshot;
+import dev.longboat.engine.Store;
+import dev.longboat.engine.StoreOptions;
 import dev.longboat.proto.v1.DeleteRequest;
 import dev.longboat.proto.v1.EraseRequest;
 import dev.longboat.proto.v1.FindRevisionRequest;
@@ -17,9 +25,13 @@ import dev.longboat.proto.v1.SweepRequest;
 import dev.longboat.proto.v1.SweepResponse;
 import dev.longboat.proto.v1.TrimToRequest;
 import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -38,6 +50,51 @@ final class HistoryTest {
     @AfterEach
     void close() {
         door.close();
+    }
+
+    @Test
+    void pageThatEndsBeforeARottenBlock_isAnswered(@TempDir Path directory) throws IOException {
+        openWithARottenOldestVersion(directory.resolve("rotten"));
+        int whole = readableVersions();
+
+        HistoryResponse page = door.stub().history(history().setLimit(whole).build());
+
+        assertThat(page.getEventsList()).hasSize(whole);
+        assertThat(page.getMore()).isTrue();
+        assertThatThrownBy(
+                        () -> door.stub().history(history().setLimit(whole + 1).build()))
+                .hasMessageContaining("DATA_LOSS");
+    }
+
+    private void openWithARottenOldestVersion(Path directory) throws IOException {
+        door.close();
+        try (Store store = Store.open(
+                directory, StoreOptions.tiny().toBuilder().memtableRowsMax(60).build())) {
+            store.put("k", "rotten");
+            for (int i = 0; i < 80; i++) {
+                store.put("k", "whole");
+            }
+            await().until(() -> store.statistics().tables() > 0);
+        }
+        try (Stream<Path> tables = Files.list(directory.resolve("tables"))) {
+            for (Path table : tables.toList()) {
+                String bytes = Files.readString(table, StandardCharsets.ISO_8859_1);
+                Files.writeString(table, bytes.replace("rotten", "Rotten"), StandardCharsets.ISO_8859_1);
+            }
+        }
+        door = OpenDoor.at(directory);
+    }
+
+    private int readableVersions() {
+        int count = 0;
+        try (Snapshot snapshot = door.store.snapshot(View.NEWEST)) {
+            while (snapshot.history(Key.of("k"), Long.MAX_VALUE, count + 1).size() > count) {
+                count++;
+            }
+        } catch (CorruptionException _) {
+            return count;
+        }
+        throw new AssertionError("nothing has rotted");
     }
 
     @Test
