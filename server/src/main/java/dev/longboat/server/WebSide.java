@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -87,7 +88,10 @@ final class WebSide implements AutoCloseable {
 
     /// The threads that answer requests. Safe for concurrent use.
     record Threads(
-            ExecutorService requests, ThreadPoolExecutor reading, ExecutorService longWork, ExecutorService reverts) {
+            ExecutorService requests,
+            ThreadPoolExecutor reading,
+            ThreadPoolExecutor longWork,
+            ExecutorService reverts) {
         private static final int READING = 4;
         private static final int LONG_WORK = 2;
         private static final int IDLE_SECONDS = 10;
@@ -114,10 +118,14 @@ final class WebSide implements AutoCloseable {
             return threads;
         }
 
-        /// @param spares how many reading threads may be added while long turns hold all the others
+        /// @param spares how many threads each of the two reading pools may add while long turns
+        ///     hold all the others
         WebThreads forWeb(int spares, ScheduledExecutorService timer) {
-            ReaderPool pool = new ReaderPool(reading, 0, SpareThreads.of(reading, spares, timer));
-            return new WebThreads(requests, pool::executeAlone, longWork, reverts);
+            return new WebThreads(requests, growing(reading, spares, timer), growing(longWork, spares, timer), reverts);
+        }
+
+        private static Executor growing(ThreadPoolExecutor threads, int spares, ScheduledExecutorService timer) {
+            return new ReaderPool(threads, 0, SpareThreads.of(threads, spares, timer))::executeAlone;
         }
 
         /// Interrupts whatever is under way.

@@ -6,11 +6,13 @@ import static org.awaitility.Awaitility.await;
 import dev.longboat.grpc.Account;
 import dev.longboat.grpc.ByteBudget;
 import dev.longboat.grpc.ReaderPool;
+import dev.longboat.web.WebThreads;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /// Tests how many threads read from the disk.
@@ -63,13 +65,22 @@ final class ReadersTest {
 
     @Test
     void longTurnsOfFourVisitors_keepNoThreadOfTheConsoleFromOthers() {
+        assertServedBeside(4, WebThreads::reading);
+    }
+
+    @Test
+    void longWorkOfTwoVisitors_keepsNoPreviewFromOthers() {
+        assertServedBeside(2, WebThreads::longWork);
+    }
+
+    private static void assertServedBeside(int longTurns, Function<WebThreads, Executor> lane) {
         DoorThreads doors = DoorThreads.start(1);
         WebSide.Threads threads = WebSide.Threads.start();
-        Executor reading = threads.forWeb(2, doors.timer()).reading();
+        Executor reading = lane.apply(threads.forWeb(2, doors.timer()));
         CompletableFuture<Boolean> released = new CompletableFuture<>();
         AtomicInteger served = new AtomicInteger();
         try {
-            for (int i = 0; i < 4; i++) {
+            for (int i = 0; i < longTurns; i++) {
                 reading.execute(released::join);
             }
             reading.execute(served::incrementAndGet);
