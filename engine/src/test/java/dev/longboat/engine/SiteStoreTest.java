@@ -21,7 +21,6 @@ import dev.longboat.api.View;
 import dev.longboat.api.WatchBatch;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
-import dev.longboat.disk.Randomness;
 import dev.longboat.testkit.CrashChoice;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
@@ -400,7 +399,7 @@ final class SiteStoreTest {
     @Test
     void epochsThatBeginAtOnce_areAllKept() {
         try (Store store =
-                Store.open(new StorePorts(new SimDisk(), clock, Randomness.system(), true), StoreOptions.defaults())) {
+                Store.open(new StorePorts(new SimDisk(), clock, new SimRandomness(7), true), StoreOptions.defaults())) {
             List<CompletableFuture<SiteStore>> starts = IntStream.range(0, 20)
                     .mapToObj(_ -> CompletableFuture.supplyAsync(
                             () -> SiteStore.begin(store, "ship"), Thread.ofPlatform()::start))

@@ -104,8 +104,8 @@ record ServerConfig(
     }
 
     /// Returns how many readers may be added while long turns hold all the others. The console may
-    /// add as many to its own.
+    /// add as many to each of its two pools.
     int spareReaders() {
-        return Math.clamp((readersThatFit - readers) / 2, SPARE_READERS_MIN, SPARE_READERS_MAX);
+        return Math.clamp((readersThatFit - readers) / 3, SPARE_READERS_MIN, SPARE_READERS_MAX);
     }
 }

@@ -28,7 +28,7 @@ final class ReadersTest {
     void spareReaders_shareWhatIsLeftWithThoseOfTheConsole() throws ConfigException {
         ServerConfig config = config(4, 2048);
 
-        assertThat(config.readers() + 2 * config.spareReaders()).isEqualTo(32);
+        assertThat(config.readers() + 3 * config.spareReaders()).isEqualTo(32);
     }
 
     /// Each reader may hold a value of 16 MiB that is not counted yet.
