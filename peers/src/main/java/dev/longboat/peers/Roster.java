@@ -96,13 +96,23 @@ record Roster(
     Roster hearing(Greeting other) {
         List<Contact> contacts = Stream.concat(Stream.of(other.contact()), other.others().stream())
                 .toList();
-        boolean hasUsedTicket = invitations.stream().anyMatch(each -> each.isClaimedBy(other.id()));
         return other.census()
                 .map(theirs -> counting(theirs, contacts))
                 .orElse(this)
-                .withInvitations(invitations.stream()
-                        .filter(each -> !(hasUsedTicket && each.name().equals(other.name())))
-                        .toList());
+                .spendingTickets(other.id());
+    }
+
+    /// Drops all tickets of a name when the holder of one has said hello or is a member. Its id is
+    /// no secret then, and would let anybody show the ticket again.
+    private Roster spendingTickets(NodeId heard) {
+        List<String> names = invitations.stream()
+                .filter(each -> each.isClaimedBy(heard)
+                        || each.claimant().filter(this::isMember).isPresent())
+                .map(Invitation::name)
+                .toList();
+        return withInvitations(invitations.stream()
+                .filter(each -> !names.contains(each.name()))
+                .toList());
     }
 
     /// Takes in a census, be it older or newer, and the contacts of those who are members now. One

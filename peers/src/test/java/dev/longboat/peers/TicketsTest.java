@@ -12,6 +12,7 @@ import dev.longboat.proto.peers.Question;
 import dev.longboat.proto.v1.ClusterChanged;
 import dev.longboat.proto.v1.ClusterStatus;
 import dev.longboat.proto.v1.NodeState;
+import dev.longboat.raft.NodeId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,8 @@ import org.junit.jupiter.api.Test;
 
 /// Issues, uses and withdraws the tickets of real members.
 final class TicketsTest extends MemberGround {
+    private static final NodeId HOLDER = new NodeId(76);
+
     /// PE4.
     @Test
     void ticket_letsInOneNode_untilItExpires() throws IOException {
@@ -62,10 +65,7 @@ final class TicketsTest extends MemberGround {
     void removalOfAMember_withdrawsTheTicketOfItsSuccessor() throws IOException {
         List<Member> three = three();
         Member n1 = three.getFirst();
-        three.getLast().retire().join();
-        three.getLast().close();
-        awaitVerdict(n1, "Degraded: n3 does not answer. If one more voter fails, the store stops.");
-        String command = change(n1, asking().setAdd("n3")).getJoinCommand();
+        String command = inviteSuccessorOfTheLast(three);
 
         assertThat(change(n1, asking().setRemove("n3")).getMessage()).contains("removed", "withdrawn");
 
@@ -113,6 +113,55 @@ final class TicketsTest extends MemberGround {
 
         assertThat(told).contains("used already").doesNotContain("withdrawn");
         assertThat(invited).isEmpty();
+    }
+
+    /// PE4.
+    @Test
+    void ticket_isSpent_whateverNameItsHolderTakes() {
+        assertThat(withUsedTicket().hearing(helloOfTheHolder("other")).invitations())
+                .isEmpty();
+    }
+
+    /// PE4.
+    @Test
+    void ticket_isSpent_whenOthersHaveAdmittedItsHolder() {
+        Census admitted = Samples.census(9, List.of(Samples.N1, Samples.N2, Samples.N3), holder("n4"));
+        Roster other = Samples.founded(Samples.N2).counting(admitted, List.of());
+
+        assertThat(withUsedTicket().hearing(Samples.greeting(other)).invitations())
+                .isEmpty();
+    }
+
+    private static Roster withUsedTicket() {
+        return Samples.founded(Samples.N1)
+                .withInvitations(List.of(new Invitation("hash", "n4", Long.MAX_VALUE, false, Optional.of(HOLDER))));
+    }
+
+    private static Contact holder(String name) {
+        return Samples.contact(HOLDER.number(), name, "db4:7001");
+    }
+
+    private static Greeting helloOfTheHolder(String name) {
+        return Samples.greeting(Samples.founded(holder(name)));
+    }
+
+    @Test
+    void removalById_leavesTheTicketOfTheSuccessor() throws IOException {
+        List<Member> three = three();
+        Member n1 = three.getFirst();
+        String id = three.getLast().node().join().id().toString();
+        inviteSuccessorOfTheLast(three);
+
+        assertThat(change(n1, asking().setRemove(id)).getMessage()).contains("n3 has been removed");
+
+        assertThat(n1.here().getInvitedList()).containsExactly("n3");
+    }
+
+    private static String inviteSuccessorOfTheLast(List<Member> three) throws IOException {
+        three.getLast().retire().join();
+        three.getLast().close();
+        awaitVerdict(three.getFirst(), "Degraded: n3 does not answer. If one more voter fails, the store stops.");
+        return change(three.getFirst(), asking().setAdd("n3")).getJoinCommand();
     }
 
     @Test
