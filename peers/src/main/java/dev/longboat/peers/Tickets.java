@@ -10,10 +10,10 @@ import dev.longboat.raft.NodeId;
 import java.io.IOException;
 import java.security.cert.CertificateEncodingException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 /// Issues the tickets of this node, and honours each once. No other node knows them, so no two can
@@ -65,19 +65,21 @@ final class Tickets {
     ///
     /// @return what has become of them, in a sentence; empty if there were none
     Optional<String> withdraw(String name) throws IOException {
-        if (valid(book.roster()).noneMatch(each -> each.name().equals(name))) {
+        List<Invitation> dropped = new ArrayList<>();
+        Roster _ = book.update(known -> {
+            dropped.clear();
+            valid(known).filter(each -> each.name().equals(name)).forEach(dropped::add);
+            return dropped.isEmpty()
+                    ? known
+                    : known.withInvitations(valid(known)
+                            .filter(each -> !each.name().equals(name))
+                            .toList());
+        });
+        if (dropped.isEmpty()) {
             return Optional.empty();
         }
-        AtomicBoolean wasUsed = new AtomicBoolean();
-        Roster _ = book.update(known -> {
-            wasUsed.set(valid(known)
-                    .anyMatch(
-                            each -> each.name().equals(name) && each.claimant().isPresent()));
-            return known.withInvitations(
-                    valid(known).filter(each -> !each.name().equals(name)).toList());
-        });
         return Optional.of(
-                wasUsed.get()
+                dropped.stream().anyMatch(each -> each.claimant().isPresent())
                         ? "A ticket of " + name + " had been used already, so its holder may still join, and is"
                                 + " trusted like a node. No ticket of that name is good any more."
                         : "The ticket of " + name + " has been withdrawn.");

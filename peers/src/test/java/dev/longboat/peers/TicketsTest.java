@@ -1,10 +1,13 @@
 package dev.longboat.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.longboat.disk.Clock;
+import dev.longboat.disk.LinuxDisk;
+import dev.longboat.disk.Randomness;
 import dev.longboat.disk.SealedText;
 import dev.longboat.proto.peers.Answer;
 import dev.longboat.proto.peers.Claim;
@@ -113,6 +116,32 @@ final class TicketsTest extends MemberGround {
 
         assertThat(told).contains("used already").doesNotContain("withdrawn");
         assertThat(invited).isEmpty();
+    }
+
+    @Test
+    void ticketWhoseHolderSaysHelloDuringTheWithdrawal_isNotCalledWithdrawn() throws IOException {
+        Roster used = withUsedTicket();
+        try (PeersDriver driver = new PeersDriver();
+                AddressBook book = AddressBook.open(LinuxDisk.at(folder), used)) {
+            Clock interrupting = new Clock() {
+                @Override
+                public long wallMillis() {
+                    assertThatCode(() -> book.update(known -> known.hearing(helloOfTheHolder("n4"))))
+                            .doesNotThrowAnyException();
+                    return 0;
+                }
+
+                @Override
+                public long monotonicNanos() {
+                    return 0;
+                }
+            };
+            Switchboard switchboard = new Switchboard(driver, Optional.empty(), false);
+
+            Optional<String> told = new Tickets(book, switchboard, interrupting, Randomness.system()).withdraw("n4");
+
+            assertThat(told.orElse("")).doesNotContain("withdrawn");
+        }
     }
 
     /// PE4.
