@@ -243,7 +243,7 @@ public final class Member implements Membership, Closeable {
     /// is refused.
     private ClusterChanged reform(ClusterChange change) {
         String name = change.getRemove();
-        Optional<String> withdrawn = book.roster().member(name).isEmpty() ? withdraw(name) : Optional.empty();
+        Optional<String> withdrawn = book.roster().member(name).isEmpty() ? withdraw(name, "") : Optional.empty();
         if (withdrawn.isPresent()) {
             return ClusterChanged.newBuilder()
                     .setMessage(withdrawn.get())
@@ -258,7 +258,7 @@ public final class Member implements Membership, Closeable {
         } catch (NotLeadingException e) {
             throw e.perhapsDone() ? e : withdrawDespite(e, name);
         }
-        return withdraw(name)
+        return withdraw(name, changed.getMessage() + " But ")
                 .map(told -> changed.toBuilder()
                         .setMessage(changed.getMessage() + " " + told)
                         .build())
@@ -267,17 +267,18 @@ public final class Member implements Membership, Closeable {
 
     /// Withdraws the tickets of a member that stays, and returns what the caller is told.
     private RuntimeException withdrawDespite(RuntimeException refusal, String name) {
-        return withdraw(name)
-                .<RuntimeException>map(
-                        told -> Reforms.refusal(name + " has not been removed: " + refusal.getMessage() + ". " + told))
+        String outcome = name + " has not been removed: " + refusal.getMessage() + ". ";
+        return withdraw(name, outcome + "Also, ")
+                .<RuntimeException>map(told -> Reforms.refusal(outcome + told))
                 .orElse(refusal);
     }
 
-    private Optional<String> withdraw(String name) {
+    /// @param preface what a failure says first: what has become of the member
+    private Optional<String> withdraw(String name, String preface) {
         try {
             return tickets.withdraw(name);
         } catch (IOException e) {
-            throw Reforms.refusal("the ticket of " + name + " cannot be withdrawn: " + e.getMessage());
+            throw Reforms.refusal(preface + "the ticket of " + name + " cannot be withdrawn: " + e.getMessage());
         }
     }
 

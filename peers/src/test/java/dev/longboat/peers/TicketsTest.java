@@ -186,6 +186,23 @@ final class TicketsTest extends MemberGround {
         assertThat(n1.here().getInvitedList()).containsExactly("n3");
     }
 
+    @Test
+    void removalWhoseWithdrawalCannotBeWritten_isToldAsDone() throws IOException {
+        List<Member> three = three();
+        Member n1 = three.getFirst();
+        change(n1, asking().setTransfer("n1"));
+        inviteSuccessorOfTheLast(three);
+        Files.createDirectories(folder.resolve("n1")
+                .resolve(SealedText.beingMade(RosterFile.NAME))
+                .resolve("content"));
+
+        CompletableFuture<ClusterChanged> removal =
+                n1.change(asking().setRemove("n3").build());
+
+        await(() -> n1.node().join().status().members().voters().size() == 2);
+        assertThatThrownBy(removal::join).hasMessageContainingAll("n3 has been removed", "cannot be withdrawn");
+    }
+
     private static String inviteSuccessorOfTheLast(List<Member> three) throws IOException {
         three.getLast().retire().join();
         three.getLast().close();
