@@ -76,11 +76,13 @@ final class LeaseListsTest {
                 .ask(ClusterGrpc.getDescribeMethod(), DescribeNodeRequest.getDefaultInstance())
                 .join();
         follower.store().barrier().join(); // The lists have passed theirs by now.
+        follower.stopClock();
         follower.holdAfter("LLLLLLLL");
         arrived.complete(null);
         await().atMost(Duration.ofMinutes(1)).until(follower::isHolding);
 
-        CompletableFuture.runAsync(() -> {}, follower.threads.readers()).join();
+        CompletableFuture<Void> other = CompletableFuture.runAsync(() -> {}, follower.threads.readers());
+        await().atMost(Duration.ofMinutes(1)).until(other::isDone);
 
         follower.release();
         assertThat(lists).allSatisfy(list -> assertThat(list.join()).endsWith("OK"));

@@ -32,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -53,6 +54,7 @@ final class ServedNode implements Clock, Membership {
     private final TextServer text;
     private final WebSide web;
     private boolean isHolding;
+    private volatile OptionalLong stoppedNanos = OptionalLong.empty();
     private volatile Optional<String> lastWords = Optional.empty();
 
     ServedNode(Cluster cluster, Disk disk, Randomness randomness, Network network, int readers)
@@ -145,6 +147,11 @@ final class ServedNode implements Clock, Membership {
         held.clear();
     }
 
+    /// Stops the clock of the node for good, so that nothing in it gives up waiting.
+    void stopClock() {
+        stoppedNanos = OptionalLong.of(System.nanoTime());
+    }
+
     /// Moves the clock of the node forward, and looks at the calls that last.
     void pass(Duration time) {
         aheadNanos.addAndGet(time.toNanos());
@@ -158,7 +165,7 @@ final class ServedNode implements Clock, Membership {
 
     @Override
     public long monotonicNanos() {
-        return System.nanoTime() + aheadNanos.get();
+        return stoppedNanos.orElseGet(System::nanoTime) + aheadNanos.get();
     }
 
     @Override
