@@ -1,10 +1,13 @@
 package dev.longboat.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.longboat.disk.Clock;
+import dev.longboat.disk.LinuxDisk;
+import dev.longboat.disk.Randomness;
 import dev.longboat.disk.SealedText;
 import dev.longboat.proto.peers.Answer;
 import dev.longboat.proto.peers.Claim;
@@ -12,6 +15,7 @@ import dev.longboat.proto.peers.Question;
 import dev.longboat.proto.v1.ClusterChanged;
 import dev.longboat.proto.v1.ClusterStatus;
 import dev.longboat.proto.v1.NodeState;
+import dev.longboat.raft.NodeId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +26,8 @@ import org.junit.jupiter.api.Test;
 
 /// Issues, uses and withdraws the tickets of real members.
 final class TicketsTest extends MemberGround {
+    private static final NodeId HOLDER = new NodeId(76);
+
     /// PE4.
     @Test
     void ticket_letsInOneNode_untilItExpires() throws IOException {
@@ -62,10 +68,7 @@ final class TicketsTest extends MemberGround {
     void removalOfAMember_withdrawsTheTicketOfItsSuccessor() throws IOException {
         List<Member> three = three();
         Member n1 = three.getFirst();
-        three.getLast().retire().join();
-        three.getLast().close();
-        awaitVerdict(n1, "Degraded: n3 does not answer. If one more voter fails, the store stops.");
-        String command = change(n1, asking().setAdd("n3")).getJoinCommand();
+        String command = inviteSuccessorOfTheLast(three);
 
         assertThat(change(n1, asking().setRemove("n3")).getMessage()).contains("removed", "withdrawn");
 
@@ -113,6 +116,98 @@ final class TicketsTest extends MemberGround {
 
         assertThat(told).contains("used already").doesNotContain("withdrawn");
         assertThat(invited).isEmpty();
+    }
+
+    @Test
+    void ticketWhoseHolderSaysHelloDuringTheWithdrawal_isNotCalledWithdrawn() throws IOException {
+        Roster used = withUsedTicket();
+        try (PeersDriver driver = new PeersDriver();
+                AddressBook book = AddressBook.open(LinuxDisk.at(folder), used)) {
+            Clock interrupting = new Clock() {
+                @Override
+                public long wallMillis() {
+                    assertThatCode(() -> book.update(known -> known.hearing(helloOfTheHolder("n4"))))
+                            .doesNotThrowAnyException();
+                    return 0;
+                }
+
+                @Override
+                public long monotonicNanos() {
+                    return 0;
+                }
+            };
+            Switchboard switchboard = new Switchboard(driver, Optional.empty(), false);
+
+            Optional<String> told = new Tickets(book, switchboard, interrupting, Randomness.system()).withdraw("n4");
+
+            assertThat(told.orElse("")).doesNotContain("withdrawn");
+        }
+    }
+
+    /// PE4.
+    @Test
+    void ticket_isSpent_whateverNameItsHolderTakes() {
+        assertThat(withUsedTicket().hearing(helloOfTheHolder("other")).invitations())
+                .isEmpty();
+    }
+
+    /// PE4.
+    @Test
+    void ticket_isSpent_whenOthersHaveAdmittedItsHolder() {
+        Census admitted = Samples.census(9, List.of(Samples.N1, Samples.N2, Samples.N3), holder("n4"));
+        Roster other = Samples.founded(Samples.N2).counting(admitted, List.of());
+
+        assertThat(withUsedTicket().hearing(Samples.greeting(other)).invitations())
+                .isEmpty();
+    }
+
+    private static Roster withUsedTicket() {
+        return Samples.founded(Samples.N1)
+                .withInvitations(List.of(new Invitation("hash", "n4", Long.MAX_VALUE, false, Optional.of(HOLDER))));
+    }
+
+    private static Contact holder(String name) {
+        return Samples.contact(HOLDER.number(), name, "db4:7001");
+    }
+
+    private static Greeting helloOfTheHolder(String name) {
+        return Samples.greeting(Samples.founded(holder(name)));
+    }
+
+    @Test
+    void removalById_leavesTheTicketOfTheSuccessor() throws IOException {
+        List<Member> three = three();
+        Member n1 = three.getFirst();
+        String id = three.getLast().node().join().id().toString();
+        inviteSuccessorOfTheLast(three);
+
+        assertThat(change(n1, asking().setRemove(id)).getMessage()).contains("n3 has been removed");
+
+        assertThat(n1.here().getInvitedList()).containsExactly("n3");
+    }
+
+    @Test
+    void removalWhoseWithdrawalCannotBeWritten_isToldAsDone() throws IOException {
+        List<Member> three = three();
+        Member n1 = three.getFirst();
+        change(n1, asking().setTransfer("n1"));
+        inviteSuccessorOfTheLast(three);
+        Files.createDirectories(folder.resolve("n1")
+                .resolve(SealedText.beingMade(RosterFile.NAME))
+                .resolve("content"));
+
+        CompletableFuture<ClusterChanged> removal =
+                n1.change(asking().setRemove("n3").build());
+
+        await(() -> n1.node().join().status().members().voters().size() == 2);
+        assertThatThrownBy(removal::join).hasMessageContainingAll("n3 has been removed", "cannot be withdrawn");
+    }
+
+    private static String inviteSuccessorOfTheLast(List<Member> three) throws IOException {
+        three.getLast().retire().join();
+        three.getLast().close();
+        awaitVerdict(three.getFirst(), "Degraded: n3 does not answer. If one more voter fails, the store stops.");
+        return change(three.getFirst(), asking().setAdd("n3")).getJoinCommand();
     }
 
     @Test
