@@ -17,7 +17,6 @@ import dev.longboat.testkit.Samples;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Uses the store of a site as a program would, and tells the [Ledger]. Confined to the test's
@@ -162,7 +161,7 @@ final class Clerk {
                     .forEach(held -> ledger.mayTrim(
                             key, held.orElseThrow().update().rank().ordinal()));
         }
-        var _ = remove(site, key, operation, _ -> true);
+        remove(site, key, operation).forEach(gone -> ledger.removed(site.name(), gone));
         world.require(
                 !(operation instanceof Operation.Purge)
                         || Sights.kept(site, key).stream()
@@ -170,17 +169,12 @@ final class Clerk {
                 () -> "a purge has left " + Sights.kept(site, key));
     }
 
-    /// Commits a removal, and returns the values that it has taken.
-    ///
-    /// @param isMeant says which values it is for. Others that go with them are only forgotten here
-    private List<String> remove(SiteStore site, Key key, Operation removal, Predicate<String> isMeant) {
+    /// Commits a removal, and returns the puts that the site no longer has.
+    private static List<Ledger.Written> remove(SiteStore site, Key key, Operation removal) {
         List<Ledger.Written> gone = new ArrayList<>(Sights.kept(site, key));
         var _ = site.store().commit(Transaction.of(removal));
         gone.removeAll(Sights.kept(site, key));
-        gone.stream()
-                .filter(it -> it.value().filter(isMeant).isPresent())
-                .forEach(it -> ledger.removed(site.name(), it));
-        return gone.stream().flatMap(it -> it.value().stream()).toList();
+        return gone.stream().filter(it -> it.value().isPresent()).toList();
     }
 
     /// Erases a version as the counter interface does, which finds it by its ordinal.
@@ -196,12 +190,17 @@ final class Clerk {
         erase(site, version);
     }
 
-    private void erase(SiteStore site, KeyValue version) {
+    /// Erases one version. Others that go with it are only forgotten here, even if they have its
+    /// value, as the original of a reprise does.
+    void erase(SiteStore site, KeyValue version) {
         Key key = version.key();
         String name = nameOf(version.value());
         ledger.mayErase(key, name);
-        Operation erase = new Operation.Erase(key, version.version().revision());
-        world.require(remove(site, key, erase, name::equals).contains(name), () -> name + " cannot be erased");
+        long revision = version.version().revision();
+        Optional<Ledger.Written> meant = Sights.putBy(site, key, revision);
+        List<Ledger.Written> gone = remove(site, key, new Operation.Erase(key, revision));
+        world.require(meant.filter(gone::contains).isPresent(), () -> name + " cannot be erased");
+        ledger.removed(site.name(), meant.orElseThrow());
     }
 
     private static List<KeyValue> versions(Store store, Key key) {

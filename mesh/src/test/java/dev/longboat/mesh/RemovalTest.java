@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.KeyValue;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Rank;
@@ -338,6 +339,35 @@ final class RemovalTest {
         world.pass(5000);
 
         assertThat(stations).extracting(it -> text(it, A)).containsOnly("nothing");
+    }
+
+    @Test
+    void eraseOfARepriseBehindTheHorizon_endsTheKeyAndLeavesTheOriginalElsewhere() {
+        Station bergen = station("bergen", ROOMY);
+        Station oslo = station("oslo", ROOMY);
+        meet();
+        store(oslo).put("a", "beaten");
+        merge(bergen, new Rank(1, bergen.wallMillis() + 60_000, "gone", 1), "(gone)", "winner");
+        world.pass(3000);
+        air.cut(oslo);
+        eraseNewest(bergen);
+        world.pass(3000);
+        KeyValue reprise = store(bergen).get(A).orElseThrow();
+        assertThat(reprise.version().author()).isEqualTo("version 1 again (oslo)");
+        store(bergen).trimTo(store(bergen).put("b", "").revision());
+
+        Ledger ledger = new Ledger(world);
+        new Clerk(world, ledger, false).erase(bergen.site().orElseThrow(), reprise);
+        air.mend();
+        world.pass(10_000);
+
+        assertThat(stations).extracting(it -> text(it, A)).containsOnly("nothing");
+        List<Ledger.Written> kept = Sights.kept(oslo.site().orElseThrow(), A);
+        assertThat(kept)
+                .filteredOn(it -> it.value().isPresent())
+                .extracting(Ledger.Written::ordinal)
+                .containsExactly(1L);
+        ledger.check(A, kept, false);
     }
 
     /// Begins the key with a stamp that is ahead, so that each later one is the last plus 1.

@@ -63,6 +63,13 @@ final class Sights {
         return changes(updates(site, KeyRange.only(key)).stream(), key);
     }
 
+    /// Returns the put of a key that a revision of the site has brought.
+    static Optional<Ledger.Written> putBy(SiteStore site, Key key, long revision) {
+        Stream<Held> puts = updates(site, KeyRange.only(key)).stream()
+                .filter(held -> held.revision() == revision && held.value().isPresent());
+        return changes(puts, key).stream().findFirst();
+    }
+
     /// Returns the puts and deletes of a key that programs have made.
     static List<Ledger.Written> originals(SiteStore site, Key key) {
         return changes(
