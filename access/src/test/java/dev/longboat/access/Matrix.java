@@ -309,6 +309,12 @@ final class Matrix {
             Predicate<GrantedSpans> rule = on(Right.READ, key);
             snapshot(uses, "get/1", key + "", rule, snapshot -> snapshot.get(key.only()));
             snapshot(uses, "history/3", key + "", rule, snapshot -> snapshot.history(key.only(), Long.MAX_VALUE, 10));
+            snapshot(
+                    uses,
+                    "historyPage/3",
+                    key + "",
+                    rule,
+                    snapshot -> snapshot.historyPage(key.only(), Long.MAX_VALUE, 10));
             snapshot(uses, "within/1", key + "", rule, snapshot -> {
                 try (GuardedSnapshot within = snapshot.within(new View.OrdinalMax(Long.MAX_VALUE))) {
                     return within.get(key.only());
