@@ -28,6 +28,7 @@ final class Link {
 
     private final String name;
     private final Deque<Letter> held = new ArrayDeque<>();
+    private final PageLimit pageLimit = new PageLimit();
     private Standing standing;
     private Optional<Standing> saved;
     private Optional<Comparison> comparison = Optional.empty();
@@ -38,9 +39,6 @@ final class Link {
     private OptionalLong heardMillis = OptionalLong.empty();
     private long movedMillis;
     private long clockAheadMillis;
-
-    /// How long a page from there may be. It is lowered until a pull has come to its end.
-    private int pageBytesMax = Integer.MAX_VALUE;
 
     /// When the other site last said that it hears this one, or could not have said so yet.
     private long answeredMillis;
@@ -148,12 +146,8 @@ final class Link {
         comparison = Optional.of(next);
     }
 
-    int pageBytesMax() {
-        return pageBytesMax;
-    }
-
-    void limitPages(int bytesMax) {
-        pageBytesMax = bytesMax;
+    PageLimit pageLimit() {
+        return pageLimit;
     }
 
     void hold(Letter news) {

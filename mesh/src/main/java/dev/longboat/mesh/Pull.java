@@ -102,7 +102,7 @@ final class Pull implements AutoCloseable {
         }
         repeats++;
         if (repeats >= REPEATS_MAX && bytes > office.sizes().pageBytesMin()) {
-            link.limitPages(Math.max(bytes / 2, office.sizes().pageBytesMin()));
+            link.pageLimit().lower(Math.max(bytes / 2, office.sizes().pageBytesMin()));
             if (repeats > 2 * REPEATS_MAX) {
                 return false;
             }
@@ -154,14 +154,16 @@ final class Pull implements AutoCloseable {
         }
         boolean hasMore = answer.outcome() == Message.Outcome.MORE;
         if (hasMore) {
-            boolean wasQuick = office.millis() - askedMillis < ANSWER_MILLIS / 2;
-            bytes = wasQuick ? Math.min(2 * bytes, office.sizes().pageBytesMax()) : bytes;
-            bytes = Math.min(bytes, link.pageBytesMax());
+            if (office.millis() - askedMillis < ANSWER_MILLIS / 2) {
+                link.pageLimit().cameQuickly();
+                bytes = Math.min(2 * bytes, office.sizes().pageBytesMax());
+            }
+            bytes = Math.min(bytes, link.pageLimit().bytes());
             page++;
             repeats = 0;
             ask();
         } else {
-            link.limitPages(Integer.MAX_VALUE);
+            link.pageLimit().reset();
         }
         if (query instanceof Message.Compare(List<Digest> digests)) {
             merger.merge(at, answer.parcel().items(), Optional.empty());

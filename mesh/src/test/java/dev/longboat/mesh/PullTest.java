@@ -406,6 +406,35 @@ final class PullTest {
         assertThat(store(oslo).get("a")).isPresent();
     }
 
+    @Test
+    void lineThatLosesLongPagesNoMore_getsLongOnesAgain() {
+        stations.forEach(Station::start);
+        world.pass(3000);
+        air.sieve((letter, _) -> !(letter.message() instanceof Message.Page page) || page.page() == 0);
+        store(bergen).put("a", "x".repeat(1_000_000));
+        world.pass(15_000);
+
+        List<Message.Page> pages = new ArrayList<>();
+        air.sieve((letter, _) -> !(letter.message() instanceof Message.Page page) || pages.add(page));
+        world.pass(15_000);
+
+        assertThat(store(oslo).get("a")).isPresent();
+        assertThat(pages).as("the shortest pages would be over 60").hasSizeLessThan(30);
+    }
+
+    @Test
+    void lineThatLosesAllLongPages_bringsAValueThatOutlastsATrialOfThem() {
+        stations.forEach(Station::start);
+        world.pass(3000);
+        air.sieve((letter, _) -> !(letter.message() instanceof Message.Page page)
+                || page.parcel().size() < 30_000);
+
+        store(bergen).put("a", "x".repeat(600_000));
+        world.pass(60_000);
+
+        assertThat(store(oslo).get("a")).isPresent();
+    }
+
     @ParameterizedTest
     @CsvSource({"200, 1000", "2, 100000"})
     void lineThatLosesAllLongPages_bringsALongTransactionAsOne(int keys, int valueBytes) {
