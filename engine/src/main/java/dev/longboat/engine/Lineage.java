@@ -156,7 +156,8 @@ final class Lineage {
     }
 
     /// Returns the lease that a row has at its origin, unless that is known to have ended. Other
-    /// sites never learn of its end, so they tell it only while the row or its reprise is the newest.
+    /// sites never learn of its end, so they tell it only while the row or its reprise is the
+    /// newest.
     private Optional<Operation.Grant> lease(Key key, Change change) throws IOException {
         long revision = change.at().revision();
         if (change instanceof Change.Put put && put.lease() != 0) {
@@ -172,7 +173,7 @@ final class Lineage {
                 : Optional.empty();
     }
 
-    /// Whether the newest version of a key is a row from another site, or a reprise of the same put.
+    /// Whether the newest version of a key is a row from another site, or a reprise of that put.
     private boolean isShown(Key key, Moment at) throws IOException {
         String author = author(at);
         String again = Reprise.isAuthor(author) ? author : Reprise.authorFor(rank(key, at));

@@ -47,8 +47,8 @@ public final class SiteStore {
         }
     }
 
-    /// Begins a new epoch. The store is a site from now on. An epoch from before the store was opened
-    /// has ended then, because an older copy uses the revisions after that a second time.
+    /// Begins a new epoch. The store is a site from now on. An epoch from before the store was
+    /// opened has ended then, because an older copy uses the revisions after that a second time.
     ///
     /// @throws IllegalArgumentException when no site may have this name, or the store has another
     public static SiteStore begin(Store store, String name) {

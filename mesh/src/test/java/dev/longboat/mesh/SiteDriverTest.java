@@ -3,11 +3,11 @@ package dev.longboat.mesh;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.disk.Clock;
-import dev.longboat.disk.Randomness;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.engine.StorePorts;
 import dev.longboat.testkit.SimDisk;
+import dev.longboat.testkit.SimRandomness;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -38,7 +38,7 @@ final class SiteDriverTest {
 
     @Test
     void siteWithoutRoomForItsKey_beginsOnlyOneEpoch() throws InterruptedException {
-        StorePorts ports = new StorePorts(new SimDisk(), Clock.system(), Randomness.system(), true);
+        StorePorts ports = new StorePorts(new SimDisk(), Clock.system(), new SimRandomness(1), true);
         try (Store store = Store.open(ports, StoreOptions.tiny())) {
             store.put("a", "x".repeat(5000));
         }

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.LinuxDisk;
-import dev.longboat.disk.Randomness;
 import dev.longboat.disk.SealedText;
 import dev.longboat.proto.peers.Answer;
 import dev.longboat.proto.peers.Claim;
@@ -16,6 +15,7 @@ import dev.longboat.proto.v1.ClusterChanged;
 import dev.longboat.proto.v1.ClusterStatus;
 import dev.longboat.proto.v1.NodeState;
 import dev.longboat.raft.NodeId;
+import dev.longboat.testkit.SimRandomness;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -138,7 +138,7 @@ final class TicketsTest extends MemberGround {
             };
             Switchboard switchboard = new Switchboard(driver, Optional.empty(), false);
 
-            Optional<String> told = new Tickets(book, switchboard, interrupting, Randomness.system()).withdraw("n4");
+            Optional<String> told = new Tickets(book, switchboard, interrupting, new SimRandomness(1)).withdraw("n4");
 
             assertThat(told.orElse("")).doesNotContain("withdrawn");
         }
