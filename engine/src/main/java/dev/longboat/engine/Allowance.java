@@ -2,26 +2,28 @@ package dev.longboat.engine;
 
 import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.KeyValue;
+import java.util.List;
 
 /// Limits how much of the store one transaction may look at, and how much it may hold in memory.
 /// All writers share the store-journal thread, so the cost is counted while the work is done: a
 /// transaction that exceeds a limit is refused at that moment, and nothing of it is done. Besides
 /// the size of an entry, this is the store's only limit on what a transaction costs other callers.
 ///
-/// A transaction that meets or writes more than the [Limit] of its lane allows is stopped too, and
-/// evaluated again in a lane with a higher one. Keys that it names one by one do not count as rows
-/// there, because the length of the request pays for them.
+/// A transaction that looks at or writes more than the [Limit] of its lane allows is stopped too,
+/// and evaluated again in a lane with a higher one.
 ///
 /// Confined to the store-journal thread; begun anew for each transaction of a batch.
 final class Allowance implements CountedRows.Meter {
     /// Says which limits apply to a transaction.
     enum Limit {
-        /// The lowest limits, for a transaction that shares a step with the transactions of other
-        /// callers.
-        SHORT(1),
+        /// The lowest limits, for a transaction that is taken however much its step has cost.
+        SLIGHT(1),
 
-        /// Eight times as much, which is enough to put any one value.
-        MEDIUM(8),
+        /// For a transaction that shares a step with the transactions of other callers.
+        SHORT(16),
+
+        /// Enough to put any one value.
+        MEDIUM(128),
 
         /// The full limits, for transactions that take long and for the store's own work.
         WHOLE(Integer.MAX_VALUE);
@@ -32,10 +34,42 @@ final class Allowance implements CountedRows.Meter {
             this.factor = factor;
         }
 
-        private boolean allows(long rowsMet, long bytes, long writtenBytes) {
-            return rowsMet <= factor * SHORT_ROWS_MAX
-                    && bytes <= factor * SHORT_BYTES_MAX
-                    && writtenBytes <= factor * SHORT_WRITTEN_BYTES_MAX;
+        private boolean allows(Cost cost) {
+            return cost.rows <= factor * SLIGHT_ROWS_MAX
+                    && cost.rowsMet <= factor * SLIGHT_ROWS_MET_MAX
+                    && cost.bytes <= factor * SLIGHT_BYTES_MAX
+                    && cost.writtenBytes <= factor * SLIGHT_WRITTEN_BYTES_MAX;
+        }
+    }
+
+    /// What a transaction or a batch has cost so far. Confined to the store-journal thread.
+    private static final class Cost {
+        /// Rows that were passed, and as many as steps and lookups are worth.
+        private long rows;
+
+        /// Those of the rows that were met in ranges and histories.
+        private long rowsMet;
+
+        /// Bytes that were gathered or compared.
+        private long bytes;
+
+        /// Bytes for the journal.
+        private long writtenBytes;
+
+        private void add(Cost other) {
+            rows += other.rows;
+            rowsMet += other.rowsMet;
+            bytes += other.bytes;
+            writtenBytes += other.writtenBytes;
+        }
+
+        private Limit needed() {
+            for (Limit limit : LIMITS) {
+                if (limit.allows(this)) {
+                    return limit;
+                }
+            }
+            return Limit.WHOLE;
         }
     }
 
@@ -43,27 +77,19 @@ final class Allowance implements CountedRows.Meter {
     static final class TakesLongException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        private final Limit needed;
-
-        private TakesLongException(Limit needed) {
-            super("the transaction needs a turn of its own", null, false, false);
-            this.needed = needed;
-        }
-
-        /// The lowest limit that may be enough.
-        Limit needed() {
-            return needed;
+        private TakesLongException() {
+            super("the transaction needs a higher limit", null, false, false);
         }
     }
 
-    /// The most rows that a short transaction may meet in ranges and histories.
-    private static final int SHORT_ROWS_MAX = 1000;
+    private static final List<Limit> LIMITS = List.of(Limit.values());
 
-    /// The most bytes that a short transaction may gather or compare.
-    private static final int SHORT_BYTES_MAX = 1 << 20;
+    /// The most that a slight transaction may cost: about a hundred short keys that it names.
+    private static final int SLIGHT_ROWS_MAX = 512;
 
-    /// The most bytes that a short transaction may add to the journal.
-    private static final int SHORT_WRITTEN_BYTES_MAX = 256 << 10;
+    private static final int SLIGHT_ROWS_MET_MAX = 64;
+    private static final int SLIGHT_BYTES_MAX = 64 << 10;
+    private static final int SLIGHT_WRITTEN_BYTES_MAX = 16 << 10;
 
     /// The most rows that a transaction may pass. Deleted keys and older versions on the way count
     /// too.
@@ -80,7 +106,7 @@ final class Allowance implements CountedRows.Meter {
 
     /// A batch takes no further transaction after this many rows have been met in ranges and
     /// histories.
-    private static final int BATCH_ROWS_MET_ENOUGH = 10 * SHORT_ROWS_MAX;
+    private static final int BATCH_ROWS_MET_ENOUGH = 10_000;
 
     /// The cost of looking up one key, as a number of rows that a scan passes.
     private static final int LOOKUP_ROWS = 4;
@@ -101,16 +127,15 @@ final class Allowance implements CountedRows.Meter {
     private static final int PULSE_COSTS = 32;
 
     private final Runnable pulse;
+
+    /// What the transactions of the batch have cost that have ended.
+    private final Cost batch = new Cost();
+
     private long costs;
     private Limit limit = Limit.WHOLE;
     private long rowsMax = ROWS_MAX;
-    private long rows;
-    private long rowsMet;
     private long rowsSearched;
-    private long bytes;
-    private long batchRows;
-    private long batchRowsMet;
-    private long batchBytes;
+    private Cost cost = new Cost();
 
     /// @param pulse is run now and then while the work goes on
     Allowance(Runnable pulse) {
@@ -121,12 +146,17 @@ final class Allowance implements CountedRows.Meter {
     void begin(Limit next) {
         limit = next;
         rowsMax = ROWS_MAX;
-        batchRows += rows;
-        batchRowsMet += rowsMet;
-        batchBytes += bytes;
-        rows = 0;
-        rowsMet = 0;
-        bytes = 0;
+        cost = new Cost();
+    }
+
+    /// Ends the transaction, whatever has become of it.
+    void end() {
+        batch.add(cost);
+    }
+
+    /// Returns the lowest limit that is enough for what the transaction has cost.
+    Limit needed() {
+        return cost.needed();
     }
 
     /// Lets the transaction pass any number of rows. They still decide in which lane it runs.
@@ -136,9 +166,14 @@ final class Allowance implements CountedRows.Meter {
 
     /// Returns whether the batch has cost so much that it should be committed now.
     boolean isBatchFull() {
-        return batchRows + rows >= BATCH_ROWS_ENOUGH
-                || batchRowsMet + rowsMet >= BATCH_ROWS_MET_ENOUGH
-                || batchBytes + bytes >= BATCH_BYTES_ENOUGH;
+        return batch.rows >= BATCH_ROWS_ENOUGH
+                || batch.rowsMet >= BATCH_ROWS_MET_ENOUGH
+                || batch.bytes >= BATCH_BYTES_ENOUGH;
+    }
+
+    /// Returns whether the batch has cost more than one short transaction may.
+    boolean isBatchCostly() {
+        return !Limit.SHORT.allows(batch);
     }
 
     /// Counts a step of the transaction, or a key in memory that it passes.
@@ -149,9 +184,8 @@ final class Allowance implements CountedRows.Meter {
     @Override
     public void meet(int keyBytes) {
         int counted = 1 + keyBytes / ROW_KEY_BYTES;
+        cost.rowsMet += counted;
         pass(counted);
-        rowsMet += counted;
-        checkLimit(0);
     }
 
     /// Returns the meter for the search of what removals have left of one key. A long search
@@ -160,9 +194,8 @@ final class Allowance implements CountedRows.Meter {
         long rowsBefore = rowsSearched;
         return _ -> {
             if (++rowsSearched - rowsBefore > SEARCH_ROWS_FREE) {
+                cost.rowsMet++;
                 pass(0);
-                rowsMet++;
-                checkLimit(0);
             }
         };
     }
@@ -176,8 +209,9 @@ final class Allowance implements CountedRows.Meter {
         if (++costs % PULSE_COSTS == 0) {
             pulse.run();
         }
-        rows += more;
-        if (rows > rowsMax) {
+        cost.rows += more;
+        checkLimit();
+        if (cost.rows > rowsMax) {
             throw tooLarge("looks at more than " + ROWS_MAX + " rows: keys, ended ones too, and their versions");
         }
     }
@@ -193,22 +227,22 @@ final class Allowance implements CountedRows.Meter {
         take(Math.max(length, READ_BYTES_MIN));
     }
 
-    /// Checks how many bytes an evaluated transaction adds to the journal.
+    /// Counts bytes that the transaction adds to the journal.
     void write(long length) {
-        checkLimit(length);
+        cost.writtenBytes += length;
+        checkLimit();
     }
 
-    private void checkLimit(long writtenBytes) {
-        if (!limit.allows(rowsMet, bytes, writtenBytes)) {
-            throw new TakesLongException(
-                    Limit.MEDIUM.allows(rowsMet, bytes, writtenBytes) ? Limit.MEDIUM : Limit.WHOLE);
+    private void checkLimit() {
+        if (!limit.allows(cost)) {
+            throw new TakesLongException();
         }
     }
 
     private void take(long more) {
-        bytes += more;
-        checkLimit(0);
-        if (bytes > BYTES_MAX) {
+        cost.bytes += more;
+        checkLimit();
+        if (cost.bytes > BYTES_MAX) {
             throw tooLarge("gathers or compares more than " + BYTES_MAX + " bytes of keys and values");
         }
     }

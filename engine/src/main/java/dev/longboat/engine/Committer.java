@@ -171,7 +171,7 @@ final class Committer {
         log.forgetUnwritten();
         try {
             if (e instanceof DiskFullException full && space.full(full)) {
-                lanes.forEach(Lane::putBack);
+                lanes.reversed().forEach(Lane::putBack);
                 return;
             }
         } catch (IOException also) {
@@ -247,7 +247,10 @@ final class Committer {
                     trim(trim, proposer, lane.answers());
                 }
                 case Proposal.Transact transact -> {
-                    if (proposer.hasEnough() || !evaluate(transact, proposer, waiting, lane)) {
+                    Optional<Allowance.Limit> allowed = waiting.limit(lane, proposer.isCostly());
+                    if (proposer.hasEnough()
+                            || allowed.isEmpty()
+                            || !evaluate(transact, allowed.get(), proposer, waiting, lane)) {
                         return;
                     }
                 }
@@ -267,10 +270,11 @@ final class Committer {
     }
 
     /// @return false when the transaction must wait for the next step
-    private static boolean evaluate(Proposal.Transact transact, Proposer proposer, Lanes waiting, Lane lane) {
+    private static boolean evaluate(
+            Proposal.Transact transact, Allowance.Limit allowed, Proposer proposer, Lanes waiting, Lane lane) {
         Answer answer;
         try {
-            switch (proposer.evaluate(transact.transaction(), lane.limit())) {
+            switch (proposer.evaluate(transact.transaction(), allowed)) {
                 case Proposer.Outcome.Deferred _ -> {
                     return false;
                 }
@@ -278,8 +282,10 @@ final class Committer {
                     waiting.putOff(lane, needed);
                     return true;
                 }
-                case Proposer.Outcome.Evaluated(Commit commit) ->
+                case Proposer.Outcome.Evaluated(Commit commit, Allowance.Limit needed) -> {
+                    waiting.note(lane, needed);
                     answer = new Answer(() -> transact.done().complete(commit), transact, commit);
+                }
             }
         } catch (StoreException e) {
             answer = refusal(transact, e);

@@ -8,17 +8,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// The effects of one transaction: first those on keys, in their order, then those on leases. Their
-/// size is added up as they come, so that a transaction which is too large for an entry is stopped
-/// at once. Confined to the store-journal thread.
+/// size is added up as they come, so that a transaction which is too large for an entry or for its
+/// lane is stopped at once. Confined to the store-journal thread.
 final class Effects {
     private final List<Effect> onKeys = new ArrayList<>();
     private final List<Effect> onLeases = new ArrayList<>();
+    private final Allowance allowance;
     private final long bytesMax;
     private long bytes;
 
     /// @param headBytes the bytes that the transaction takes besides its effects
     /// @param bytesMax the most bytes that the transaction may take in an entry
-    Effects(long headBytes, long bytesMax) {
+    Effects(long headBytes, long bytesMax, Allowance allowance) {
+        this.allowance = allowance;
         this.bytes = headBytes;
         this.bytesMax = bytesMax;
     }
@@ -27,13 +29,15 @@ final class Effects {
     ///
     /// @throws InvalidRequestException when the effects are too large for one entry
     void add(Effect effect) {
-        bytes += EntryCodec.bytesMax(effect);
+        long more = EntryCodec.bytesMax(effect);
+        bytes += more;
         if (bytes > bytesMax) {
             throw new InvalidRequestException(
                     InvalidRequestException.Reason.TRANSACTION_TOO_LARGE,
                     "the transaction changes more than fits one entry of the journal, " + bytesMax
                             + " bytes; change fewer keys at once, or let a Sweep go through them");
         }
+        allowance.write(more);
         (StoredKeys.isOwn(effect.storedKey()) ? onLeases : onKeys).add(effect);
     }
 

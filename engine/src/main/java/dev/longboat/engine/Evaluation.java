@@ -57,7 +57,7 @@ final class Evaluation {
         this.author = author;
         this.revokedBytesMax = effectBytesMax / 2;
         this.revision = view.inFlight().revision() + 1;
-        this.effects = new Effects(EntryCodec.headBytesMax(author), effectBytesMax);
+        this.effects = new Effects(EntryCodec.headBytesMax(author), effectBytesMax, view.allowance());
         this.leases = new LeaseEvaluation(view, effects, author, rights, revision, leasesMax);
     }
 

@@ -5,6 +5,7 @@ import dev.longboat.disk.Clock;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Everything that waits for the store-journal thread, in lanes: the store's own housekeeping,
@@ -12,6 +13,10 @@ import org.jspecify.annotations.Nullable;
 /// from all but the slow lanes, and the first two take turns at being first. So a merge does not
 /// wait until callers have nothing more to write, callers do not wait for the end of a merge, and a
 /// small write does not wait for a large one.
+///
+/// While slight transactions come, a step that has become costly takes no others. It passes over
+/// their callers, who are first in the next steps. So a put does not wait for a turn of everybody
+/// who writes some hundred keys at a time.
 ///
 /// A transaction that turns out to cost more than [Allowance.Limit#SHORT] allows moves to a slow
 /// lane, and waits for a step that takes only from that lane. After such a step, the lane pauses
@@ -29,6 +34,9 @@ final class Lanes {
     /// The longest pause of a slow lane, however long its last step took.
     private static final long REST_NANOS_MAX = 1_000_000_000;
 
+    /// For how long after a slight transaction the steps are kept short for the next one.
+    private static final long HEED_NANOS = 1_000_000_000;
+
     /// A time that is longer than any step takes.
     private static final long LONG_AGO_NANOS = 1L << 50;
 
@@ -36,13 +44,14 @@ final class Lanes {
     private final Map<Caller, Lane.Queue> queues = new HashMap<>();
     private final Lane own = new Lane(Allowance.Limit.WHOLE, new HashMap<>());
     private final Lane transactions = new Lane(Allowance.Limit.SHORT, queues);
+    private final Lane passedOver = new Lane(Allowance.Limit.SHORT, queues);
     private final Lane pieces = new Lane(Allowance.Limit.WHOLE, new HashMap<>());
     private final SlowLane mediumOnes = new SlowLane(new Lane(Allowance.Limit.MEDIUM, queues));
     private final SlowLane longOnes = new SlowLane(new Lane(Allowance.Limit.WHOLE, queues));
 
-    private final List<Lane> all = List.of(own, transactions, mediumOnes.lane, longOnes.lane, pieces);
-    private final List<Lane> ownFirst = List.of(own, transactions, pieces);
-    private final List<Lane> ownLater = List.of(transactions, own, pieces);
+    private final List<Lane> all = List.of(own, passedOver, transactions, mediumOnes.lane, longOnes.lane, pieces);
+    private final List<Lane> ownFirst = List.of(own, passedOver, transactions, pieces);
+    private final List<Lane> ownLater = List.of(passedOver, transactions, own, pieces);
 
     private boolean ownTurn;
 
@@ -57,10 +66,14 @@ final class Lanes {
     /// When a normal step last took a proposal.
     private long othersNanos;
 
+    /// When the last step began that took a slight transaction of a caller.
+    private long slightNanos;
+
     Lanes(Clock clock) {
         this.clock = clock;
         long now = clock.monotonicNanos();
         this.othersNanos = now - LONG_AGO_NANOS;
+        this.slightNanos = othersNanos;
         mediumOnes.restNanos = now;
         longOnes.restNanos = now;
     }
@@ -97,7 +110,7 @@ final class Lanes {
     }
 
     private boolean othersAreEmpty() {
-        return own.isEmpty() && transactions.isEmpty() && pieces.isEmpty();
+        return own.isEmpty() && passedOver.isEmpty() && transactions.isEmpty() && pieces.isEmpty();
     }
 
     /// How much [Room] all waiting proposals take.
@@ -145,16 +158,39 @@ final class Lanes {
         }
     }
 
+    /// Returns what the first transaction of a lane of this step may cost; empty if the lane must
+    /// wait for the next step.
+    ///
+    /// @param isCostly whether the step has cost more than one short transaction may
+    Optional<Allowance.Limit> limit(Lane lane, boolean isCostly) {
+        boolean isOnlySlight = isCostly && begunNanos - slightNanos < HEED_NANOS;
+        if (isOnlySlight && lane == passedOver) {
+            return Optional.empty();
+        }
+        return Optional.of(isOnlySlight && lane == transactions ? Allowance.Limit.SLIGHT : lane.limit());
+    }
+
+    /// Notes which limit was enough for a transaction of this step.
+    void note(Lane lane, Allowance.Limit needed) {
+        if (lane == transactions && needed == Allowance.Limit.SLIGHT) {
+            slightNanos = begunNanos;
+        }
+    }
+
     /// Removes the first proposal of a lane of this step. The calling code must see to its answer.
     Proposal remove(Lane lane) {
         hasServed = true;
-        return lane.remove(slowTurn == null ? lane : transactions);
+        return lane.remove(lane == own || lane == pieces ? lane : transactions);
     }
 
-    /// Moves the caller of a lane's first transaction to the slow lane with the limit that it
-    /// needs.
+    /// Moves the caller of a lane's first transaction to the lane with the limit that it needs.
     void putOff(Lane lane, Allowance.Limit needed) {
-        lane.passTo(needed == Allowance.Limit.MEDIUM ? mediumOnes.lane : longOnes.lane);
+        lane.passTo(
+                switch (needed) {
+                    case SLIGHT, SHORT -> passedOver;
+                    case MEDIUM -> mediumOnes.lane;
+                    case WHOLE -> longOnes.lane;
+                });
     }
 
     /// Fails every waiting proposal.

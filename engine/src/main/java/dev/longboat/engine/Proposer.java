@@ -52,12 +52,14 @@ final class Proposer {
     /// The outcome of an evaluation.
     sealed interface Outcome {
         /// The transaction has been evaluated. This is its answer once the entry has been applied.
-        record Evaluated(Commit commit) implements Outcome {}
+        ///
+        /// @param needed the lowest limit that would have been enough for it
+        record Evaluated(Commit commit, Allowance.Limit needed) implements Outcome {}
 
         /// The transaction must wait until what is in flight has been applied.
         record Deferred() implements Outcome {}
 
-        /// The transaction takes long, and needs a turn of its own.
+        /// The transaction costs more than its limit allows.
         ///
         /// @param needed the lowest limit that may be enough for it
         record TakesLong(Allowance.Limit needed) implements Outcome {}
@@ -76,8 +78,10 @@ final class Proposer {
         }
         try {
             return evaluate(transaction);
-        } catch (Allowance.TakesLongException e) {
-            return new Outcome.TakesLong(e.needed());
+        } catch (Allowance.TakesLongException _) {
+            return new Outcome.TakesLong(view.allowance().needed());
+        } finally {
+            view.allowance().end();
         }
     }
 
@@ -101,7 +105,6 @@ final class Proposer {
         if (evaluation.isDeferred()) {
             return new Outcome.Deferred();
         }
-        view.allowance().write(effects.bytes());
         if (!effects.isEmpty()) {
             checkRoom(effects.all(), inFlight.effectBytesMax() + effects.bytes());
             if (inFlight.effectBytesMax() + effects.bytes() > effectBytesMax) {
@@ -113,12 +116,18 @@ final class Proposer {
             pinUploads(evaluation.uploads());
             inFlight.add(evaluation);
         }
-        return new Outcome.Evaluated(new Commit(inFlight.revision(), !effects.isEmpty(), chosen.held(), answered));
+        Commit commit = new Commit(inFlight.revision(), !effects.isEmpty(), chosen.held(), answered);
+        return new Outcome.Evaluated(commit, view.allowance().needed());
     }
 
     /// Whether the batch has cost so much that it should be committed before more is evaluated.
     boolean hasEnough() {
         return view.allowance().isBatchFull();
+    }
+
+    /// Whether the batch has cost more than one short transaction may.
+    boolean isCostly() {
+        return view.allowance().isBatchCostly();
     }
 
     /// Returns the results with their values pinned. Their versions may be removed before the

@@ -20,6 +20,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests that callers take turns on the one thread that commits for all of them (E22).
 final class CallerTest {
@@ -91,13 +93,55 @@ final class CallerTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"128, 1000", "1000, 1"})
+    void put_doesNotWaitForEverybodyWhoWritesSomeHundredKeys(int keys, int keyBytes) throws Exception {
+        SimDisk disk = new SimDisk();
+        try (Store store =
+                Store.open(new StorePorts(disk, clock, new SimRandomness(7), true), StoreOptions.defaults())) {
+            CountDownLatch isWriting = new CountDownLatch(1);
+            CountDownLatch allAsked = new CountDownLatch(1);
+            disk.onEveryCall(_ -> {
+                isWriting.countDown();
+                allAsked.await();
+            });
+            CompletableFuture<Commit> first = store.commitAsync(put("first"), one);
+            isWriting.await();
+            List<CompletableFuture<Commit>> bulky = IntStream.range(0, 20)
+                    .mapToObj(i ->
+                            store.commitAsync(puts(keys, i + "k".repeat(keyBytes)), i == 19 ? many : new Caller()))
+                    .toList();
+            CompletableFuture<Commit> behindBulky = store.commitAsync(put("behind"), many);
+            CompletableFuture<Commit> little = store.commitAsync(put("little"), one);
+            allAsked.countDown();
+
+            assertThat(little.get().revision()).isLessThanOrEqualTo(first.get().revision() + 3);
+            assertThat(bulky.stream().map(commit -> commit.join().revision()).toList())
+                    .isSorted();
+            assertThat(behindBulky.get().revision()).isEqualTo(first.get().revision() + 22);
+        }
+    }
+
+    @Test
+    void costlyStep_takesEverybody_whenNoSlightTransactionHasComeForASecond() {
+        lanes.add(proposal(one));
+        Lane lane = laneOfCallers();
+        lanes.note(lane, Allowance.Limit.SLIGHT);
+        assertThat(lanes.limit(lane, false)).contains(Allowance.Limit.SHORT);
+        assertThat(lanes.limit(lane, true)).contains(Allowance.Limit.SLIGHT);
+        lanes.end();
+
+        clock.advance(Duration.ofSeconds(1));
+        assertThat(lanes.limit(laneOfCallers(), true)).contains(Allowance.Limit.SHORT);
+    }
+
     @Test
     void transactionOnAKeyWithManyErasedVersions_letsSmallOnesPass() throws Exception {
         SimDisk disk = new SimDisk();
         try (Store store =
                 Store.open(new StorePorts(disk, Clock.system(), new SimRandomness(7), true), StoreOptions.defaults())) {
             long last = store.put("erased", "v").revision();
-            for (int i = 0; i < 1000; i++) {
+            for (int i = 0; i < 1100; i++) {
                 long previous = last;
                 last = store.put("erased", "v").revision();
                 store.commit(Transaction.of(new Operation.Erase(Key.of("erased"), previous)));
@@ -215,6 +259,12 @@ final class CallerTest {
 
     private static Transaction put(String key) {
         return Transaction.of(new Operation.Put(Key.of(key), NewValue.of(new byte[1])));
+    }
+
+    private static Transaction puts(int count, String prefix) {
+        return Transaction.of(IntStream.range(0, count)
+                .mapToObj(i -> new Operation.Put(Key.of(prefix + i), NewValue.of(new byte[1])))
+                .toArray(Operation[]::new));
     }
 
     private void takeQuickOne() {
