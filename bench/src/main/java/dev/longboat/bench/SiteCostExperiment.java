@@ -8,6 +8,7 @@ import dev.longboat.rig.Scratch;
 import dev.longboat.rig.ServerProcess;
 import dev.longboat.rig.SiteServer;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,9 +20,10 @@ import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// Measures what a put costs a server that is a site, beside two that are not. They take turns, and
-/// make the same puts in each round. The two plain servers differ only by noise. Confined to the
-/// main thread.
+/// Measures what a put costs two servers that are sites, beside two that are not. They take turns,
+/// and make the same puts in each round. The two plain servers differ only by noise. Both sites send
+/// every update to a broker, but only one has a listener, whose work takes processors of the same
+/// machine. Confined to the main thread.
 @Command(
         name = "site-cost",
         mixinStandardHelpOptions = true,
@@ -80,14 +82,22 @@ final class SiteCostExperiment implements Callable<Integer> {
         }
         try (Scratch scratch = new Scratch();
                 Fleet fleet = Fleet.onLoopback(scratch.directory());
+                Fleet single = Fleet.onLoopback(
+                        Files.createDirectory(scratch.directory().resolve("single")));
                 ServerProcess plain = plain(fleet, "plain");
                 ServerProcess again = plain(fleet, "again");
-                ServerProcess site = site(fleet)) {
+                ServerProcess site = site(single);
+                ServerProcess heard = site(fleet)) {
+            fleet.add("listener");
             plain.awaitRead();
             again.awaitRead();
             fleet.awaitInStep();
-            List<Side> sides =
-                    List.of(new Side("plain", plain), new Side("plain again", again), new Side("site", site));
+            single.awaitInStep();
+            List<Side> sides = List.of(
+                    new Side("plain", plain),
+                    new Side("plain again", again),
+                    new Side("site", site),
+                    new Side("site beside its listener", heard));
             for (int round = 0; round < warmUp + slices; round++) {
                 round(round, sides, workload, fleet);
             }
@@ -101,10 +111,8 @@ final class SiteCostExperiment implements Callable<Integer> {
         return ServerProcess.launch(fleet.settings(name).arguments("--http-port=off"));
     }
 
-    /// Starts a site that writes and one that listens, and returns the first.
     private static ServerProcess site(Fleet fleet) throws IOException {
         SiteServer writer = fleet.add("writer");
-        fleet.add("listener");
         return new ServerProcess(
                 writer.process(),
                 fleet.settings("writer").data(),
