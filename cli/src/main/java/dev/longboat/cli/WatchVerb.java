@@ -1,6 +1,5 @@
 package dev.longboat.cli;
 
-import dev.longboat.client.KeyValue;
 import dev.longboat.client.LongboatException;
 import dev.longboat.client.Progress;
 import dev.longboat.client.View;
@@ -11,9 +10,12 @@ import dev.longboat.client.WatchQuery;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -94,7 +96,6 @@ final class WatchVerb implements Verb {
                     }
                     ExitStatus ended = react(call, reaction, event);
                     if (ended.number() != 0) {
-                        call.say("the command failed at revision %d, which ends the watch", event.revision());
                         return ended;
                     }
                 }
@@ -120,26 +121,72 @@ final class WatchVerb implements Verb {
         return words;
     }
 
+    /// Runs the command for a change, and says why if that ends the watch.
     private ExitStatus react(Call call, List<String> reaction, WatchEvent event) throws IOException {
-        Map<String, String> environment = Map.of(
+        Optional<Program> program = Optional.empty();
+        try {
+            program = start(call, reaction, event);
+        } finally {
+            if (program.isEmpty()) {
+                call.say("the command was not run for revision %d, which ends the watch", event.revision());
+            }
+        }
+        if (program.isEmpty()) {
+            return call.removed(event.key());
+        }
+        ExitStatus ended = program.get().await();
+        if (ended.number() != 0) {
+            call.say("the command failed at revision %d, which ends the watch", event.revision());
+        }
+        return ended;
+    }
+
+    /// Starts the command with the value of a change. Returns empty if that has been removed.
+    private Optional<Program> start(Call call, List<String> reaction, WatchEvent event) throws IOException {
+        if (event instanceof WatchEvent.Put put && !keysOnly && put.now().valueOmitted()) {
+            return startFetching(call, reaction, put);
+        }
+        Program program = Program.start(call.here(), reaction, environment(event), Redirect.PIPE);
+        program.feed(in -> {
+            if (event instanceof WatchEvent.Put put) {
+                put.now().value().writeTo(in);
+            }
+        });
+        return Optional.of(program);
+    }
+
+    /// Fetches a value that was too long for the watch into a file, and only then starts the
+    /// command. Behind a pipe, it would take a download that broke off for the whole value.
+    private static Optional<Program> startFetching(Call call, List<String> reaction, WatchEvent.Put put)
+            throws IOException {
+        try (TidyExit _ = new TidyExit()) {
+            Path file = Files.createTempFile("lbclient-", ".part");
+            try {
+                return fetch(call, put, file)
+                        ? Optional.of(
+                                Program.start(call.here(), reaction, environment(put), Redirect.from(file.toFile())))
+                        : Optional.empty();
+            } finally {
+                Files.deleteIfExists(file);
+            }
+        }
+    }
+
+    /// Returns whether the file has the value of the change. After an erase, a read finds an older
+    /// version in its place.
+    private static boolean fetch(Call call, WatchEvent.Put put, Path file) throws IOException {
+        try (OutputStream out = Files.newOutputStream(file)) {
+            return call.client()
+                    .getStream(put.key(), View.at(put.revision()), out, Progress.SILENT)
+                    .filter(found -> found.revision() == put.now().version().revision())
+                    .isPresent();
+        }
+    }
+
+    private static Map<String, String> environment(WatchEvent event) {
+        return Map.of(
                 "LONGBOAT_EVENT", event instanceof WatchEvent.Put ? "put" : "deleted",
                 "LONGBOAT_KEY", ShownText.of(event.key()),
                 "LONGBOAT_REVISION", Long.toString(event.revision()));
-        Program program = Program.start(call.here(), reaction, environment, Redirect.PIPE);
-        program.feed(in -> {
-            if (event instanceof WatchEvent.Put put && !keysOnly) {
-                value(call, put.now(), in);
-            }
-        });
-        return program.await();
-    }
-
-    /// Writes the value of a pair. A value that was too long for the watch is fetched first.
-    private static void value(Call call, KeyValue pair, OutputStream to) throws IOException {
-        if (pair.valueOmitted()) {
-            call.client().getStream(pair.key(), View.at(pair.version().revision()), to, Progress.SILENT);
-        } else {
-            pair.value().writeTo(to);
-        }
     }
 }

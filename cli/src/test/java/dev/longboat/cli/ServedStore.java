@@ -51,6 +51,7 @@ final class ServedStore {
     private final Server server;
     private final AtomicInteger batchesLeft = new AtomicInteger(Integer.MAX_VALUE);
     private final AtomicReference<Runnable> beforeTransaction = new AtomicReference<>(() -> {});
+    private final AtomicReference<Runnable> beforeDownload = new AtomicReference<>(() -> {});
     private String out = "";
     private String err = "";
 
@@ -93,15 +94,21 @@ final class ServedStore {
         beforeTransaction.set(meanwhile);
     }
 
-    /// Runs the action of [#beforeTransaction] when a transaction arrives.
+    /// Like [#beforeTransaction], before the next value that is streamed to the program.
+    void beforeDownload(Runnable meanwhile) {
+        beforeDownload.set(meanwhile);
+    }
+
+    /// Runs the actions of [#beforeTransaction] and [#beforeDownload] when their calls arrive.
     private final class Others implements ServerInterceptor {
         @Override
         public <A, B> ServerCall.Listener<A> interceptCall(
                 ServerCall<A, B> call, Metadata headers, ServerCallHandler<A, B> next) {
-            if (call.getMethodDescriptor()
-                    .getFullMethodName()
-                    .equals(LongboatGrpc.getTransactMethod().getFullMethodName())) {
+            String method = call.getMethodDescriptor().getFullMethodName();
+            if (method.equals(LongboatGrpc.getTransactMethod().getFullMethodName())) {
                 beforeTransaction.getAndSet(() -> {}).run();
+            } else if (method.equals(LongboatGrpc.getGetStreamMethod().getFullMethodName())) {
+                beforeDownload.getAndSet(() -> {}).run();
             }
             return next.startCall(call, headers);
         }
