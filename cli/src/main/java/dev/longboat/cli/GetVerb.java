@@ -12,9 +12,13 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -41,6 +45,13 @@ import picocli.CommandLine.Parameters;
             "  lbclient get user/7 -o json           (with revision, version and the rest)"
         })
 final class GetVerb implements Verb {
+    private static final FileAttribute<?> OWNER_ONLY =
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
+
+    /// The permissions of any new file: the system takes away what the user's mask says.
+    private static final FileAttribute<?> BY_UMASK =
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-rw-rw-"));
+
     @Parameters(index = "0..*", arity = "0..*", paramLabel = "KEY", description = "The keys.")
     private List<String> keys = new ArrayList<>();
 
@@ -147,25 +158,41 @@ final class GetVerb implements Verb {
     }
 
     /// Writes the value to a file. The file appears whole, replacing an older one, or not at all.
-    /// Until the download is complete, its bytes are in FILE.part beside it.
+    /// Until the download is complete, its bytes are in a file of their own beside it.
     private static Optional<KeyVersion> download(Call call, Key key, View view, Path file) throws IOException {
-        if (Files.exists(file) && !Files.isRegularFile(file)) {
+        boolean exists = Files.exists(file);
+        if (exists && !Files.isRegularFile(file)) {
             try (OutputStream out = Files.newOutputStream(file)) {
                 return stream(call, key, view, out);
             }
         }
-        Path part = file.resolveSibling(file.getFileName() + ".part");
-        try {
-            Optional<KeyVersion> found;
-            try (OutputStream out = Files.newOutputStream(part)) {
-                found = stream(call, key, view, out);
+        Path target = exists ? file.toRealPath() : file.toAbsolutePath();
+        Path directory = target.resolveSibling("").toRealPath();
+        try (TidyExit _ = new TidyExit()) {
+            Path part = Files.createTempFile(directory, "lbclient-", ".part", exists ? OWNER_ONLY : BY_UMASK);
+            try {
+                Optional<KeyVersion> found;
+                try (OutputStream out = Files.newOutputStream(part)) {
+                    found = stream(call, key, view, out);
+                }
+                if (found.isPresent()) {
+                    replace(target, part);
+                }
+                return found;
+            } finally {
+                Files.deleteIfExists(part);
             }
-            if (found.isPresent()) {
-                Files.move(part, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-            }
-            return found;
-        } finally {
-            Files.deleteIfExists(part);
         }
+    }
+
+    /// Puts a file in the place of another one, with the permissions of that.
+    private static void replace(Path target, Path part) throws IOException {
+        if (Files.exists(target)) {
+            Set<PosixFilePermission> kept = Files.getPosixFilePermissions(target);
+            if (!kept.equals(Files.getPosixFilePermissions(part))) { // Some file systems refuse any change.
+                Files.setPosixFilePermissions(part, kept);
+            }
+        }
+        Files.move(part, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 }

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -91,5 +92,32 @@ final class LongValueVerbsTest {
 
         assertThat(served.err()).contains("not run for revision 2");
         assertThat(file).doesNotExist();
+    }
+
+    @Test
+    void download_leavesTheFileOfAnotherDownloadAlone() throws IOException {
+        put("mine");
+        Path other = Files.writeString(file.resolveSibling("file.part"), "of another one");
+
+        assertThat(served.lbclient("get", "k", "--out", file.toString())).isZero();
+
+        assertThat(file).hasContent("mine");
+        assertThat(other).hasContent("of another one");
+        assertThat(file.resolveSibling("").toFile().list()).containsExactlyInAnyOrder("file", "file.part");
+        assertThat(Files.getPosixFilePermissions(file)).isEqualTo(Files.getPosixFilePermissions(other));
+    }
+
+    @Test
+    void download_keepsThePermissionsOfItsFile_andALinkToIt() throws IOException {
+        put("secret");
+        Files.setPosixFilePermissions(Files.createFile(file), PosixFilePermissions.fromString("r--r-----"));
+        Path link = Files.createSymbolicLink(file.resolveSibling("link"), file);
+
+        assertThat(served.lbclient("get", "k", "--out", link.toString())).isZero();
+
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(link)))
+                .isEqualTo("r--r-----");
+        assertThat(link).isSymbolicLink();
+        assertThat(file).hasContent("secret");
     }
 }
