@@ -32,11 +32,19 @@ final class PasswordOption {
     /// Returns a new password for a user, which is typed twice.
     String chosen(Call call, String user) throws IOException {
         if (file != null) {
-            return fromFile(call, file);
+            return requireText(fromFile(call, file));
         }
         String password = asked(call, Phrase.of("New password of %s: ", user));
         if (!password.equals(asked(call, Phrase.of("The same again: ")))) {
             throw new UsageException("the two passwords differ; nothing was changed");
+        }
+        return requireText(password);
+    }
+
+    /// Bytes that are not UTF-8 have all become the same character, so any others would fit too.
+    private static String requireText(String password) {
+        if (password.indexOf('\ufffd') >= 0) {
+            throw new UsageException("the password is not UTF-8; nothing was changed");
         }
         return password;
     }

@@ -44,7 +44,8 @@ final class TextClient {
     }
 
     private ExitCode converse(Socket socket) throws IOException {
-        BufferedReader commands = new BufferedReader(new InputStreamReader(here.in(), StandardCharsets.UTF_8));
+        // This charset changes no byte, so that the server can refuse those that are not UTF-8.
+        BufferedReader commands = new BufferedReader(new InputStreamReader(here.in(), StandardCharsets.ISO_8859_1));
         BufferedReader answers =
                 new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
         OutputStream out = socket.getOutputStream();
@@ -62,7 +63,7 @@ final class TextClient {
             if (command.isBlank()) {
                 continue;
             }
-            out.write((command + "\n").getBytes(StandardCharsets.UTF_8));
+            out.write((command + "\n").getBytes(StandardCharsets.ISO_8859_1));
             String answer = answers.readLine();
             if (answer == null) {
                 here.err().println("the server has closed the connection");

@@ -196,6 +196,31 @@ final class KeyVerbsTest {
     }
 
     @Test
+    void script_thatIsNotUtf8_isRefused() throws IOException {
+        told("set", "caf\ufffd", "kept");
+        Files.writeString(file, "then set caf\u00e9 other\n", StandardCharsets.ISO_8859_1);
+
+        int code = served.lbclient("txn", "--file", file.toString());
+
+        assertThat(told("get", "--prefix", "")).isEqualTo("caf\ufffd\tkept\n");
+        assertThat(code).isEqualTo(2);
+    }
+
+    @Test
+    void script_keepsTheLineEndsBetweenQuotes() throws IOException {
+        Files.writeString(file, "then set a 'x\ry\r\n\u00e9'\r\nthen set b 2\r\n");
+        told("txn", "--file", file.toString());
+        assertThat(told("get", "a", "b")).isEqualTo("a\tx\ry\r\n\u00e9\nb\t2\n");
+    }
+
+    @Test
+    void newPassword_thatIsNotUtf8_isRefused() throws IOException {
+        Files.writeString(file, "\u00e9".repeat(12), StandardCharsets.ISO_8859_1);
+        assertThat(served.lbclient("user", "add", "root", "--roles", "root", "--password-file", file.toString()))
+                .isEqualTo(2);
+    }
+
+    @Test
     void ping_saysThatTheServerIsReady() {
         assertThat(told("ping")).startsWith("ready=true\ntakes_writes=true\nanswer_microseconds=");
         assertThat(told("status")).contains("revision=");
