@@ -119,7 +119,7 @@ final class TxnVerb implements Verb {
             KeyVersion version = pair.version();
             rows.row(
                     step,
-                    Phrase.of("got"),
+                    pair.valueOmitted() ? Phrase.of("left out") : Phrase.of("got"),
                     pair.key(),
                     version.revision(),
                     version.version(),

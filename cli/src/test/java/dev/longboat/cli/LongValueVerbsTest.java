@@ -120,4 +120,13 @@ final class LongValueVerbsTest {
         assertThat(link).isSymbolicLink();
         assertThat(file).hasContent("secret");
     }
+
+    @Test
+    void valueThatATransactionLeavesOut_isNotShownAsEmpty() {
+        put(LONG.repeat(9));
+
+        assertThat(served.lbclient("txn", "then get k")).isZero();
+
+        assertThat(served.out()).isEqualTo("1\tleft out\tk\t2\t1\t\n");
+    }
 }
