@@ -14,19 +14,24 @@ final class LifetimeOptions {
     private @Nullable String ttl;
 
     @Option(names = "--lease", paramLabel = "ID", description = "The key ends with this lease; see lbclient lease.")
-    private long lease;
+    private @Nullable Long lease;
 
     Lifetime lifetime() {
-        if (lease < 0) {
-            throw new UsageException("--lease: a lease has an id from 1, not %d", lease);
-        }
         if (ttl == null) {
-            return lease == 0 ? Lifetime.UNLIMITED : Lifetime.ofLease(lease);
+            return lease == null ? Lifetime.UNLIMITED : ofLease(lease);
         }
-        if (lease != 0) {
+        if (lease != null) {
             throw new UsageException("give either --ttl or --lease, not both");
         }
         return Lifetime.of(time("--ttl", ttl));
+    }
+
+    /// Returns the lifetime that `--lease` means. The client would take a 0 for no end.
+    static Lifetime ofLease(long lease) {
+        if (lease < 1) {
+            throw new UsageException("--lease: a lease has an id from 1, not %d", lease);
+        }
+        return Lifetime.ofLease(lease);
     }
 
     static Duration time(String place, String text) {

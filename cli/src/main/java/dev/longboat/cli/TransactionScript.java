@@ -125,7 +125,7 @@ final class TransactionScript {
     private static Lifetime lifetime(String option, String operand) {
         return switch (option) {
             case "--ttl" -> Lifetime.of(LifetimeOptions.time(option, operand));
-            case "--lease" -> Lifetime.ofLease(number(operand));
+            case "--lease" -> LifetimeOptions.ofLease(number(operand));
             default -> throw new UsageException("a key lives by --ttl or --lease, not by '%s'", option);
         };
     }

@@ -18,16 +18,16 @@ final class ViewOptions {
             paramLabel = "TIME",
             description = "Read the store as it was then: this long ago, such as 90s, 5m, 2h or 3d, or a time such as"
                     + " yesterday, 'yesterday 14:03' or 2026-01-31T12:00:00Z.")
-    private String asOf = "";
+    private @Nullable String asOf;
 
     /// Returns whether one of the options was given.
     boolean isGiven() {
-        return revision != null || !asOf.isEmpty();
+        return revision != null || asOf != null;
     }
 
     /// Returns the chosen view. If a time was given, asks the server for its revision at that time.
     View view(Call call) {
-        if (revision != null && !asOf.isEmpty()) {
+        if (revision != null && asOf != null) {
             throw new UsageException("give either --rev or --as-of, not both");
         }
         if (revision != null) {
@@ -36,7 +36,7 @@ final class ViewOptions {
             }
             return View.at(revision);
         }
-        if (asOf.isEmpty()) {
+        if (asOf == null) {
             return View.NEWEST;
         }
         ZonedDateTime now = ZonedDateTime.now(call.here().zone());

@@ -196,6 +196,15 @@ final class KeyVerbsTest {
     }
 
     @Test
+    void emptyTime_andLeaseZero_areRefused() {
+        told("set", "k", "1");
+        assertThat(served.lbclient("get", "k", "--as-of", "")).isEqualTo(2);
+        assertThat(served.lbclient("set", "k", "2", "--lease", "0")).isEqualTo(2);
+        assertThat(served.lbclient("txn", "then set k 2 --lease 0")).isEqualTo(2);
+        assertThat(told("get", "k")).isEqualTo("1");
+    }
+
+    @Test
     void script_thatIsNotUtf8_isRefused() throws IOException {
         told("set", "caf\ufffd", "kept");
         Files.writeString(file, "then set caf\u00e9 other\n", StandardCharsets.ISO_8859_1);

@@ -45,7 +45,7 @@ public final class AccessCalls {
                 LoginRequest.newBuilder()
                         .setUser(user)
                         .setPassword(password)
-                        .setTtlMs(ttl.toMillis())
+                        .setTtlMs(ttl.isZero() ? 0 : Lifetime.millis(ttl))
                         .build(),
                 wire -> new Login(wire.getToken(), wire.getId(), wire.getExpiresMs())));
     }
@@ -132,7 +132,7 @@ public final class AccessCalls {
                 CreateTokenRequest.newBuilder()
                         .setUser(user.orElse(""))
                         .setNote(note)
-                        .setTtlMs(ttl.toMillis())
+                        .setTtlMs(ttl.isZero() ? 0 : Lifetime.millis(ttl))
                         .build(),
                 wire -> new CreatedToken(wire.getToken(), AccessWire.token(wire.getAbout()))));
     }

@@ -20,8 +20,17 @@ public record Lifetime(long lease, long ttlMs) {
     /// may end a moment later. If the server restarts, the key has its whole time to live again.
     ///
     /// @param ttl 1 ms to 9,000,000,000 s
+    /// @throws IllegalArgumentException if `ttl` is less than a millisecond away from zero
     public static Lifetime of(Duration ttl) {
-        return new Lifetime(0, ttl.toMillis());
+        return new Lifetime(0, millis(ttl));
+    }
+
+    /// Returns a time to live for a request, in which a 0 would mean that none was given.
+    static long millis(Duration ttl) {
+        if (ttl.toMillis() == 0) {
+            throw new IllegalArgumentException("a time to live is at least 1 ms, not " + ttl);
+        }
+        return ttl.toMillis();
     }
 
     /// Lets the key live as long as this lease, which must exist.

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -32,6 +33,17 @@ final class LeaseTest {
 
     private KeyVersion set(String key, Lifetime lifetime) {
         return client.put(Operation.put(key, "v").living(lifetime)).written();
+    }
+
+    @Test
+    void timeBelowAMillisecond_isNotTakenForNoEnd() {
+        Duration moment = Duration.ofNanos(500_000);
+        assertThatThrownBy(() -> Lifetime.of(Duration.ZERO)).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> Lifetime.of(moment)).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> client.access().createToken(Optional.empty(), "", moment))
+                .isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> client.access().login("ada", "password", moment))
+                .isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
