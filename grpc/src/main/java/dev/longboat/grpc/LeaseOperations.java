@@ -38,7 +38,7 @@ final class LeaseOperations {
 
     LeaseOperations(DoorResources resources) {
         this.resources = resources;
-        this.lists = OneByOne.pool(resources);
+        this.lists = OneByOne.pool(resources.readers());
     }
 
     /// Returns a source of ids that no lease has. They have 53 bits, because many JSON readers turn

@@ -49,7 +49,7 @@ public final class LongboatDoor implements BindableService {
     public ServerServiceDefinition bindService() {
         NativeOperations operations = NativeOperations.of(resources);
         LeaseOperations leases = new LeaseOperations(resources);
-        ReaderPool looks = OneByOne.pool(resources);
+        ReaderPool looks = OneByOne.pool(resources.readers());
         RevertOperations reverts = new RevertOperations(resources, looks);
         SurveyOperations surveys = new SurveyOperations(resources, looks);
         return new ServiceAssembly(LongboatGrpc.getServiceDescriptor())

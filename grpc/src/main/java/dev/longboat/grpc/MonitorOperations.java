@@ -22,7 +22,7 @@ final class MonitorOperations {
 
     MonitorOperations(DoorResources resources) {
         this.resources = resources;
-        this.turns = OneByOne.pool(resources);
+        this.turns = OneByOne.pool(resources.readers());
     }
 
     void slowCalls(SlowCallsRequest request, Responder responder) {

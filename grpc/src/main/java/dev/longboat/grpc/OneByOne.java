@@ -12,23 +12,19 @@ final class OneByOne implements Executor {
 
     private final ReaderPool readers;
 
-    /// Stands in the pool for all callers whose work this is, as if they were one connection.
-    private final Account account;
-
     @GuardedBy("this")
     private final Queue<Runnable> waiting = new ArrayDeque<>();
 
     @GuardedBy("this")
     private boolean isRunning;
 
-    private OneByOne(ReaderPool readers, Account account) {
+    private OneByOne(ReaderPool readers) {
         this.readers = readers;
-        this.account = account;
     }
 
     /// Returns a pool for long work. Its connections take turns too.
-    static ReaderPool pool(DoorResources resources) {
-        return new ReaderPool(new OneByOne(resources.readers(), new Account(resources.budget())), WAITING_MAX);
+    static ReaderPool pool(ReaderPool readers) {
+        return new ReaderPool(new OneByOne(readers), WAITING_MAX);
     }
 
     @Override
@@ -40,7 +36,7 @@ final class OneByOne implements Executor {
             }
             isRunning = true;
         }
-        readers.execute(account, this::runNext);
+        readers.executeLong(this::runNext);
     }
 
     private void runNext() {
@@ -48,7 +44,7 @@ final class OneByOne implements Executor {
             next().run();
         } finally {
             if (hasMore()) {
-                readers.execute(account, this::runNext);
+                readers.executeLong(this::runNext);
             }
         }
     }

@@ -16,6 +16,9 @@ public final class ReaderPool {
     /// A connection must leave free at least this many times the places that it takes.
     private static final int FREE_SHARES = 4;
 
+    /// Stands for the one connection to which all work of [#executeLong] belongs.
+    private static final Object LONG_WORK = new Object();
+
     private final Executor threads;
     private final int waitingMax;
     private final ReaderTurns turns;
@@ -118,6 +121,13 @@ public final class ReaderPool {
     /// Runs work of a connection that never has more than one piece of work here.
     public void executeAlone(Runnable work) {
         turns.add(new Object(), work);
+        askForAThread();
+    }
+
+    /// Runs a piece of work of a [OneByOne]. All of them together count as one connection, so a
+    /// caller who asks for several kinds of long work holds only one spare thread by them.
+    void executeLong(Runnable work) {
+        turns.add(LONG_WORK, work);
         askForAThread();
     }
 

@@ -33,7 +33,7 @@ final class RevertOperations {
 
     /// @param looks for work that takes long and changes nothing
     RevertOperations(DoorResources resources, ReaderPool looks) {
-        this.turns = OneByOne.pool(resources);
+        this.turns = OneByOne.pool(resources.readers());
         this.looks = looks;
     }
 

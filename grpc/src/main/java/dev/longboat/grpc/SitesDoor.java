@@ -45,7 +45,7 @@ public final class SitesDoor implements BindableService {
 
     public SitesDoor(DoorResources resources) {
         this.resources = resources;
-        this.turns = OneByOne.pool(resources);
+        this.turns = OneByOne.pool(resources.readers());
     }
 
     @Override
