@@ -1,5 +1,6 @@
 package dev.longboat.engine;
 
+import dev.longboat.disk.DamagedFileException;
 import dev.longboat.rows.Author;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.Moment;
@@ -30,6 +31,9 @@ final class Authors {
     /// No higher number has been given.
     private volatile long last;
 
+    /// Why names have been lost; empty if none has.
+    private volatile Optional<UnreadableException> loss = Optional.empty();
+
     /// Reads the authors from the rows of tables. If rows are damaged, the names before and after
     /// the damage are found, and those in between are lost. An author whose name is lost gets
     /// another number when they come back.
@@ -55,6 +59,7 @@ final class Authors {
                             + e.getMessage());
             // Every new author takes a separate revision, so no number is above the revision.
             last = revision;
+            loss = Optional.of(e);
             readDownwards(rows);
         }
     }
@@ -103,6 +108,15 @@ final class Authors {
     /// Returns the name behind a number; empty for 0.
     String name(long number) {
         return number == 0 ? "" : names.getOrDefault(number, "unknown author " + number);
+    }
+
+    /// Fails as the read of an author's name has failed, if that name is lost.
+    void checkKnown(long number) throws IOException {
+        if (loss.isPresent() && number != 0 && !names.containsKey(number)) {
+            throw loss.get().getCause() instanceof DamagedFileException damage
+                    ? new DamagedFileException(damage.file(), damage.offset(), damage.problem())
+                    : new IOException("the name of an author could not be read at the start", loss.get());
+        }
     }
 
     /// Returns where the changes of an author come from; empty when they were made here.

@@ -134,6 +134,10 @@ final class Lineage {
         Optional<Update> update = SiteKeys.isFloor(key)
                 ? Optional.of(new Update(SiteKeys.owning(key).key(), Update.Kind.TRIM, rankIn(value), author))
                 : SiteKeys.update(key, author);
+        if (update.filter(it -> it.kind() == Update.Kind.PUT || it.kind() == Update.Kind.DELETE)
+                .isPresent()) {
+            values.checkAuthor(put.at()); // The author says whether it is a reprise.
+        }
         // A delete beside the rows may have been made here, in answer to an update.
         return update.map(it -> new Held(
                 it.kind() == Update.Kind.DELETE && value.size() > 0
@@ -197,7 +201,9 @@ final class Lineage {
         return Optional.of(new Held(erase, Optional.empty(), last.get().revision(), Optional.empty()));
     }
 
+    /// Only the name of its author tells a row from another site from one of this site.
     private Rank rank(Key key, Moment at) throws IOException {
+        values.checkAuthor(at);
         Optional<Provenance> from = values.provenance(at);
         if (from.isEmpty()) {
             return ownRank(at);

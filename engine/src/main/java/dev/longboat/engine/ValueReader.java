@@ -92,6 +92,14 @@ final class ValueReader {
         return at.author() == 0 || rows == null ? "" : rows.authors().name(at.author());
     }
 
+    /// Makes sure that the name of a change's author is not lost.
+    void checkAuthor(Moment at) throws IOException {
+        AppliedState rows = state;
+        if (rows != null) {
+            rows.authors().checkKnown(at.author());
+        }
+    }
+
     /// Returns where a change comes from; empty if it was made here.
     Optional<Provenance> provenance(Moment at) {
         AppliedState rows = state;

@@ -9,6 +9,7 @@ import dev.longboat.api.Operation;
 import dev.longboat.api.Rank;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.Update;
+import dev.longboat.engine.Conflicts;
 import dev.longboat.engine.SiteStore;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
@@ -201,6 +202,37 @@ final class DamageTest {
         NewValue value = NewValue.of(text.getBytes(StandardCharsets.UTF_8));
         store(bergen)
                 .commit(Transaction.of(new Operation.Merge(update, value, 0)).by(SiteStore.authorOf(update, "gone")));
+    }
+
+    /// The name of its author tells which site has written a version.
+    @Test
+    void versionWhoseAuthorIsLost_doesNotPassForOneOfTheDamagedSite() {
+        bergen.start();
+        oslo.start();
+        for (int i = 0; i < KEYS / 4; i++) {
+            String author = i == KEYS / 8 ? "rotten" : "user " + i;
+            store(oslo).commit(Transaction.of(Operation.put("a" + i, "secret")).by(author));
+        }
+        world.pass(3000);
+        IntStream.range(0, KEYS).forEach(i -> store(bergen).put(key(i), "sound"));
+        bergen.cutPower();
+        bergen.rot("rotten");
+        bergen.start();
+        Key erased = Key.of("a" + KEYS / 8);
+        long revision = store(oslo).get(erased).orElseThrow().version().revision();
+        store(oslo).commit(Transaction.of(new Operation.Erase(erased, revision)));
+        store(oslo).put("later", "");
+
+        Station ship = station("ship");
+        ship.start();
+        world.pass(20_000);
+
+        assertThat(store(oslo).get(erased)).isEmpty();
+        assertThat(store(ship).get(erased)).isEmpty();
+        assertThat(Conflicts.count(store(ship), 1)).isZero();
+        assertThat(store(ship).get(key(KEYS - 1))).isPresent();
+        assertThat(store(bergen).get("later")).isPresent();
+        assertThat(bergen.site().orElseThrow().damage()).isPresent();
     }
 
     @Test
