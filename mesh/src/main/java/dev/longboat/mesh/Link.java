@@ -29,6 +29,7 @@ final class Link {
     private final String name;
     private final Deque<Letter> held = new ArrayDeque<>();
     private final PageLimit pageLimit = new PageLimit();
+    private final Patience patience = new Patience();
     private Standing standing;
     private Optional<Standing> saved;
     private Optional<Comparison> comparison = Optional.empty();
@@ -148,6 +149,10 @@ final class Link {
 
     PageLimit pageLimit() {
         return pageLimit;
+    }
+
+    Patience patience() {
+        return patience;
     }
 
     void hold(Letter news) {

@@ -45,13 +45,13 @@ final class Loan implements AutoCloseable {
 
     /// @throws StoreException when updates cannot be read; the asker is told nothing then
     void answer(Message.Want next) {
-        askedMillis = office.millis();
         int sent = last.map(Message.Page::page).orElse(-1);
         if (next.page() > sent) {
             want = next;
             last = Optional.of(next.page() == sent + 1 ? nextPage() : end(Message.Outcome.GIVEN_UP));
         }
         last.filter(page -> page.page() == next.page()).ifPresent(this::send);
+        askedMillis = office.millis(); // The time that the page has taken is not the asker's.
     }
 
     /// The last page after a mark goes with the revision at which it was read. With a later one,

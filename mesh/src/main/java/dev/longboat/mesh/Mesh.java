@@ -109,7 +109,11 @@ final class Mesh implements AutoCloseable {
     /// Gives a page to the pull that awaits it. If the pull ends without progress, its lender is
     /// not asked again at once.
     private void takePage(Link link, Mark at, Message.Page page) {
-        if (!isPulling(link) || !pull.orElseThrow().awaits(page)) {
+        if (!isPulling(link) || !pull.orElseThrow().isAnsweredBy(page)) {
+            link.patience().cameLate();
+            return;
+        }
+        if (!pull.orElseThrow().awaits(page)) {
             return;
         }
         Standing before = link.standing();
@@ -176,6 +180,7 @@ final class Mesh implements AutoCloseable {
                 .filter(link -> failedMillis(link) <= now - Herald.BEAT_MILLIS)
                 .min(Comparator.comparingLong(this::failedMillis).thenComparingLong(Link::movedMillis));
         if (next.isPresent()) {
+            pull.filter(Pull::isStuck).ifPresent(it -> it.link().patience().ranOut());
             endPull(false);
             failedMillis.put(next.get().name(), now); // This stays if Pull.begin throws.
             pull = Optional.of(Pull.begin(office, next.get(), nextNumber()));

@@ -36,7 +36,7 @@ final class Pull implements AutoCloseable {
     private int repeats;
     private long askedMillis;
 
-    /// When the last page came.
+    /// When the last page had been merged, or else when the pull began.
     private long takenMillis;
 
     private Pull(Office office, Link link, long number, Message.Query query) {
@@ -47,6 +47,7 @@ final class Pull implements AutoCloseable {
         this.query = query;
         this.merger = new Merger(office, link);
         this.bytes = office.sizes().pageBytesMin();
+        this.takenMillis = office.millis();
     }
 
     /// @param number one that no other pull has had
@@ -117,14 +118,24 @@ final class Pull implements AutoCloseable {
     boolean givesWay() {
         boolean hasArrived =
                 goal.flatMap(mark -> link.has().filter(it -> it.covers(mark))).isPresent();
-        boolean isStuck = repeats >= REPEATS_MAX || !link.isHeard(office.millis());
         boolean hasMuchToLose = merger.unfinishedBytes() > office.sizes().pageBytesMax()
                 && office.millis() - takenMillis < Loan.PATIENCE_MILLIS;
-        return hasArrived || (isStuck && !hasMuchToLose);
+        return hasArrived || (isStuck() && !hasMuchToLose);
+    }
+
+    /// Whether the next page is overdue. The time that this site has spent itself does not count.
+    boolean isStuck() {
+        long now = office.millis();
+        return (repeats >= REPEATS_MAX || !link.isHeard(now))
+                && now - takenMillis >= link.patience().millis();
+    }
+
+    boolean isAnsweredBy(Message.Page answer) {
+        return answer.pull() == number;
     }
 
     boolean awaits(Message.Page answer) {
-        return answer.pull() == number && answer.page() == page;
+        return isAnsweredBy(answer) && answer.page() == page;
     }
 
     /// Takes the page that is awaited.
@@ -135,7 +146,6 @@ final class Pull implements AutoCloseable {
             return false; // The lender has begun again, and its pages may end at other places now.
         }
         loan = answer.loan();
-        takenMillis = office.millis();
         goal = goal.or(() -> Optional.of(at));
         switch (answer.outcome()) {
             case SET_BACK -> office.links().setBack(link);
@@ -164,6 +174,7 @@ final class Pull implements AutoCloseable {
             ask();
         } else {
             link.pageLimit().reset();
+            link.patience().reset();
         }
         if (query instanceof Message.Compare(List<Digest> digests)) {
             merger.merge(at, answer.parcel().items(), Optional.empty());
@@ -177,6 +188,7 @@ final class Pull implements AutoCloseable {
                     Optional.of(new Mark(at.epoch(), answer.parcel().through())));
         }
         askedMillis = office.millis();
+        takenMillis = askedMillis;
         return hasMore;
     }
 

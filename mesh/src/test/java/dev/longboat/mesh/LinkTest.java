@@ -5,12 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Shows by examples what a site knows of others across their starts and their removal.
 final class LinkTest {
@@ -95,6 +99,32 @@ final class LinkTest {
         }
 
         assertThat(store(oslo).get("s")).isPresent();
+    }
+
+    /// A lender is silent while it sums up a key with millions of versions, or while a page creeps
+    /// along its line.
+    @ParameterizedTest
+    @ValueSource(ints = {5000, 20_000})
+    void twoLendersThatAreSilentBeforeEachPage_bothGetThrough(int silentMillis) {
+        Station ship = station("ship");
+        bergen.alone(store -> store.put("b", ""));
+        oslo.alone(store -> store.put("o", ""));
+        Map<String, Long> busyUntil = new HashMap<>();
+        air.sieve((letter, receiver) -> {
+            long left = busyUntil.getOrDefault(letter.from(), 0L) - world.millis();
+            if (letter.from().equals("ship") && letter.message() instanceof Message.Want) {
+                busyUntil.put(receiver.name(), world.millis() + silentMillis);
+            } else if (receiver.equals(ship) && left > 0 && letter.message() instanceof Message.Page) {
+                world.after(left, () -> ship.take(letter));
+            }
+            return !receiver.equals(ship) || left <= 0;
+        });
+
+        meet();
+        world.pass(20L * silentMillis);
+
+        assertThat(store(ship).get("b")).isPresent();
+        assertThat(store(ship).get("o")).isPresent();
     }
 
     @Test
