@@ -183,7 +183,7 @@ final class RunningServer implements Running {
             throws ConfigException {
         try {
             if (config.site().isEmpty()) {
-                RunningSite.endEpoch(backing.store());
+                var _ = RunningSite.endEpoch(backing.store());
             }
             return config.site().isPresent()
                     ? Optional.of(RunningSite.start(config.site().get(), backing, protection.access()))

@@ -1,6 +1,7 @@
 package dev.longboat.server;
 
 import dev.longboat.access.Access;
+import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.StoreException;
 import dev.longboat.engine.Conflicts;
 import dev.longboat.engine.SiteStore;
@@ -29,6 +30,7 @@ import java.util.Optional;
 final class RunningSite implements Sites, AutoCloseable {
     private static final System.Logger LOGGER = System.getLogger(RunningSite.class.getName());
     private static final int CONFLICTS_COUNTED = 1000;
+    private static final Duration RETRY = Duration.ofMillis(100);
 
     private final Store store;
     private final SiteDriver driver;
@@ -85,13 +87,33 @@ final class RunningSite implements Sites, AutoCloseable {
     /// Ends the last epoch of a site whose store is served without `--site`. If the directory is an
     /// older copy, the next revisions would otherwise pass for those that other sites have of this
     /// epoch (ME3). A replica cannot write yet.
-    static void endEpoch(Store store) {
+    ///
+    /// @return the thread that goes on trying if the store refuses, as when its disk is full
+    static Optional<Thread> endEpoch(Store store) {
+        Optional<StoreException> refusal = store.isReplica() ? Optional.empty() : tryToEndEpoch(store);
+        refusal.ifPresent(e ->
+                LOGGER.log(System.Logger.Level.WARNING, "the site cannot begin a new epoch yet: {0}", e.getMessage()));
+        return refusal.map(_ -> Thread.ofPlatform().daemon().name("lb-epoch").start(() -> endEpochLater(store)));
+    }
+
+    private static void endEpochLater(Store store) {
         try {
-            if (!store.isReplica()) {
-                SiteStore.nameOf(store).ifPresent(name -> SiteStore.begin(store, name));
-            }
+            do {
+                Thread.sleep(RETRY);
+            } while (tryToEndEpoch(store)
+                    .filter(e -> !(e instanceof StoreClosedException))
+                    .isPresent());
+        } catch (InterruptedException _) {
+            // Nobody but the end of the process does this.
+        }
+    }
+
+    private static Optional<StoreException> tryToEndEpoch(Store store) {
+        try {
+            SiteStore.nameOf(store).ifPresent(name -> SiteStore.begin(store, name));
+            return Optional.empty();
         } catch (StoreException e) { // A full disk must not keep the server from being read.
-            LOGGER.log(System.Logger.Level.WARNING, "the site cannot begin a new epoch: {0}", e.getMessage());
+            return Optional.of(e);
         }
     }
 

@@ -13,8 +13,9 @@
 /// **Threads.** `main` opens the store and waits for the end. Meanwhile `lb-logging` starts the
 /// logging and `lb-network` prepares the network side; both then end. `lb-reader-N` are the doors'
 /// readers, `lb-text-…` serve the text interface, and `lb-web-…` answer HTTP; one of them holds the
-/// [Rehearsal]. `lb-certs` follows the certificates, and `lb-node` tends the doors of a node. The
-/// event loops belong to Netty, and the threads `store-…` to the engine.
+/// [Rehearsal]. `lb-certs` follows the certificates, and `lb-node` tends the doors of a node.
+/// `lb-epoch` waits for room to end the epoch of a site that is served without `--site`. The event
+/// loops belong to Netty, and the threads `store-…` to the engine.
 ///
 /// **Invariants.**
 /// - V1. A configuration with any fault starts nothing. Every fault is reported, with the place

@@ -1,0 +1,63 @@
+package dev.longboat.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longboat.api.StoreException;
+import dev.longboat.disk.Clock;
+import dev.longboat.engine.SiteStore;
+import dev.longboat.engine.Store;
+import dev.longboat.engine.StoreOptions;
+import dev.longboat.engine.StorePorts;
+import dev.longboat.testkit.CrashChoice;
+import dev.longboat.testkit.SimDisk;
+import dev.longboat.testkit.SimRandomness;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/// Tries the store of a site that is served without `--site`.
+@Timeout(120)
+final class RunningSiteTest {
+    private final SimRandomness randomness = new SimRandomness(1);
+
+    private Store open(SimDisk disk) {
+        return Store.open(new StorePorts(disk, Clock.system(), randomness, true), StoreOptions.tiny());
+    }
+
+    @Test
+    void olderCopyOnAFullDisk_isSeenToBeOlderAfterItHasBeenWrittenTo() throws InterruptedException {
+        SimDisk disk = new SimDisk();
+        SimDisk copy;
+        long epoch;
+        long lost;
+        try (Store store = open(disk)) {
+            epoch = SiteStore.begin(store, "ship").epoch();
+            copy = disk.crash(CrashChoice.dropAll());
+            lost = store.put("a", "only at other sites").revision();
+        }
+        try (Store store = open(copy)) {
+            copy.capacityBytes(0);
+            while (!isRefused(store)) {
+                Thread.onSpinWait();
+            }
+            Thread trying = RunningSite.endEpoch(store).orElseThrow();
+            copy.capacityBytes(Long.MAX_VALUE);
+            while (isRefused(store)) {
+                Thread.onSpinWait();
+            }
+            trying.join();
+        }
+
+        try (Store store = open(copy)) {
+            assertThat(SiteStore.begin(store, "ship").hasPassed(epoch, lost)).isFalse();
+        }
+    }
+
+    private static boolean isRefused(Store store) {
+        try {
+            store.put("b", "x".repeat(500));
+            return false;
+        } catch (StoreException _) {
+            return true;
+        }
+    }
+}
