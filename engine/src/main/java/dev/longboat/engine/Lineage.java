@@ -22,6 +22,7 @@ import dev.longboat.table.RowCursor;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -272,6 +273,32 @@ final class Lineage {
                 .filter(row -> row.rank().equals(rank));
     }
 
+    /// Whether a rank that is neither erased nor below the floor has a row. Such a row need not be
+    /// checked against each later removal, unless it may have been forgotten, or removed before the
+    /// store was a site.
+    boolean hasRow(Key key, Rank rank) throws IOException {
+        if (rank.epoch() != 0 && !reach.limitsVersions()) {
+            try (RowCursor rows = set.cursor()) {
+                rows.seekAtMost(key.stored(), reader.began(), rank.ordinal(), Long.MAX_VALUE);
+                for (; isAt(rows, key, rank.ordinal()); rows.next()) {
+                    Moment at = VersionReader.changeAt(rows).at();
+                    if (!at.isOfRemoval() && rank(key, at).equals(rank)) {
+                        return true;
+                    }
+                }
+            }
+        }
+        return rowOf(key, rank).isPresent();
+    }
+
+    /// Whether a cursor is at a row of a key with an ordinal, and above the horizon.
+    private boolean isAt(RowCursor rows, Key key, long ordinal) {
+        return rows.valid()
+                && Arrays.equals(rows.key(), key.stored())
+                && rows.ordinal() == ordinal
+                && rows.revision() > reach.horizon();
+    }
+
     /// Returns the version that one of the rows has put; empty for a delete.
     Optional<KeyVersion> version(Held row) throws IOException {
         byte[] key = row.update().key().stored();
@@ -342,17 +369,33 @@ final class Lineage {
                 && (reach.limitsVersions()
                         || beside.revision() <= reach.horizon()
                         || topRow(key, View.at(reach.horizon())).isPresent()
-                        || findBeside(key, Long.MAX_VALUE, it -> it.rank().beats(beside.rank()) && hides(it))
-                                .isPresent());
+                        || isHidden(beside));
     }
 
-    /// Whether a delete has taken the place of an erased version whose past had been forgotten.
-    private boolean hides(Held held) throws IOException {
-        Rank rank = held.rank();
-        Rank erased = new Rank(rank.ordinal(), rank.stampMs(), rank.site(), Math.max(0, rank.epoch() - 1));
-        return !held.isPut()
-                && beside(new SiteKeys(held.update().key()).beside(Update.Kind.ERASE, erased))
-                        .isPresent();
+    /// Whether a delete that beats a version has taken the place of an erased one whose past had
+    /// been forgotten.
+    private boolean isHidden(Held beside) throws IOException {
+        SiteKeys own = new SiteKeys(beside.update().key());
+        KeyRange later = own.shelf(SiteKeys.Shelf.ERASED, beside.rank().ordinal(), Rank.NUMBER_MAX);
+        try (ScanCursor erases = keys(later, Order.ASCENDING)) {
+            while (erases.next()) {
+                Rank after = inPlaceOf(
+                        SiteKeys.update(erases.key(), "").orElseThrow().rank());
+                if (after.beats(beside.rank())
+                        && reader.find(own.beside(Update.Kind.DELETE, after).stored())
+                                .isPresent()) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /// Returns the rank of a delete that takes the place of an erased version. No change lies
+    /// between the two ranks, and no site has drawn this epoch.
+    static Rank inPlaceOf(Rank erased) {
+        long epoch = Math.min(erased.epoch() + 1, Rank.NUMBER_MAX);
+        return new Rank(erased.ordinal(), erased.stampMs(), erased.site(), epoch);
     }
 
     private static KeyValue pair(Held held, Value value) {

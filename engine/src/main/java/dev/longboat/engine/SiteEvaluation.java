@@ -195,7 +195,7 @@ final class SiteEvaluation {
         Key key = merge.key();
         Rank rank = merge.update().rank();
         View upToIt = View.NEWEST.ordinalMax(rank.ordinal());
-        if (lineage.rowOf(key, rank).isPresent()) {
+        if (lineage.hasRow(key, rank)) {
             return false;
         }
         List<Held> better = Stream.of(
@@ -339,10 +339,7 @@ final class SiteEvaluation {
         eraseBeside(key, rank);
         keepDelete(key, lineage.findRow(key, View.NEWEST, row -> row.revision() != revision));
         if (hides) {
-            // No change lies between the two ranks, and no site has drawn this epoch.
-            long epoch = Math.min(rank.epoch() + 1, Rank.NUMBER_MAX);
-            Rank after = new Rank(rank.ordinal(), rank.stampMs(), rank.site(), epoch);
-            note(new SiteKeys(key).beside(Update.Kind.DELETE, after));
+            note(new SiteKeys(key).beside(Update.Kind.DELETE, Lineage.inPlaceOf(rank)));
         }
     }
 

@@ -12,7 +12,9 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -28,6 +30,7 @@ public final class UpdateFeed {
     private final OpenStore parts;
     private final ChangeFeed feed;
     private final Follower follower = new Follower(KEYS, 0, () -> {});
+    private final Optional<RemovalMemory> removals = Optional.of(new RemovalMemory());
 
     /// The keys that have been found and not told.
     private final Deque<ChangedKeys> found = new ArrayDeque<>();
@@ -112,19 +115,21 @@ public final class UpdateFeed {
         Lineage lineage = Lineage.of(read, 0, parts.values());
         Salvage salvage = new Salvage(read.set(), parts.damaged());
         List<Held> updates = new ArrayList<>();
+        Map<Key, Optional<Held>> tops = new HashMap<>();
         for (int left = keysMax; left > 0 && !found.isEmpty(); left--) {
             ChangedKeys changed = found.getFirst();
             if (told < changed.storedKeys().size()) {
                 Key key = Key.ofStored(changed.storedKeys().get(told++));
                 Optional<Held> held = salvage.attempt(() -> {
-                    Optional<Change> change = reader.visible(key.stored(), changed.revision())
+                    Optional<Change> change = reader.visible(key.stored(), changed.revision(), removals)
                             .filter(it -> !isSkipped(key, lineage.lender(it.at()), skipsLender));
                     return change.isEmpty() ? Optional.empty() : lineage.held(key, change.get());
                 });
                 held.filter(it -> it.lender().filter(skipsLender).isEmpty())
                         .ifPresent(it -> (isDeleteBeside(key, it) ? uncovered : updates).add(it));
                 if (held.isPresent() && held.get().update().kind() == Update.Kind.ERASE) {
-                    salvage.attempt(() -> uncoveredBy(held.get(), lineage)).ifPresent(uncovered::add);
+                    salvage.attempt(() -> uncoveredBy(held.get(), lineage, tops))
+                            .ifPresent(uncovered::add);
                 }
             }
             if (told == changed.storedKeys().size()) {
@@ -143,8 +148,15 @@ public final class UpdateFeed {
 
     /// Returns the version that is the newest again after an erase. Another site may lack it,
     /// because the one from which it has the key had forgotten it.
-    private static Optional<Held> uncoveredBy(Held erase, Lineage lineage) throws IOException {
-        return lineage.topRow(erase.update().key(), View.NEWEST)
+    ///
+    /// @param tops the newest rows that have been looked up, each perhaps behind many erased ones
+    private static Optional<Held> uncoveredBy(Held erase, Lineage lineage, Map<Key, Optional<Held>> tops)
+            throws IOException {
+        Key key = erase.update().key();
+        if (!tops.containsKey(key)) {
+            tops.put(key, lineage.topRow(key, View.NEWEST));
+        }
+        return tops.getOrDefault(key, Optional.empty())
                 .filter(top -> top.isPut() && erase.rank().beats(top.rank()))
                 .map(top -> new Held(top.update(), top.value(), erase.revision(), Optional.empty()));
     }

@@ -1,0 +1,102 @@
+package dev.longboat.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.NewValue;
+import dev.longboat.api.Operation;
+import dev.longboat.api.Rank;
+import dev.longboat.api.Transaction;
+import dev.longboat.api.Update;
+import dev.longboat.disk.Clock;
+import dev.longboat.testkit.SimDisk;
+import dev.longboat.testkit.SimRandomness;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/// Shows that a site tells a key with a long past in about as many steps as that has changes. With
+/// the square of that number, each test would take many times its timeout.
+@Timeout(120)
+final class LongLineageTest {
+    private static final int ROUNDS = 25_000;
+    private static final Key KEY = Key.of("k");
+
+    private final Store store = Store.open(
+            new StorePorts(new SimDisk(), Clock.system(), new SimRandomness(1), false), StoreOptions.defaults());
+    private final SiteStore site = SiteStore.begin(store, "ship");
+
+    @AfterEach
+    void close() {
+        store.close();
+    }
+
+    private void erase(long revision) {
+        store.commit(Transaction.of(new Operation.Erase(KEY, revision)));
+    }
+
+    @Test
+    void feedOfAKeyWithManyErases_tellsWhatIsLeft() {
+        List<Long> left = new ArrayList<>();
+        for (int i = 0; i < ROUNDS; i++) {
+            left.add(store.put("k", "stays").revision());
+            erase(store.put("k", "goes").revision());
+        }
+        UpdateFeed feed = site.follow(site.begun());
+        List<Held> told = new ArrayList<>(feed.next(1000, _ -> false).updates());
+        erase(left.remove(ROUNDS / 2)); // The feed has read the removals by now.
+
+        UpdateFeed.Batch batch;
+        do {
+            batch = feed.next(256, _ -> false);
+            told.addAll(batch.updates());
+        } while (batch.through() < batch.newest());
+
+        left.add(left.getLast() + 2); // The last erase of the rounds uncovers a version.
+        assertThat(told.stream().filter(Held::isPut).map(Held::revision).toList())
+                .isEqualTo(left);
+    }
+
+    @Test
+    void versionsOfAKeyWithManyErases_changeNothingWhenTheyComeAgain() {
+        for (int i = 0; i < ROUNDS; i++) {
+            var _ = store.put("k", "stays");
+            erase(store.put("k", "goes").revision());
+        }
+        long before = store.revision();
+
+        try (UpdateScan scan = site.scan(KeyRange.only(KEY))) {
+            Stream.generate(scan::next)
+                    .takeWhile(Optional::isPresent)
+                    .forEach(held -> merge(held.orElseThrow().update()));
+        }
+
+        assertThat(store.revision()).isEqualTo(before);
+    }
+
+    private void merge(Update update) {
+        store.commit(Transaction.of(new Operation.Merge(update, NewValue.of(new byte[0]), 0))
+                .by(SiteStore.authorOf(update, "oslo")));
+    }
+
+    @Test
+    void scanOfManyLosersAboveTheHorizon_tellsThemAll() {
+        long early = store.put("other", "").revision();
+        for (int ordinal = ROUNDS; ordinal > 0; ordinal--) {
+            merge(new Update(KEY, Update.Kind.PUT, new Rank(ordinal, ordinal, "oslo", 1), "(oslo)"));
+        }
+        store.trimTo(early);
+
+        try (UpdateScan scan = site.scan(KeyRange.only(KEY))) {
+            assertThat(Stream.generate(scan::next)
+                            .takeWhile(Optional::isPresent)
+                            .count())
+                    .isEqualTo(ROUNDS);
+        }
+    }
+}
