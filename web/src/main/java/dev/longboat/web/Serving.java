@@ -9,11 +9,15 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandler;
 import io.netty.handler.ssl.SslContext;
+import io.netty.handler.timeout.ReadTimeoutException;
+import io.netty.util.concurrent.Future;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.reactivestreams.Publisher;
@@ -71,7 +75,6 @@ final class Serving {
                 .httpRequestDecoder(
                         limits -> limits.maxInitialLineLength(HEAD_BYTES_MAX).maxHeaderSize(HEAD_BYTES_MAX))
                 .readTimeout(times.arrival())
-                .requestTimeout(times.request())
                 .idleTimeout(times.idle())
                 .handle(this::serve);
         if (network.encryption().isPresent()) {
@@ -128,7 +131,9 @@ final class Serving {
         }
         Mono<Void> answer =
                 answer(request, connection, reply, body, hasRoom).doOnTerminate(() -> connection.answered(channel));
+        Future<?> deadline = endAfter(channel, times.request());
         return request.receive()
+                .doFinally(_ -> deadline.cancel(false))
                 .doOnNext(connection::partCame)
                 .doOnNext(body::add)
                 .then(answer)
@@ -139,6 +144,17 @@ final class Serving {
                 })
                 .doOnTerminate(() -> request.withConnection(
                         exchange -> connection.awaitDeparture(exchange, headBytes, times.unread())));
+    }
+
+    /// Ends a request whose body has not come in time. Reactor Netty's own timer for this outlasts
+    /// a client who leaves, and keeps his head in memory, where no account counts it (W6).
+    private static Future<?> endAfter(Channel channel, Duration time) {
+        Runnable ending = () -> {
+            var _ = channel.pipeline()
+                    .fireExceptionCaught(ReadTimeoutException.INSTANCE)
+                    .close();
+        };
+        return channel.eventLoop().schedule(ending, time.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private static Channel channel(HttpServerRequest request) {

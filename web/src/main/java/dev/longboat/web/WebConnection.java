@@ -66,6 +66,7 @@ final class WebConnection extends ChannelInboundHandlerAdapter {
         WebConnection connection = new WebConnection(channel, account, threads, headMax);
         channel.attr(KEY).set(connection);
         var _ = channel.closeFuture().addListener(_ -> {
+            connection.awaitNoHead();
             connection.arrivals.end();
             connection.headerBlock.end();
             account.close();
@@ -87,7 +88,7 @@ final class WebConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object bytes) {
-        if (!isServed && end == null) {
+        if (!isServed && end == null && channel.isOpen()) {
             end = closeAfter(headMax);
         }
         ByteBuf raw = (ByteBuf) bytes;
@@ -112,6 +113,11 @@ final class WebConnection extends ChannelInboundHandlerAdapter {
             arrivals.end();
         }
         isServed = true;
+        awaitNoHead();
+    }
+
+    /// Cancels the timer for a head, which would keep a closed connection in memory.
+    private void awaitNoHead() {
         Future<?> due = end;
         if (due != null) {
             due.cancel(false);

@@ -137,6 +137,19 @@ final class GreedyHttp2Test {
         }
     }
 
+    @Test
+    void requestsThatAreGivenUpBeforeTheirBodies_leaveNothingInMemory() throws Exception {
+        try (OpenWeb web = open(HOUR)) {
+            try (Socket socket = connect(web)) {
+                send(socket, HEADERS, END_HEADERS, 1, HEALTH);
+                send(socket, HEADERS, END_HEADERS, 3, HEALTH);
+                send(socket, RST_STREAM, 0, 1, "\0\0\0\10");
+                assertThat(heldBytes(web, socket)).isPositive();
+            }
+            assertThat(web.forgetsItsConnections()).isTrue();
+        }
+    }
+
     /// Returns what is counted once the event loop has dealt with everything that was sent.
     private static long heldBytes(OpenWeb web, Socket socket) throws IOException {
         for (int i = 0; i < 10; i++) {

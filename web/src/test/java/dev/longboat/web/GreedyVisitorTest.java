@@ -53,6 +53,35 @@ final class GreedyVisitorTest {
                 .contains("more than 200 headers");
     }
 
+    @Test
+    void visitorWhoLeavesBeforeHisBody_leavesNothingInMemory() throws Exception {
+        leaveAfter("PUT / HTTP/1.1\r\nContent-Length: 9\r\n\r\n");
+        assertThat(web.forgetsItsConnections()).isTrue();
+    }
+
+    @Test
+    void visitorWhoLeavesWithinHisHead_leavesNothingInMemory() throws Exception {
+        leaveAfter("PU");
+        assertThat(web.forgetsItsConnections()).isTrue();
+    }
+
+    private void leaveAfter(String bytes) throws IOException {
+        try (Socket socket = web.connect()) {
+            socket.getOutputStream().write(bytes.getBytes(UTF_8));
+            socket.shutdownOutput();
+            var _ = socket.getInputStream().readAllBytes();
+        }
+    }
+
+    @Test
+    void bodyThatIsNotCompleteInTime_endsItsConnection(@TempDir Path other) throws IOException {
+        WebTimes times = new WebTimes(HOUR, HOUR, Duration.ofMillis(1), HOUR, HOUR, HOUR);
+        try (OpenWeb impatient = new OpenWeb(other, Map.of(), 8 * MIB, times)) {
+            assertThat(impatient.say("PUT / HTTP/1.1\r\nContent-Length: 9\r\n\r\nsome"))
+                    .startsWith("HTTP/1.1 408");
+        }
+    }
+
     private void assertCutOff(String bytes) throws IOException {
         try {
             assertThat(web.say(bytes)).isEmpty();

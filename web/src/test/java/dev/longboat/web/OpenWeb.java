@@ -14,12 +14,14 @@ import dev.longboat.grpc.DoorStatistics;
 import dev.longboat.grpc.Draining;
 import dev.longboat.grpc.ReaderPool;
 import dev.longboat.grpc.SingleServer;
+import io.netty.channel.Channel;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -33,8 +35,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -53,6 +57,7 @@ final class OpenWeb implements AutoCloseable {
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final DoorStatistics statistics = new DoorStatistics(Clock.system());
     private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
+    private final Queue<WeakReference<Channel>> admitted = new ConcurrentLinkedQueue<>();
     private final Health health;
     private final CallTimer calls = new CallTimer(Clock.system());
     private final ExecutorService requests;
@@ -104,7 +109,7 @@ final class OpenWeb implements AutoCloseable {
                 loops,
                 loops,
                 NioServerSocketChannel::new,
-                _ -> true,
+                this::admit,
                 budget,
                 encryption,
                 Set.of("db1"));
@@ -112,6 +117,23 @@ final class OpenWeb implements AutoCloseable {
                 new WebContent(health, () -> metrics, () -> sites, new Visitors(access, _ -> Optional.empty()));
         WebThreads threads = new WebThreads(requests, reading, longWork, longWork);
         door = WebDoor.start(network, content, threads, Clock.system(), times);
+    }
+
+    private boolean admit(Channel connection) {
+        return admitted.add(new WeakReference<>(connection));
+    }
+
+    /// Returns whether all connections leave the memory, with whatever came on them.
+    boolean forgetsItsConnections() throws InterruptedException {
+        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MILLIS);
+        while (admitted.stream().anyMatch(connection -> !connection.refersTo(null))) {
+            if (System.nanoTime() - deadline > 0) {
+                return false;
+            }
+            System.gc();
+            TimeUnit.MILLISECONDS.sleep(50);
+        }
+        return !admitted.isEmpty();
     }
 
     private static int freePort() throws IOException {
