@@ -46,7 +46,8 @@ final class CallMeter extends ServerStreamTracer implements UnderWay {
 
     private @Nullable Account account;
 
-    /// The call, once one of our handlers has taken it.
+    /// The call, from when one of our handlers has taken it until it ends. The account lists its
+    /// meter for longer, and must not keep its messages in memory.
     private volatile @Nullable UnderWay call;
 
     /// The bytes that have arrived of the current message.
@@ -212,7 +213,9 @@ final class CallMeter extends ServerStreamTracer implements UnderWay {
         } else if (handled.refusesAlone() && from.tryTakeRefused(more)) {
             refused += more;
         } else {
-            handled.cutOff(from.refusal());
+            from.take(more);
+            counted += more;
+            cutOff(from.refusal()); // If an earlier refusal cannot leave, the message would grow on.
         }
     }
 
@@ -237,6 +240,7 @@ final class CallMeter extends ServerStreamTracer implements UnderWay {
     @Override
     public void streamClosed(Status status) {
         over = true;
+        call = null;
         settle();
         Connection from = connection;
         if (from != null) {

@@ -151,9 +151,12 @@ final class SetStreamMethod implements ServerCallHandler<Received<UploadPart>, R
             if (!gathering.fits(bytes)) {
                 write(gathering.take());
             }
+            if (ended) {
+                return;
+            }
             gathering.add(bytes);
             chunkBytes = bytes.length;
-            boolean mayWrite = !ended && (upload != null || account.room() >= Upload.GATHERED_BYTES_MAX);
+            boolean mayWrite = upload != null || account.room() >= Upload.GATHERED_BYTES_MAX;
             if (mayWrite && isShortOfRoom() && gathering.bytes() >= Upload.GATHERED_BYTES_MAX) {
                 write(gathering.take());
             }
@@ -317,6 +320,11 @@ final class SetStreamMethod implements ServerCallHandler<Received<UploadPart>, R
             if (opened != null) {
                 resources.readers().execute(account, opened::close);
             }
+            // The call stays in memory for as long as its status cannot leave.
+            gathering.clear();
+            head = null;
+            asked = null;
+            upload = null;
         }
 
         @Override

@@ -105,8 +105,12 @@ public final class StreamedMethod<Q> implements ServerCallHandler<Received<Q>, R
         private volatile boolean ended;
         private @Nullable Received<Q> request;
 
-        /// The bytes that the request takes from the account while the call is open.
+        /// The bytes that the request takes from the account while the call or its source is open.
         private long requestBytes;
+
+        /// Is complete unless a source is open or about to be. That keeps what it has made of the
+        /// request until a reader closes it, which may be long after the call has ended.
+        private CompletableFuture<Boolean> sourceGone = CompletableFuture.completedFuture(true);
 
         /// Whether the request has arrived completely, or was cut off before. Whoever sets it
         /// decides how the call goes on, so that only one thread closes it.
@@ -165,11 +169,14 @@ public final class StreamedMethod<Q> implements ServerCallHandler<Received<Q>, R
         /// must see.
         private void open(Q message, SlowCalls.Course course) {
             GuardedStore store = admission.store();
-            var _ = barrier.apply(message, admission)
-                    .thenApply(_ -> store.locally(() -> opener.open(message, store, account, pump::signal)))
-                    .thenAccept(source -> start(new MeasuredSource(source, store, course)))
+            CompletableFuture<?> passed = barrier.apply(message, admission);
+            CompletableFuture<Boolean> gone = new CompletableFuture<>();
+            sourceGone = gone;
+            var _ = passed.thenApply(_ -> store.locally(() -> opener.open(message, store, account, pump::signal)))
+                    .thenAccept(source -> start(new MeasuredSource(source, store, course, gone)))
                     .whenComplete((_, thrown) -> {
                         if (thrown != null) {
+                            gone.complete(true);
                             fail(Failures.ofRead(thrown));
                         }
                     });
@@ -199,8 +206,10 @@ public final class StreamedMethod<Q> implements ServerCallHandler<Received<Q>, R
         public void onComplete() {
             ended = true;
             pump.end();
-            account.give(requestBytes);
+            long bytes = requestBytes;
+            var _ = sourceGone.thenRun(() -> account.give(bytes));
             requestBytes = 0;
+            request = null;
         }
 
         @Override
@@ -247,10 +256,13 @@ public final class StreamedMethod<Q> implements ServerCallHandler<Received<Q>, R
             private final ReplySource source;
             private final GuardedStore store;
             private final SlowCalls.Course course;
+            private final CompletableFuture<Boolean> gone;
             private boolean asked;
             private boolean answered;
 
-            MeasuredSource(ReplySource source, GuardedStore store, SlowCalls.Course course) {
+            MeasuredSource(
+                    ReplySource source, GuardedStore store, SlowCalls.Course course, CompletableFuture<Boolean> gone) {
+                this.gone = gone;
                 this.source = source;
                 this.store = store;
                 this.course = course;
@@ -311,6 +323,7 @@ public final class StreamedMethod<Q> implements ServerCallHandler<Received<Q>, R
 
             @Override
             public void close() {
+                gone.complete(true);
                 source.close();
             }
         }

@@ -136,7 +136,9 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
         /// `ENDED` and `BEGUN`.
         private final SlowCalls.Course state = resources.slowCalls().course();
 
-        private @Nullable Received<Q> request;
+        /// Forgotten when its bytes are given back, because a call stays while its status cannot
+        /// leave.
+        private volatile @Nullable Received<Q> request;
 
         /// The store as the caller may use it. It is asked for again before the request is handled,
         /// and whenever its work has waited.
@@ -323,9 +325,16 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
         private boolean settle() {
             int before = state.getAndUpdate(now -> now | TOLD);
             if ((before & TOLD) == 0) {
-                account.give(requestBytes);
+                giveRequestBack();
             }
             return (before & (TOLD | ENDED)) == 0;
+        }
+
+        private void giveRequestBack() {
+            if (request != null) {
+                request = null;
+            }
+            account.give(requestBytes);
         }
 
         private void send(Reply reply) {
@@ -375,7 +384,7 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
         @Override
         public void cutOff(Failure why) {
             if (state.compareAndSet(0, TOLD)) { // Once begun, it gets its own responder.
-                account.give(requestBytes);
+                giveRequestBack();
                 refuse(why.notApplied());
             }
         }

@@ -49,8 +49,12 @@ final class UploadGathering {
         for (int at = 0; at < bytes; at += BLOCK_BYTES) {
             System.arraycopy(blocks.get(at / BLOCK_BYTES), 0, all, at, Math.min(BLOCK_BYTES, bytes - at));
         }
+        clear();
+        return all;
+    }
+
+    void clear() {
         blocks.clear();
         bytes = 0;
-        return all;
     }
 }

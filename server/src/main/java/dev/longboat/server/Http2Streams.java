@@ -140,7 +140,7 @@ final class Http2Streams implements StreamControl {
         @Override
         public void onStreamHalfClosed(Http2Stream stream) {
             if (stream.state() == Http2Stream.State.HALF_CLOSED_LOCAL) {
-                reset(stream.id(), Http2Error.NO_ERROR);
+                reset(stream.id());
             }
         }
     }
@@ -194,7 +194,7 @@ final class Http2Streams implements StreamControl {
 
     @Override
     public void drop(int stream) {
-        reset(stream, Http2Error.CANCEL);
+        reset(stream);
     }
 
     @Override
@@ -202,9 +202,13 @@ final class Http2Streams implements StreamControl {
         brake.refused();
     }
 
-    private void reset(int stream, Http2Error why) {
+    /// Ends a stream. That is no error if its whole answer has gone ahead.
+    private void reset(int stream) {
         context.executor().execute(() -> {
-            if (handler.connection().stream(stream) != null) {
+            Http2Stream open = handler.connection().stream(stream);
+            if (open != null) {
+                boolean isAnswered = open.state() == Http2Stream.State.HALF_CLOSED_LOCAL;
+                Http2Error why = isAnswered ? Http2Error.NO_ERROR : Http2Error.CANCEL;
                 var _ = handler.resetStream(context, stream, why.code(), context.newPromise());
                 context.flush();
             }
