@@ -67,6 +67,7 @@ final class RevertVerb implements Verb {
         if (dryRun) {
             RevertPreview preview = call.client().foreseeRevert(revert, limit);
             ExitCode code = told(call, revert, preview.counts(), items(preview));
+            sayWhatIsLeftOut(call, preview);
             if (preview.counts().keys() > 0) {
                 call.say(
                         "to do exactly this, or nothing: --at-rev %d --if-unchanged-since %d",
@@ -97,6 +98,16 @@ final class RevertVerb implements Verb {
             items.row(change(item), item.key(), value(item.now()), value(item.after()));
         }
         return items;
+    }
+
+    /// The cell of a value that was left out looks like that of an empty one.
+    private static void sayWhatIsLeftOut(Call call, RevertPreview preview) {
+        for (RevertPreview.Item item : preview.items()) {
+            if (item.now().filter(KeyValue::valueOmitted).isPresent()
+                    || item.after().filter(KeyValue::valueOmitted).isPresent()) {
+                call.say("a value of %s is left out, and not empty", ShownText.of(item.key()));
+            }
+        }
     }
 
     private static Phrase change(RevertPreview.Item item) {

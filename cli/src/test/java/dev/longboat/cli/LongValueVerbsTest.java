@@ -122,6 +122,16 @@ final class LongValueVerbsTest {
     }
 
     @Test
+    void valueThatAPreviewLeavesOut_isNamed() {
+        put(LONG);
+        put("newer");
+
+        assertThat(served.lbclient("revert", "k", "--at-rev", "2", "--dry-run")).isZero();
+
+        assertThat(served.err()).contains("a value of k is left out");
+    }
+
+    @Test
     void valueThatATransactionLeavesOut_isNotShownAsEmpty() {
         put(LONG.repeat(9));
 
