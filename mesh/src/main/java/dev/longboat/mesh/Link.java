@@ -197,6 +197,10 @@ final class Link {
         return news(news).parcel();
     }
 
+    Optional<Mark> told() {
+        return told;
+    }
+
     /// Whether the other site has told of a mark that this one does not have.
     boolean isBehind() {
         return told.isPresent() && has().filter(mark -> mark.covers(told.get())).isEmpty();

@@ -21,6 +21,9 @@ final class Pull implements AutoCloseable {
     private final Message.Query query;
     private final Merger merger;
 
+    /// The last mark of which the lender had told before it was asked.
+    private final Optional<Mark> told;
+
     /// The items of a revision whose end has not come.
     private final List<Item> unfinished = new ArrayList<>();
 
@@ -46,6 +49,7 @@ final class Pull implements AutoCloseable {
         this.number = number;
         this.query = query;
         this.merger = new Merger(office, link);
+        this.told = link.told();
         this.bytes = office.sizes().pageBytesMin();
         this.takenMillis = office.millis();
     }
@@ -178,7 +182,9 @@ final class Pull implements AutoCloseable {
         }
         if (query instanceof Message.Compare(List<Digest> digests)) {
             merger.merge(at, answer.parcel().items(), Optional.empty());
-            if (!hasMore) {
+            if (hasMore) {
+                comparedPartly(at, answer.parcel().items());
+            } else {
                 compared(new Mark(at.epoch(), answer.parcel().through()), digests);
             }
         } else {
@@ -208,6 +214,19 @@ final class Pull implements AutoCloseable {
             rest.clear();
         }
         return items;
+    }
+
+    /// Notes that the keys before that of the last item are done, in case the pull ends early. The
+    /// digests of another pull would not tell, since sites may keep different old versions.
+    private void comparedPartly(Mark at, List<Item> items) {
+        Link.Comparison before = link.comparison();
+        Optional<Mark> begun = before.begun().or(() -> told.filter(at::covers));
+        if (begun.isPresent() && !items.isEmpty()) {
+            List<KeyRange> left = new ArrayList<>(before.left());
+            left.set(
+                    0, left.getFirst().startingAt(items.getLast().update().key().bytes()));
+            link.compared(new Link.Comparison(begun, left));
+        }
     }
 
     /// @param begun the mark of the lender from before it read these ranges

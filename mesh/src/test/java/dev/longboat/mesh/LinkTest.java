@@ -2,6 +2,7 @@ package dev.longboat.mesh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longboat.api.Retention;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import java.util.ArrayList;
@@ -156,6 +157,34 @@ final class LinkTest {
         }
 
         assertThat(store(ship).get("a")).isPresent();
+    }
+
+    /// The ship keeps fewer versions, so its digests never tell what it has got already.
+    @Test
+    void comparisonOnALineThatIsOftenCut_goesOnWhereItWas() {
+        StoreOptions forgetful =
+                StoreOptions.tiny().toBuilder().retention(Retention.newest()).build();
+        Station ship =
+                new Station("ship", world, air, new Station.Habits(forgetful, new Sizes(8000, 4000, 8000, 256, 64)));
+        bergen.alone(store -> IntStream.range(0, 80).forEach(i -> store.put("k" + (10 + i / 2), "x".repeat(2000))));
+        stations.remove(oslo);
+        stations.add(ship);
+        AtomicInteger pages = new AtomicInteger();
+        air.sieve((letter, receiver) -> {
+            if (receiver.equals(ship) && letter.message() instanceof Message.Page && pages.incrementAndGet() % 8 == 0) {
+                air.cut(ship);
+            }
+            return true;
+        });
+
+        meet();
+        for (int round = 0; round < 12; round++) {
+            world.pass(Loan.PATIENCE_MILLIS + 10_000);
+            air.mend();
+        }
+
+        assertThat(store(ship).statistics().keys()).isEqualTo(40);
+        assertThat(ship.peers().getFirst().behind()).hasValue(0);
     }
 
     private static boolean isNewsOfUpdates(Letter letter) {
