@@ -35,6 +35,7 @@ public final class SiteDriver implements AutoCloseable {
 
     private final SiteOptions options;
     private final Keyring keyring;
+    private final Clock clock = Clock.system();
     private final BlockingQueue<byte[]> inbox = new LinkedBlockingQueue<>();
     private final AtomicLong inboxBytes = new AtomicLong();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
@@ -65,7 +66,7 @@ public final class SiteDriver implements AutoCloseable {
     private Optional<Tenure> begin() {
         try {
             unused = unused.or(() -> Optional.of(SiteStore.begin(keyring.store(), options.name())));
-            Tenure tenure = new Tenure(unused.orElseThrow(), options, keyring, Clock.system(), this::receive);
+            Tenure tenure = new Tenure(unused.orElseThrow(), options, keyring, clock, this::receive);
             unused = Optional.empty();
             status = tenure.status();
             return Optional.of(tenure);
@@ -141,9 +142,18 @@ public final class SiteDriver implements AutoCloseable {
         }
     }
 
+    /// The letters that wait get as much time as the step has taken. After a long step the next one
+    /// is due at once, and they would otherwise be taken one at a time.
     private void work(Tenure tenure) throws InterruptedException {
         try {
-            await(tenure.step()).ifPresent(tenure::take);
+            long begunNanos = clock.monotonicNanos();
+            long idleMillis = tenure.step();
+            long endNanos = 2 * clock.monotonicNanos() - begunNanos;
+            Optional<byte[]> letter = await(idleMillis);
+            while (letter.isPresent()) {
+                tenure.take(letter.get());
+                letter = clock.monotonicNanos() - endNanos < 0 ? await(0) : Optional.empty();
+            }
         } catch (Links.SupersededException | StoreClosedException e) {
             throw e;
         } catch (RuntimeException e) {

@@ -5,7 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.hivemq.client.mqtt.datatypes.MqttQos;
 import com.hivemq.client.mqtt.mqtt5.Mqtt5BlockingClient;
 import com.hivemq.client.mqtt.mqtt5.Mqtt5Client;
+import dev.longboat.disk.Clock;
+import dev.longboat.engine.Store;
+import dev.longboat.engine.StoreOptions;
+import dev.longboat.engine.StorePorts;
 import dev.longboat.testkit.Installed;
+import dev.longboat.testkit.SimDisk;
+import dev.longboat.testkit.SimRandomness;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -13,9 +19,12 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,7 +50,7 @@ final class BrokerTest {
                 Broker oslo = Broker.open(options, "oslo", _ -> heard.release())) {
             assertThat(isHeard(bergen, oslo)).isTrue();
 
-            sendLongMessages(options);
+            sendLongMessages(options, 20, 300_000);
             heard.drainPermits();
 
             assertThat(isHeard(bergen, oslo)).isTrue();
@@ -54,6 +63,57 @@ final class BrokerTest {
             }
         } finally {
             mosquitto.destroyForcibly().onExit().join();
+        }
+    }
+
+    /// Each step takes longer than a tick, as when thousands of keys are to be tidied.
+    @Test
+    void siteWhoseOwnWorkIsSlow_takesMoreThanOneLetterInBetween() throws Exception {
+        BrokerOptions options =
+                new BrokerOptions("127.0.0.1", freePort(), "longboat", Optional.empty(), Optional.empty());
+        Process mosquitto = start(options.port(), "");
+        Slow slow = new Slow(new AtomicInteger());
+        StorePorts ports = new StorePorts(new SimDisk(), Clock.system(), new SimRandomness(1), true);
+        try (Store store = Store.open(ports, StoreOptions.tiny());
+                SiteDriver oslo = SiteDriver.start(store, new SiteOptions("oslo", Share.ALL, options, slow));
+                Broker stranger = Broker.open(options, "stranger", _ -> {})) {
+            while (lettersOfStrangers(oslo) < 40) {
+                if (lettersOfStrangers(oslo) == 0) {
+                    slow.steps().set(0);
+                }
+                stranger.send(Optional.empty(), new byte[1]);
+                var _ = heard.tryAcquire(10, TimeUnit.MILLISECONDS);
+            }
+
+            assertThat(slow.steps().get()).isLessThan(30);
+        } finally {
+            mosquitto.destroyForcibly().onExit().join();
+        }
+    }
+
+    private static long lettersOfStrangers(SiteDriver site) {
+        return site.status().strangers().stream().mapToLong(Stranger::letters).sum();
+    }
+
+    /// Makes each step of a site slow, and counts them.
+    private record Slow(AtomicInteger steps) implements SiteOptions.Surroundings {
+        @Override
+        public boolean speaks() {
+            return true;
+        }
+
+        @Override
+        public boolean acceptsAnybody() {
+            return false;
+        }
+
+        @Override
+        public List<Introduction> exchange(Introduction own) {
+            steps.incrementAndGet();
+            var _ = new CompletableFuture<Boolean>()
+                    .completeOnTimeout(true, Herald.BEAT_MILLIS / 2, TimeUnit.MILLISECONDS)
+                    .join();
+            return List.of();
         }
     }
 
@@ -129,17 +189,22 @@ final class BrokerTest {
                 .start();
     }
 
-    private static void sendLongMessages(BrokerOptions options) {
-        Mqtt5BlockingClient stranger = Mqtt5Client.builder()
+    private static Mqtt5BlockingClient connect(BrokerOptions options) {
+        Mqtt5BlockingClient client = Mqtt5Client.builder()
                 .serverHost(options.host())
                 .serverPort(options.port())
                 .buildBlocking();
-        var _ = stranger.connect();
-        for (int i = 0; i < 20; i++) {
+        var _ = client.connect();
+        return client;
+    }
+
+    private static void sendLongMessages(BrokerOptions options, int count, int bytes) {
+        Mqtt5BlockingClient stranger = connect(options);
+        for (int i = 0; i < count; i++) {
             var _ = stranger.publishWith()
                     .topic("longboat/from/stranger/all")
                     .qos(MqttQos.AT_LEAST_ONCE)
-                    .payload(new byte[300_000])
+                    .payload(new byte[bytes])
                     .send();
         }
         stranger.disconnect();
