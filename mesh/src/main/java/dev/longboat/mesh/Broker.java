@@ -207,7 +207,7 @@ final class Broker implements AutoCloseable {
         }
         if (!isClosed) {
             troubled(twin().orElseGet(() -> BrokerFaults.reason(context.getCause())));
-            if (BrokerFaults.isAboutLength(context.getCause())) {
+            if (BrokerFaults.isAboutLength(context.getSource(), context.getCause())) {
                 payloadBytesMax = Math.max(PAYLOAD_BYTES_MIN, payloadBytesMax / 4);
             }
             int attempts = Math.min(failures, Byte.SIZE);

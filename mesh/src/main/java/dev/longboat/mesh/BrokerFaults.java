@@ -1,5 +1,6 @@
 package dev.longboat.mesh;
 
+import com.hivemq.client.mqtt.lifecycle.MqttDisconnectSource;
 import com.hivemq.client.mqtt.mqtt5.exceptions.Mqtt5ConnAckException;
 import com.hivemq.client.mqtt.mqtt5.exceptions.Mqtt5DisconnectException;
 import com.hivemq.client.mqtt.mqtt5.exceptions.Mqtt5PubAckException;
@@ -30,10 +31,12 @@ final class BrokerFaults {
     }
 
     /// Whether a connection has ended over a limit that the broker has not announced. Mosquitto
-    /// says this in a PUBACK, with a code that the library takes for a mistake.
-    static boolean isAboutLength(Throwable cause) {
+    /// says this in a PUBACK, with a code that the library takes for a mistake. A packet that is
+    /// too long for the site itself tells nothing, since anybody may have published it.
+    static boolean isAboutLength(MqttDisconnectSource source, Throwable cause) {
         return cause instanceof Mqtt5DisconnectException ended
-                && (ended.getMqttMessage().getReasonCode() == Mqtt5DisconnectReasonCode.PACKET_TOO_LARGE
-                        || String.valueOf(ended.getMessage()).contains("PUBACK"));
+                && (source == MqttDisconnectSource.SERVER
+                        ? ended.getMqttMessage().getReasonCode() == Mqtt5DisconnectReasonCode.PACKET_TOO_LARGE
+                        : String.valueOf(ended.getMessage()).contains("PUBACK"));
     }
 }

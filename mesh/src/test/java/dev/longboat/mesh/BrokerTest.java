@@ -2,9 +2,11 @@ package dev.longboat.mesh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.hivemq.client.mqtt.MqttGlobalPublishFilter;
 import com.hivemq.client.mqtt.datatypes.MqttQos;
 import com.hivemq.client.mqtt.mqtt5.Mqtt5BlockingClient;
 import com.hivemq.client.mqtt.mqtt5.Mqtt5Client;
+import com.hivemq.client.mqtt.mqtt5.message.publish.Mqtt5Publish;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
@@ -61,6 +63,38 @@ final class BrokerTest {
                 var _ = heard.tryAcquire(200, TimeUnit.MILLISECONDS);
                 assertThat(oslo.isOpen()).isTrue();
             }
+        } finally {
+            mosquitto.destroyForcibly().onExit().join();
+        }
+    }
+
+    /// Mosquitto 2.0.11 passes on a packet that is one byte longer than its receiver allows.
+    @Test
+    void strangerWhoseMessageEndsTheConnection_makesNoFragmentsShorter() throws Exception {
+        BrokerOptions options =
+                new BrokerOptions("127.0.0.1", freePort(), "longboat", Optional.empty(), Optional.empty());
+        Process mosquitto = start(options.port(), "");
+        try (Broker bergen = Broker.open(options, "bergen", _ -> {});
+                Broker oslo = Broker.open(options, "oslo", _ -> heard.release())) {
+            assertThat(isHeard(bergen, oslo)).isTrue();
+            sendLongMessages(options, 1, 262_508);
+            heard.drainPermits();
+            assertThat(isHeard(bergen, oslo)).isTrue();
+
+            Mqtt5BlockingClient reader = connect(options);
+            try (Mqtt5BlockingClient.Mqtt5Publishes messages = reader.publishes(MqttGlobalPublishFilter.ALL)) {
+                var _ = reader.subscribeWith()
+                        .topicFilter("longboat/from/oslo/all/#")
+                        .send();
+                Optional<Mqtt5Publish> first = Optional.empty();
+                while (first.isEmpty()) {
+                    oslo.send(Optional.empty(), new byte[200_000]);
+                    first = messages.receive(1, TimeUnit.SECONDS);
+                }
+
+                assertThat(first.get().getPayloadAsBytes().length).isEqualTo(200_000);
+            }
+            reader.disconnect();
         } finally {
             mosquitto.destroyForcibly().onExit().join();
         }
