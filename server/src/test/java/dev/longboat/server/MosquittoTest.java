@@ -81,6 +81,7 @@ final class MosquittoTest {
                 keyfile %2$s/broker.key
                 require_certificate true
                 use_identity_as_username true
+                use_username_as_clientid true
                 acl_file %2$s/rules
                 %4$s
                 """.formatted(
