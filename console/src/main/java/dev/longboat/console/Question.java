@@ -33,7 +33,7 @@ record Question(Request request, Map<String, String> parameters) {
                     List.of("key", "key_base64", "prefix", "prefix_base64", "at", "keep_newer", "unchanged_since"),
             "POST /undo", List.of("revision"),
             "POST /cluster/leader", List.of("node"),
-            "POST /conflicts/bring-back", List.of("key", "key_base64", "site", "ordinal"),
+            "POST /conflicts/bring-back", List.of("key", "key_base64", "site", "ordinal", "stamp_ms"),
             "POST /session", List.of("name", "password"),
             "DELETE /access/token", List.of("id"));
 

@@ -10,6 +10,7 @@ import dev.longboat.proto.v1.OtherSite;
 import dev.longboat.proto.v1.SiteStatus;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /// Answers how a site is in step with others and what was in conflict, and brings a loser back.
@@ -115,6 +116,10 @@ final class SiteCalls {
                 .setSite(question.text("site").orElseThrow(() -> Json.malformed("the site is missing")))
                 .setOrdinal(question.number("ordinal", 0, 0, Long.MAX_VALUE))
                 .build();
-        return new Written(SitesDoor.bringBack(question.store(), request).getRevision());
+        OptionalLong stampMs = question.text("stamp_ms").isEmpty()
+                ? OptionalLong.empty()
+                : OptionalLong.of(question.number("stamp_ms", 0, 0, Long.MAX_VALUE));
+        return new Written(
+                SitesDoor.bringBack(question.store(), request, stampMs).getRevision());
     }
 }

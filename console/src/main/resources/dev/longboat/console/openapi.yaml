@@ -386,6 +386,7 @@ paths:
                 key_base64: {type: string}
                 site: {type: string, description: The site that wrote the version.}
                 ordinal: {type: integer, description: 'Without it, the newest conflict in which the site has a part.'}
+                stamp_ms: {type: integer, description: 'That of the version. Without it, the best loser of the site, or else its winner.'}
       responses:
         '200':
           description: the revision of the new version

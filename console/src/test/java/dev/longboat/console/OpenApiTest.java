@@ -260,6 +260,21 @@ final class OpenApiTest {
                         .isEmpty());
     }
 
+    /// A site that has been restored writes against its own lost versions.
+    @Test
+    void bringBack_withAStamp_takesThatVersionOfTheSite() {
+        var _ = SiteStore.begin(console.store, "bergen");
+        for (int stamp = 1; stamp <= 3; stamp++) {
+            Update update = new Update(Key.of("k"), Update.Kind.PUT, new Rank(1, stamp, "oslo", stamp), "");
+            console.store.commit(Transaction.of(new Operation.Merge(update, NewValue.of(new byte[stamp]), 0))
+                    .by(SiteStore.authorOf(update, "oslo")));
+        }
+
+        send(console.anybody(), "POST", "/conflicts/bring-back", "key", "k", "site", "oslo", "stamp_ms", 1);
+
+        assertThat(console.store.get("k").orElseThrow().value().size()).isEqualTo(1);
+    }
+
     /// What is ignored may have been meant to prevent the change.
     @Test
     void change_withAParameterThatWouldBeIgnored_isRefused() {

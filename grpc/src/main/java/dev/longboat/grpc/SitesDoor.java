@@ -7,8 +7,10 @@ import dev.longboat.access.GuardedStore;
 import dev.longboat.access.Principal;
 import dev.longboat.api.Conflict;
 import dev.longboat.api.CorruptionException;
+import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyVersion;
+import dev.longboat.api.Rank;
 import dev.longboat.api.Value;
 import dev.longboat.proto.v1.BringBackRequest;
 import dev.longboat.proto.v1.BroughtBack;
@@ -25,8 +27,14 @@ import dev.longboat.proto.v1.SiteStatusRequest;
 import dev.longboat.proto.v1.SitesGrpc;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Implements the service `longboat.v1.Sites`. Its work runs on the reader pool, so its handlers
 /// never block. Safe for concurrent use.
@@ -80,7 +88,8 @@ public final class SitesDoor implements BindableService {
                 .method(
                         SitesGrpc.getBringBackMethod(),
                         received(BringBackRequest.parser()),
-                        writing(SitesDoor::bringBack))
+                        this.<BringBackRequest>writing(
+                                (store, request) -> bringBack(store, request, OptionalLong.empty())))
                 .build();
     }
 
@@ -158,17 +167,39 @@ public final class SitesDoor implements BindableService {
     }
 
     /// Puts the value of a version that is in a conflict again. Blocks until that is durable.
-    public static BroughtBack bringBack(GuardedStore store, BringBackRequest request) {
+    ///
+    /// @param stampMs tells apart the versions that one site has in a conflict, as after restores
+    public static BroughtBack bringBack(GuardedStore store, BringBackRequest request, OptionalLong stampMs) {
         long ordinal = Numbers.notNegative("ordinal", request.getOrdinal());
-        KeyVersion made = store.bringBack(
-                        Keys.of(request.getKey()),
-                        rank -> rank.site().equals(request.getSite()) && (ordinal == 0 || rank.ordinal() == ordinal))
+        Key key = Keys.of(request.getKey());
+        Optional<Rank> meant = choose(
+                store,
+                key,
+                rank -> rank.site().equals(request.getSite())
+                        && (ordinal == 0 || rank.ordinal() == ordinal)
+                        && stampMs.orElse(rank.stampMs()) == rank.stampMs());
+        KeyVersion made = store.bringBack(key, rank -> meant.equals(Optional.of(rank)))
                 .orElseThrow(() -> new RefusedException(
                         Failure.of(ErrorReason.SITE_REFUSED, "no conflict of this key has such a version")));
         return BroughtBack.newBuilder()
                 .setRevision(made.revision())
                 .setOrdinal(made.ordinal())
                 .build();
+    }
+
+    /// Returns the best loser that fits, or else the winner, of the newest conflict where any does.
+    private static Optional<Rank> choose(GuardedStore store, Key key, Predicate<Rank> fits) {
+        AtomicReference<Optional<Rank>> chosen = new AtomicReference<>(Optional.empty());
+        store.conflicts(KeyRange.only(key), conflict -> {
+            List<Conflict.Rival> rivals = conflict.rivals();
+            chosen.set(Stream.concat(rivals.stream().skip(1), Stream.of(rivals.getFirst()))
+                    .map(Conflict.Rival::rank)
+                    .filter(fits)
+                    .findFirst()
+                    .or(chosen::get));
+            return true;
+        });
+        return chosen.get();
     }
 
     private static <M extends Message> ReceivedMarshaller<M> received(Parser<M> parser) {

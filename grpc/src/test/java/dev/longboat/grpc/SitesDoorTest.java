@@ -134,6 +134,26 @@ final class SitesDoorTest {
                 .isEmpty();
     }
 
+    /// A site that has been restored writes against its own lost versions.
+    @Test
+    void bringBack_ofASiteThatHasWonToo_takesItsLoser() {
+        merge("first", new Rank(1, 1000, "oslo", 1));
+        merge("second", new Rank(1, 2000, "oslo", 2));
+        merge("third", new Rank(1, 3000, "oslo", 3));
+
+        var _ = anybody.bringBack(back("k", 1));
+        assertThat(door.store.get("k").orElseThrow().value().text()).isEqualTo("second");
+        var _ = anybody.bringBack(back("k", 0));
+        assertThat(door.store.get("k").orElseThrow().value().text()).isEqualTo("second");
+    }
+
+    private void merge(String value, Rank rank) {
+        Update update = new Update(Key.of("k"), Update.Kind.PUT, rank, "");
+        door.store.commit(
+                Transaction.of(new Operation.Merge(update, NewValue.of(value.getBytes(StandardCharsets.UTF_8)), 0))
+                        .by(SiteStore.authorOf(update, rank.site())));
+    }
+
     @Test
     void conflictWithARottenValue_isListedWithoutIt() {
         SimDisk disk = new SimDisk();

@@ -29,7 +29,7 @@ export function Conflicts({ of }) {
               <${Rival} rival=${winner} head=${words.won} />
               <${Rival} rival=${loser} head=${words.lost} />
               <td class="action number">
-                <${Button} icon="back" onClick=${() => bringBack(key, loser.site, ordinal)}>${words.bringBack}</>
+                <${Button} icon="back" onClick=${() => bringBack(key, loser, ordinal)}>${words.bringBack}</>
               </td>
             </tr>`))}
           </tbody>
@@ -45,8 +45,8 @@ const Rival = ({ rival, head }) => html`
     </div>
   </td>`;
 
-const bringBack = (key, site, ordinal) => attempt(async () => {
-  const { revision } = await post('/conflicts/bring-back', { key, site, ordinal });
+const bringBack = (key, { site, stamp_ms }, ordinal) => attempt(async () => {
+  const { revision } = await post('/conflicts/bring-back', { key, site, ordinal, stamp_ms });
   go({ at: '' }, { soft: true });
   tell({ message: text.conflicts.broughtBack(site), undo: revision });
 });
