@@ -1,16 +1,16 @@
 package dev.longboat.server;
 
-import dev.longboat.api.Rank;
 import dev.longboat.mesh.Introduction;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// A folder through which sites introduce themselves: each writes a file `NAME.site`, and trusts
@@ -20,7 +20,7 @@ final class KeyFolder {
     private static final String ENDING = ".site";
 
     private final Path folder;
-    private final Set<String> complaints = new HashSet<>();
+    private final Set<String> complaints = ConcurrentHashMap.newKeySet();
     private boolean hasOffered;
 
     KeyFolder(Path folder) {
@@ -29,26 +29,26 @@ final class KeyFolder {
 
     /// Returns the sites in the folder. What cannot be read or written is logged once.
     List<Introduction> exchange(Introduction own) {
-        try {
-            if (!hasOffered) {
-                tryToOffer(own);
-            }
-            try (Stream<Path> files = Files.list(folder)) {
-                return files.filter(file -> file.toString().endsWith(ENDING))
-                        .flatMap(file -> read(file).stream())
-                        .toList();
-            }
+        if (!hasOffered) {
+            tryToOffer(own);
+        }
+        return files().stream().flatMap(file -> read(file).stream()).toList();
+    }
+
+    /// Returns a file whose introduction passes a test, if there is one. Any thread may call this.
+    Optional<Path> fileOf(Predicate<Introduction> isMeant) {
+        return files().stream()
+                .filter(file -> read(file).filter(isMeant).isPresent())
+                .findFirst();
+    }
+
+    private List<Path> files() {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.filter(file -> file.toString().endsWith(ENDING)).toList();
         } catch (IOException | UncheckedIOException e) {
             complain(folder, e);
             return List.of();
         }
-    }
-
-    /// Returns the file that introduces a site, if there is one. Any thread may call this.
-    ///
-    /// @throws IllegalArgumentException when no site may have this name
-    Optional<Path> fileOf(String site) {
-        return Optional.of(folder.resolve(Rank.checkSite(site) + ENDING)).filter(Files::exists);
     }
 
     /// A folder that can only be read still introduces the others.

@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// The site that a server is, as its doors tell it. Safe for concurrent use. Lifetime: must be
 /// closed before the store.
@@ -202,6 +203,11 @@ final class RunningSite implements Sites, AutoCloseable {
     }
 
     private String add(Introduction other) {
+        refuseIfInFolder(
+                "another key of " + other.site(),
+                it -> it.site().equals(other.site())
+                        && !it.equals(other)
+                        && !it.site().equals(driver.options().name()));
         return driver.add(other)
                 ? other.site() + " is trusted with its new key, and no longer with the old one."
                 : other.site() + " is trusted. Unless you have done so, run this there: lbclient site add "
@@ -209,11 +215,7 @@ final class RunningSite implements Sites, AutoCloseable {
     }
 
     private String remove(String name) {
-        Optional<Path> file = keys.flatMap(folder -> folder.fileOf(name));
-        if (file.isPresent()) {
-            throw new IllegalArgumentException(
-                    name + " stays trusted as long as " + file.get() + " exists; delete that first");
-        }
+        refuseIfInFolder(name, it -> it.site().equals(name));
         if (!driver.remove(name)) {
             throw new IllegalArgumentException("no site " + name + " is known here");
         }
@@ -221,6 +223,14 @@ final class RunningSite implements Sites, AutoCloseable {
                 + (driver.options().surroundings().acceptsAnybody()
                         ? "If it is still running it comes back, because this site accepts anybody."
                         : "Remove it at the other sites too.");
+    }
+
+    private void refuseIfInFolder(String what, Predicate<Introduction> isMeant) {
+        Optional<Path> file = keys.flatMap(folder -> folder.fileOf(isMeant));
+        if (file.isPresent()) {
+            throw new IllegalArgumentException(
+                    what + " stays trusted as long as " + file.get() + " exists; delete that first");
+        }
     }
 
     @Override

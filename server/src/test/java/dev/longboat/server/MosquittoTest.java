@@ -1,6 +1,7 @@
 package dev.longboat.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.api.Key;
 import dev.longboat.certs.Authority;
@@ -184,6 +185,25 @@ final class MosquittoTest {
                 .orElseThrow()
                 .change(SiteChange.newBuilder().setRemove("bergen").build());
         await(() -> status(oslo).getSitesCount() == 0);
+    }
+
+    @Test
+    void keyInTheFolder_isNeitherReplacedNorRemoved_whateverItsFileIsCalled() throws Exception {
+        startBroker("");
+        Path keys = Files.createDirectory(folder.resolve("keys"));
+        String old = "oslo:" + "A".repeat(43);
+        Files.writeString(keys.resolve("north.site"), old);
+        RunningSite bergen = site("bergen", Map.of(Setting.SITE_KEYS, keys.toString()))
+                .site()
+                .orElseThrow();
+        bergen.change(SiteChange.newBuilder().setAdd(old).build());
+
+        assertThatThrownBy(() -> bergen.change(
+                        SiteChange.newBuilder().setAdd("oslo:" + "E".repeat(43)).build()))
+                .hasMessageContaining("north.site");
+        assertThatThrownBy(() ->
+                        bergen.change(SiteChange.newBuilder().setRemove("oslo").build()))
+                .hasMessageContaining("north.site");
     }
 
     @Test
