@@ -3,6 +3,7 @@ package dev.longboat.server;
 import dev.longboat.access.Access;
 import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.StoreException;
+import dev.longboat.disk.Clock;
 import dev.longboat.engine.Conflicts;
 import dev.longboat.engine.SiteStore;
 import dev.longboat.engine.Store;
@@ -36,15 +37,13 @@ final class RunningSite implements Sites, AutoCloseable {
     private final Store store;
     private final SiteDriver driver;
     private final Optional<KeyFolder> keys;
-    private volatile Counted counted = new Counted(0, 0);
-
-    /// How many conflicts the store had at a revision.
-    private record Counted(long revision, int conflicts) {}
+    private final ConflictCount conflicts;
 
     private RunningSite(Store store, SiteDriver driver, Optional<KeyFolder> keys) {
         this.keys = keys;
         this.store = store;
         this.driver = driver;
+        this.conflicts = new ConflictCount(() -> Conflicts.count(store, CONFLICTS_COUNTED), Clock.system());
     }
 
     /// What the site asks the server.
@@ -150,26 +149,13 @@ final class RunningSite implements Sites, AutoCloseable {
                                 .setLetters(it.letters())
                                 .build())
                         .toList())
-                .setConflicts(conflicts())
+                .setConflicts(conflicts.at(store.revision()))
                 .build();
     }
 
     @Override
     public SiteStatus.Health health() {
         return SiteStatus.Health.valueOf(driver.status().health().name());
-    }
-
-    /// If the conflicts cannot be read, the last count stands, so that the rest is still told.
-    private int conflicts() {
-        long revision = store.revision();
-        try {
-            if (counted.revision() != revision) {
-                counted = new Counted(revision, Conflicts.count(store, CONFLICTS_COUNTED));
-            }
-        } catch (StoreException _) {
-            // Whoever lists them is told why.
-        }
-        return counted.conflicts();
     }
 
     private static OtherSite message(PeerStatus peer) {
