@@ -74,7 +74,7 @@ public final class Account implements AutoCloseable {
     /// Takes this many bytes, or none if the connection has no room for them.
     public boolean tryTake(long bytes) {
         long counted = change(bytes);
-        if (bytes <= 0 || counted == 0 || counted <= budget.bytesFree() / ByteBudget.FREE_SHARES) {
+        if (bytes <= 0 || counted == 0 || counted <= budget.share(counted)) {
             return true;
         }
         change(-bytes);
@@ -107,8 +107,7 @@ public final class Account implements AutoCloseable {
     public long room() {
         long now = held.get();
         long counted = Math.max(0, now - OWN_BYTES);
-        long shared = (budget.bytesFree() - ByteBudget.FREE_SHARES * counted) / (ByteBudget.FREE_SHARES + 1);
-        return Math.max(0, OWN_BYTES - now) + Math.max(0, shared);
+        return Math.max(0, OWN_BYTES - now) + Math.max(0, budget.share(counted) - counted);
     }
 
     /// Changes the count of this connection by this many bytes, and that of the budget by the part
@@ -134,8 +133,7 @@ public final class Account implements AutoCloseable {
     /// Returns the failure that a caller gets when there is no room, and notes the refusal.
     public Failure refusal() {
         refused();
-        return Failure.overloaded(
-                "bytes under way for this connection", budget.bytesMax() / (ByteBudget.FREE_SHARES + 1));
+        return Failure.overloaded("bytes under way for this connection", budget.shareMax());
     }
 
     /// Lets [Patience] watch a request or an answer until it is over. Nothing reports the end, so

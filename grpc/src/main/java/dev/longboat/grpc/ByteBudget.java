@@ -6,14 +6,21 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /// Counts the bytes that all callers together make the server hold: requests that are arriving or
 /// gathered, and answers that have not been taken yet. Each connection has an [Account], and may
-/// hold at most a quarter of the bytes that it leaves free. So there is room for one more
-/// connection, however many take all they can get.
+/// hold a share of what the others leave free. The last fifth of the budget is a reserve, which is
+/// given out only in small shares. So there is room for one more connection, however many take all
+/// they can get, and for common values beside some dozen of these.
 ///
 /// Taking bytes never waits, because it is better to refuse a caller immediately. Safe for
 /// concurrent use.
 public final class ByteBudget {
-    /// A connection must leave free at least this many times the bytes that it holds.
-    static final int FREE_SHARES = 4;
+    /// The budget divided by this is the reserve. It is also what a single connection may hold.
+    private static final int FIFTH = 5;
+
+    /// Of the bytes that others leave free beyond the reserve, a connection may hold one in so many.
+    private static final int LARGE_SHARES = 4;
+
+    /// With bytes of the reserve, a connection may hold the budget divided by this at most.
+    private static final int SMALL_SHARES = 80;
 
     /// Requests that arrive when there is no room may take, in addition to the budget, its total
     /// divided by this number.
@@ -64,6 +71,20 @@ public final class ByteBudget {
     /// Counts bytes that a connection takes, or gives back if the number is negative.
     void count(long bytes) {
         bytesHeld.addAndGet(bytes);
+    }
+
+    /// Returns how many bytes a connection may hold now.
+    ///
+    /// @param counted the bytes of the budget that it holds already
+    long share(long counted) {
+        long free = bytesFree() + counted;
+        long small = Math.min(bytesMax / SMALL_SHARES, free / FIFTH);
+        return Math.max(small, (free - bytesMax / FIFTH) / LARGE_SHARES);
+    }
+
+    /// The share of a connection when no other holds anything.
+    long shareMax() {
+        return bytesMax / FIFTH;
     }
 
     /// Returns the bytes that are still free. The number is negative if answers had to be sent for

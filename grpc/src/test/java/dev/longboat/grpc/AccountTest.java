@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Goal: one connection can use up only its own share of the budget.
 final class AccountTest {
@@ -13,16 +15,17 @@ final class AccountTest {
 
     private final ByteBudget budget = new ByteBudget(100 * MIB);
 
-    @Test
-    void greedyConnections_leaveRoomForOneMore() {
-        for (int greedy = 0; greedy < 20; greedy++) {
+    @ParameterizedTest
+    @CsvSource({"20, 1200000", "30, 200000"})
+    void greedyConnections_leaveRoomForOneMore(int count, int bytes) {
+        for (int greedy = 0; greedy < count; greedy++) {
             Account account = budget.open();
             while (account.tryTake(10_000)) {
                 // Each account takes everything that it can get.
             }
         }
         Account late = budget.open();
-        assertThat(late.tryTake(200_000)).isTrue();
+        assertThat(late.tryTake(bytes)).isTrue();
         assertThat(budget.bytesHeld()).isLessThan(budget.bytesMax());
     }
 

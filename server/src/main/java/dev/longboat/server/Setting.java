@@ -111,7 +111,7 @@ enum Setting {
             "call-budget",
             "SIZE",
             "auto",
-            "bytes of requests and answers under way; each connection may hold a quarter of what it leaves free"),
+            "bytes of requests and answers under way; one connection may hold a fifth, or less beside others"),
     PATIENCE_SECONDS(
             "patience-seconds",
             "N",
