@@ -112,6 +112,11 @@ final class Lineage {
         return new Epoch(present.site(), 0, 0);
     }
 
+    /// Whether the store was a site when it made a revision.
+    boolean wasSite(long revision) throws IOException {
+        return epochAt(revision).number() != 0;
+    }
+
     /// Returns the rank of a change that this site has made.
     Rank ownRank(Moment at) throws IOException {
         Epoch epoch = epochAt(at.revision());
@@ -147,6 +152,41 @@ final class Lineage {
                 Optional.of(value).filter(_ -> it.kind() == Update.Kind.PUT),
                 put.at().revision(),
                 lender(put.at()).filter(_ -> it.kind() != Update.Kind.DELETE)));
+    }
+
+    /// Returns the put or delete of a program's key at a revision, unless it has been removed or
+    /// forgotten. The floor and the notes of erases say so, without a step for each later change.
+    ///
+    /// @param revision one that the store has made as a site, and not below the horizon
+    Optional<Change> kept(Key key, long revision) throws IOException {
+        Optional<Change> newest = set.find(key.stored(), reader.began());
+        Moment last = newest.map(Change::at).orElse(Moment.NEVER);
+        Optional<Change> found = (last.revision() > revision ? set.find(key.stored(), revision) : newest)
+                .filter(it -> it.at().revision() == revision && !it.at().isOfRemoval());
+        if (found.isEmpty() || last.revision() == revision) {
+            return found;
+        }
+        boolean isGone = (reach.limitsVersions() && !isRetained(key, found.get(), last))
+                || (last.openRemoval() > revision && isRemoved(key, found.get()));
+        return isGone ? Optional.empty() : found;
+    }
+
+    /// Whether a limit of versions keeps a change that is not the last of its key.
+    private boolean isRetained(Key key, Change change, Moment last) throws IOException {
+        long revision = change.at().revision();
+        return change instanceof Change.Put
+                && reader.find(key.stored())
+                        .filter(live -> live.createRevision() <= revision)
+                        .filter(live ->
+                                live.at().revision() == revision || !reach.isBeyond(change.at(), last.ordinal()))
+                        .isPresent();
+    }
+
+    private boolean isRemoved(Key key, Change change) throws IOException {
+        Rank rank = rank(key, change.at());
+        Key erase = new SiteKeys(key).beside(Update.Kind.ERASE, rank);
+        return floor(key).filter(floor -> floor.beats(rank)).isPresent()
+                || (change instanceof Change.Put && reader.find(erase.stored()).isPresent());
     }
 
     /// Returns the update that a put or a delete of a program's key stands for.

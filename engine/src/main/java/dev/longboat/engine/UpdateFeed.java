@@ -30,7 +30,6 @@ public final class UpdateFeed {
     private final OpenStore parts;
     private final ChangeFeed feed;
     private final Follower follower = new Follower(KEYS, 0, () -> {});
-    private final Optional<RemovalMemory> removals = Optional.of(new RemovalMemory());
 
     /// The keys that have been found and not told.
     private final Deque<ChangedKeys> found = new ArrayDeque<>();
@@ -44,6 +43,9 @@ public final class UpdateFeed {
 
     /// The revision up to which keys have been found.
     private long searched;
+
+    /// Whether the feed has come to the revisions of a site, whose removals are noted in ranks.
+    private boolean isOfSite;
 
     /// The search through revisions that are too old for the change feed.
     private Optional<CatchUp> pass = Optional.empty();
@@ -121,7 +123,7 @@ public final class UpdateFeed {
             if (told < changed.storedKeys().size()) {
                 Key key = Key.ofStored(changed.storedKeys().get(told++));
                 Optional<Held> held = salvage.attempt(() -> {
-                    Optional<Change> change = reader.visible(key.stored(), changed.revision(), removals)
+                    Optional<Change> change = visible(key, changed.revision(), reader, lineage)
                             .filter(it -> !isSkipped(key, lineage.lender(it.at()), skipsLender));
                     return change.isEmpty() ? Optional.empty() : lineage.held(key, change.get());
                 });
@@ -140,6 +142,13 @@ public final class UpdateFeed {
             }
         }
         return updates;
+    }
+
+    private Optional<Change> visible(Key key, long revision, WatchReader reader, Lineage lineage) throws IOException {
+        isOfSite = isOfSite || lineage.wasSite(revision);
+        return isOfSite && key.isIn(Keyspace.DATA)
+                ? lineage.kept(key, revision)
+                : reader.visible(key.stored(), revision);
     }
 
     private static boolean isDeleteBeside(Key key, Held held) {

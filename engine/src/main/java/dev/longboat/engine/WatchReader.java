@@ -66,23 +66,15 @@ final class WatchReader {
 
     /// Returns the change of a key at a revision, unless newer ones hide it.
     Optional<Change> visible(byte[] storedKey, long revision) throws IOException {
-        return visible(storedKey, revision, Optional.empty());
-    }
-
-    /// @param memory that of a reader that asks for revisions in their order
-    Optional<Change> visible(byte[] storedKey, long revision, Optional<RemovalMemory> memory) throws IOException {
         Optional<Change> newest = set.find(storedKey, began);
         Optional<Change> found = (newest.isPresent() && newest.get().at().revision() > revision
                         ? set.find(storedKey, revision)
                         : newest)
                 .filter(change -> change.at().revision() == revision);
-        return found.isEmpty() || isHidden(storedKey, found.get(), newest.orElseThrow(), memory)
-                ? Optional.empty()
-                : found;
+        return found.isEmpty() || isHidden(storedKey, found.get(), newest.orElseThrow()) ? Optional.empty() : found;
     }
 
-    private boolean isHidden(byte[] storedKey, Change change, Change newest, Optional<RemovalMemory> memory)
-            throws IOException {
+    private boolean isHidden(byte[] storedKey, Change change, Change newest) throws IOException {
         if (change.at().revision() == newest.at().revision()) {
             return false;
         }
@@ -94,9 +86,6 @@ final class WatchReader {
         boolean nothingAbove = newest.at().openRemoval() <= change.at().revision();
         if (nothingAbove && beyond) {
             return true;
-        }
-        if (memory.isPresent() && !nothingAbove && !reach.limitsVersions()) {
-            return memory.get().covers(set, storedKey, change.at().revision(), began);
         }
         return (reach.limitsVersions() || !nothingAbove)
                 && isHidden(storedKey, change.at().revision(), beyond);

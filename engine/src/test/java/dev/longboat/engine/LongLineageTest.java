@@ -7,6 +7,7 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Rank;
+import dev.longboat.api.Retention;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.Update;
 import dev.longboat.disk.Clock;
@@ -19,6 +20,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Shows that a site tells a key with a long past in about as many steps as that has changes. With
 /// the square of that number, each test would take many times its timeout.
@@ -27,9 +30,14 @@ final class LongLineageTest {
     private static final int ROUNDS = 25_000;
     private static final Key KEY = Key.of("k");
 
-    private final Store store = Store.open(
-            new StorePorts(new SimDisk(), Clock.system(), new SimRandomness(1), false), StoreOptions.defaults());
+    private final Store store = open(Retention.all());
     private final SiteStore site = SiteStore.begin(store, "ship");
+
+    private static Store open(Retention retention) {
+        return Store.open(
+                new StorePorts(new SimDisk(), Clock.system(), new SimRandomness(1), false),
+                StoreOptions.builder().retention(retention).build());
+    }
 
     @AfterEach
     void close() {
@@ -49,17 +57,42 @@ final class LongLineageTest {
         }
         UpdateFeed feed = site.follow(site.begun());
         List<Held> told = new ArrayList<>(feed.next(1000, _ -> false).updates());
-        erase(left.remove(ROUNDS / 2)); // The feed has read the removals by now.
+        erase(left.remove(ROUNDS / 2));
 
+        told.addAll(rest(feed));
+
+        left.add(left.getLast() + 2); // The last erase of the rounds uncovers a version.
+        assertThat(told.stream().filter(Held::isPut).map(Held::revision).toList())
+                .isEqualTo(left);
+    }
+
+    private static List<Held> rest(UpdateFeed feed) {
+        List<Held> told = new ArrayList<>();
         UpdateFeed.Batch batch;
         do {
             batch = feed.next(256, _ -> false);
             told.addAll(batch.updates());
         } while (batch.through() < batch.newest());
+        return told;
+    }
 
-        left.add(left.getLast() + 2); // The last erase of the rounds uncovers a version.
-        assertThat(told.stream().filter(Held::isPut).map(Held::revision).toList())
-                .isEqualTo(left);
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void feedOfManyKeysWithErases_tellsWhatIsLeft(boolean limitsVersions) {
+        int others = 1024;
+        try (Store busy = open(limitsVersions ? new Retention.Versions(4 * ROUNDS) : Retention.all())) {
+            UpdateFeed feed = SiteStore.begin(busy, "shop").follow(busy.revision());
+            for (int i = 0; i < ROUNDS; i++) {
+                for (String key : List.of(i < others ? "other " + i : "k", "other " + i % others)) {
+                    var _ = busy.put(key, "stays");
+                    long revision = busy.put(key, "goes").revision();
+                    busy.commit(Transaction.of(new Operation.Erase(Key.of(key), revision)));
+                }
+            }
+
+            assertThat(rest(feed).stream().filter(Held::isPut).map(Held::update).distinct())
+                    .hasSize(2 * ROUNDS);
+        }
     }
 
     @Test
