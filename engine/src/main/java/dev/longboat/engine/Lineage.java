@@ -317,26 +317,26 @@ final class Lineage {
     /// checked against each later removal, unless it may have been forgotten, or removed before the
     /// store was a site.
     boolean hasRow(Key key, Rank rank) throws IOException {
-        if (rank.epoch() != 0 && !reach.limitsVersions()) {
-            try (RowCursor rows = set.cursor()) {
-                rows.seekAtMost(key.stored(), reader.began(), rank.ordinal(), Long.MAX_VALUE);
-                for (; isAt(rows, key, rank.ordinal()); rows.next()) {
-                    Moment at = VersionReader.changeAt(rows).at();
-                    if (!at.isOfRemoval() && rank(key, at).equals(rank)) {
-                        return true;
-                    }
+        return (rank.epoch() != 0 && !reach.limitsVersions() && hasRowFrom(key, rank, reach.horizon() + 1))
+                || rowOf(key, rank).isPresent();
+    }
+
+    /// Whether a rank has a row at a revision or later, even if that has been removed.
+    boolean hasRowFrom(Key key, Rank rank, long revision) throws IOException {
+        try (RowCursor rows = set.cursor()) {
+            rows.seekAtMost(key.stored(), reader.began(), rank.ordinal(), Long.MAX_VALUE);
+            for (; isAt(rows, key, rank.ordinal()) && rows.revision() >= revision; rows.next()) {
+                Moment at = VersionReader.changeAt(rows).at();
+                if (!at.isOfRemoval() && rank(key, at).equals(rank)) {
+                    return true;
                 }
             }
         }
-        return rowOf(key, rank).isPresent();
+        return false;
     }
 
-    /// Whether a cursor is at a row of a key with an ordinal, and above the horizon.
-    private boolean isAt(RowCursor rows, Key key, long ordinal) {
-        return rows.valid()
-                && Arrays.equals(rows.key(), key.stored())
-                && rows.ordinal() == ordinal
-                && rows.revision() > reach.horizon();
+    private static boolean isAt(RowCursor rows, Key key, long ordinal) {
+        return rows.valid() && Arrays.equals(rows.key(), key.stored()) && rows.ordinal() == ordinal;
     }
 
     /// Returns the version that one of the rows has put; empty for a delete.

@@ -40,6 +40,9 @@ public final class UpdateScan implements AutoCloseable {
     private @Nullable ScanCursor shelf;
     private long toldRevision;
 
+    /// The revision of the oldest row of the present key. No delete from there on is removed.
+    private long oldestRevision;
+
     /// The highest ordinal that has been told of the present key.
     private long toldOrdinal;
 
@@ -84,6 +87,7 @@ public final class UpdateScan implements AutoCloseable {
             beginKey(keys.key());
         } else if (!rows.isEmpty()) {
             toldRevision = rows.getFirst().at().revision();
+            oldestRevision = Math.min(oldestRevision, toldRevision);
             return told(lineage.row(keys.key(), rows.removeFirst()));
         } else if (!groups.isEmpty()) {
             load(groups.removeFirst());
@@ -105,6 +109,7 @@ public final class UpdateScan implements AutoCloseable {
         isWithinKey = true;
         toldOrdinal = 0;
         toldRevision = 0;
+        oldestRevision = Long.MAX_VALUE;
         groups.add(read.revision());
         SiteKeys own = new SiteKeys(key);
         if (lineage.hasRows(own.beside())) {
@@ -157,8 +162,7 @@ public final class UpdateScan implements AutoCloseable {
         Rank rank = held.rank();
         return lineage.floor(key).filter(floor -> floor.beats(rank)).isPresent()
                 || (held.isPut() && lineage.isForgotten(held, rank.ordinal()))
-                || (held.update().kind() == Update.Kind.DELETE
-                        && lineage.rowOf(key, rank).isPresent());
+                || (held.update().kind() == Update.Kind.DELETE && lineage.hasRowFrom(key, rank, oldestRevision));
     }
 
     @Override

@@ -118,6 +118,24 @@ final class LongLineageTest {
     }
 
     @Test
+    void scanOfManyDeletesThatErasesHaveUncovered_tellsEachOnce() {
+        for (int i = 0; i < ROUNDS; i++) {
+            var _ = store.put("k", "stays");
+            store.delete(KEY);
+            erase(store.put("k", "goes").revision());
+        }
+        store.trimTo(store.revision() / 2);
+
+        try (UpdateScan scan = site.scan(KeyRange.only(KEY))) {
+            assertThat(Stream.generate(scan::next)
+                            .takeWhile(Optional::isPresent)
+                            .filter(held -> held.orElseThrow().update().kind() == Update.Kind.DELETE)
+                            .count())
+                    .isEqualTo(ROUNDS);
+        }
+    }
+
+    @Test
     void scanOfManyLosersAboveTheHorizon_tellsThemAll() {
         long early = store.put("other", "").revision();
         for (int ordinal = ROUNDS; ordinal > 0; ordinal--) {
