@@ -431,6 +431,24 @@ final class Lineage {
         return false;
     }
 
+    /// Returns the rank of the version that was erased last among those that beat a row.
+    Optional<Rank> lastErasedAbove(Held row) throws IOException {
+        SiteKeys own = new SiteKeys(row.update().key());
+        Optional<Rank> last = Optional.empty();
+        long revision = 0;
+        try (ScanCursor erases =
+                keys(own.shelf(SiteKeys.Shelf.ERASED, row.rank().ordinal(), Rank.NUMBER_MAX), Order.ASCENDING)) {
+            while (erases.next()) {
+                Rank rank = SiteKeys.update(erases.key(), "").orElseThrow().rank();
+                if (rank.beats(row.rank()) && erases.current().version().revision() > revision) {
+                    last = Optional.of(rank);
+                    revision = erases.current().version().revision();
+                }
+            }
+        }
+        return last;
+    }
+
     /// Returns the rank of a delete that takes the place of an erased version. No change lies
     /// between the two ranks, and no site has drawn this epoch.
     static Rank inPlaceOf(Rank erased) {

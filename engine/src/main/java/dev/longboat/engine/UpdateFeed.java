@@ -3,6 +3,7 @@ package dev.longboat.engine;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Keyspace;
+import dev.longboat.api.Rank;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.Update;
 import dev.longboat.api.View;
@@ -55,6 +56,9 @@ public final class UpdateFeed {
     /// @param through the revision up to which everything has been told by now
     /// @param newest the revision of the store when they were read
     public record Batch(List<Held> updates, long through, long newest) {}
+
+    /// The newest version of a key, and the last one above it that has been erased.
+    private record Uncovering(Rank erased, Held top) {}
 
     /// @param after the last revision that is not told
     UpdateFeed(OpenStore parts, long after) {
@@ -117,7 +121,7 @@ public final class UpdateFeed {
         Lineage lineage = Lineage.of(read, 0, parts.values());
         Salvage salvage = new Salvage(read.set(), parts.damaged());
         List<Held> updates = new ArrayList<>();
-        Map<Key, Optional<Held>> tops = new HashMap<>();
+        Map<Key, Optional<Uncovering>> tops = new HashMap<>();
         for (int left = keysMax; left > 0 && !found.isEmpty(); left--) {
             ChangedKeys changed = found.getFirst();
             if (told < changed.storedKeys().size()) {
@@ -156,18 +160,21 @@ public final class UpdateFeed {
     }
 
     /// Returns the version that is the newest again after an erase. Another site may lack it,
-    /// because the one from which it has the key had forgotten it.
+    /// because the one from which it has the key had forgotten it. It may be long, so it goes only
+    /// with the last erase above it.
     ///
-    /// @param tops the newest rows that have been looked up, each perhaps behind many erased ones
-    private static Optional<Held> uncoveredBy(Held erase, Lineage lineage, Map<Key, Optional<Held>> tops)
+    /// @param tops what has been looked up, each perhaps behind many erased versions
+    private static Optional<Held> uncoveredBy(Held erase, Lineage lineage, Map<Key, Optional<Uncovering>> tops)
             throws IOException {
         Key key = erase.update().key();
         if (!tops.containsKey(key)) {
-            tops.put(key, lineage.topRow(key, View.NEWEST));
+            Optional<Held> top = lineage.topRow(key, View.NEWEST).filter(Held::isPut);
+            Optional<Rank> last = top.isEmpty() ? Optional.empty() : lineage.lastErasedAbove(top.get());
+            tops.put(key, last.map(rank -> new Uncovering(rank, top.orElseThrow())));
         }
         return tops.getOrDefault(key, Optional.empty())
-                .filter(top -> top.isPut() && erase.rank().beats(top.rank()))
-                .map(top -> new Held(top.update(), top.value(), erase.revision(), Optional.empty()));
+                .filter(it -> it.erased().equals(erase.rank()))
+                .map(it -> new Held(it.top().update(), it.top().value(), erase.revision(), Optional.empty()));
     }
 
     /// Whether a row can be left out before its rank is looked up.

@@ -209,6 +209,28 @@ final class SiteStoreTest {
     }
 
     @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void versionThatManyErasesUncover_isToldAgainAfterTheLast(boolean erasesUpwards) {
+        put(bergen, "long");
+        UpdateFeed feed = bergen.follow(bergen.store().revision());
+        List<Long> revisions = IntStream.range(0, 5)
+                .mapToObj(_ -> bergen.store().put(KEY.text(), "short").revision())
+                .toList();
+        for (long revision : erasesUpwards ? revisions : revisions.reversed()) {
+            bergen.store().commit(Transaction.of(new Operation.Erase(KEY, revision)));
+        }
+
+        List<Update.Kind> told = new ArrayList<>();
+        UpdateFeed.Batch batch;
+        do {
+            batch = feed.next(3, _ -> false);
+            batch.updates().forEach(held -> told.add(held.update().kind()));
+        } while (batch.through() < batch.newest());
+
+        assertThat(told).containsOnlyOnce(Update.Kind.PUT).endsWith(Update.Kind.ERASE, Update.Kind.PUT);
+    }
+
+    @ParameterizedTest
     @EnumSource(names = {"ERASE", "TRIM"})
     void conflictAfterManyLosersWereRemoved_isMerged(Update.Kind removal) {
         int losers = 30_000;
