@@ -22,10 +22,11 @@ import java.util.Optional;
 ///
 /// Each start is a new *epoch* with a random number, and so is each new leader of a cluster. So a
 /// revision of an epoch means one thing even if the store is restored, or its directory is replaced
-/// by an older copy. Immutable.
+/// by an older copy. Safe for concurrent use, but only one thread at a time may call [#tidy].
 public final class SiteStore {
     private final Store store;
     private final Lineage.Epoch epoch;
+    private final Tidying tidying = new Tidying(this);
 
     private SiteStore(Store store, Lineage.Epoch epoch) {
         this.store = store;
@@ -169,6 +170,6 @@ public final class SiteStore {
     ///
     /// @return whether more keys may wait
     public boolean tidy() {
-        return new Tidying(this).step();
+        return tidying.step();
     }
 }

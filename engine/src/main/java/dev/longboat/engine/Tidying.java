@@ -24,10 +24,16 @@ import java.util.Optional;
 /// - What lies beside a key and below its floor is purged.
 /// - After an erase, the best that is left of a key may be beside it. It gets a [Reprise].
 ///
-/// Confined to one thread.
-record Tidying(SiteStore site) {
+/// Keys take turns, so that neither busy nor failing ones hold up the others. Confined to one
+/// thread at a time.
+final class Tidying {
     private static final System.Logger LOGGER = System.getLogger(Tidying.class.getName());
     private static final int KEYS_MAX = 64;
+
+    private final SiteStore site;
+
+    /// The notes that the present round has not come to.
+    private KeyRange ahead = SiteKeys.UNTIDY_ANY;
 
     /// What a key needs.
     ///
@@ -41,10 +47,17 @@ record Tidying(SiteStore site) {
         }
     }
 
-    /// Tidies some keys, and returns whether more may wait.
+    Tidying(SiteStore site) {
+        this.site = site;
+    }
+
+    /// Tidies some keys, and returns whether more may wait in this round.
     boolean step() {
-        List<Chore> chores = chores();
+        KeyRange notes = ahead;
+        ahead = SiteKeys.UNTIDY_ANY;
+        List<Chore> chores = chores(notes);
         for (Chore chore : chores) {
+            ahead = KeyRange.ofStored(KeyRange.only(chore.note().key()).storedTo(), notes.storedTo());
             SiteKeys keys = SiteKeys.owning(chore.note().key());
             chore.floor().ifPresent(floor -> purgeBelow(keys, floor));
             try {
@@ -60,17 +73,19 @@ record Tidying(SiteStore site) {
                 finish(keys.key(), chore.withoutReprise());
             }
         }
-        return chores.size() == KEYS_MAX;
+        boolean hasMore = chores.size() == KEYS_MAX;
+        ahead = hasMore ? ahead : SiteKeys.UNTIDY_ANY;
+        return hasMore;
     }
 
     /// A key of a damaged block keeps its note, and holds up no other.
-    private List<Chore> chores() {
+    private List<Chore> chores(KeyRange range) {
         OpenStore parts = site.store().parts;
         OpenStore.Beginning read = parts.beginApplied();
         Lineage lineage = Lineage.of(read, 0, parts.values());
         Salvage salvage = new Salvage(read.set(), parts.damaged());
         List<Chore> chores = new ArrayList<>();
-        try (ScanCursor notes = lineage.keys(SiteKeys.UNTIDY_ANY, Order.ASCENDING)) {
+        try (ScanCursor notes = lineage.keys(range, Order.ASCENDING)) {
             while (chores.size() < KEYS_MAX && notes.next()) {
                 salvage.attempt(() -> Optional.of(chore(notes.current(), lineage, read)))
                         .ifPresent(chores::add);

@@ -230,6 +230,29 @@ final class SiteStoreTest {
         assertThat(told).containsOnlyOnce(Update.Kind.PUT).endsWith(Update.Kind.ERASE, Update.Kind.PUT);
     }
 
+    @Test
+    void keysThatAreTrimmedAllTheTime_keepNoOtherFromItsReprise() {
+        Store store = bergen.store();
+        List<String> hot = IntStream.range(0, 100).mapToObj(i -> "h" + i).toList();
+        hot.forEach(key -> oslo.store().put(key, "loser"));
+        put(oslo, "loser");
+        hot.forEach(key -> store.put(key, "winner"));
+        put(bergen, "winner");
+        long winner = store.revision();
+        send(oslo, bergen);
+        store.commit(Transaction.of(new Operation.Erase(KEY, winner)));
+
+        for (int step = 0; step < 10; step++) {
+            for (String key : hot) {
+                store.put(key, "again");
+                store.commit(Transaction.of(new Operation.Trim(KeyRange.only(Key.of(key)), 1)));
+            }
+            var _ = bergen.tidy();
+        }
+
+        assertThat(valueIn(store, View.NEWEST)).isEqualTo("loser");
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"ERASE", "TRIM"})
     void conflictAfterManyLosersWereRemoved_isMerged(Update.Kind removal) {
