@@ -189,7 +189,9 @@ final class ReplyPump {
         }
         try {
             boolean more = send(from);
-            rest(from);
+            if (from.equals(source)) {
+                rest(from);
+            }
             return more;
         } catch (RuntimeException e) {
             close(from);

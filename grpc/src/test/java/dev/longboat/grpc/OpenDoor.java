@@ -32,6 +32,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -200,8 +201,10 @@ final class OpenDoor implements AutoCloseable {
         }
     }
 
+    /// Fails if the calls of the test have not given back all that they took (G3).
     @Override
     public void close() {
+        List<Account> accounts = List.copyOf(resources.budget().accounts());
         channel.shutdownNow();
         server.shutdownNow();
         try {
@@ -211,6 +214,9 @@ final class OpenDoor implements AutoCloseable {
         }
         access.close();
         store.close();
+        accounts.stream()
+                .filter(account -> !resources.budget().accounts().contains(account))
+                .forEach(account -> await().pollDelay(Duration.ZERO).until(account::bytesHeld, held -> held == 0));
         readers.shutdown();
         timer.shutdownNow();
     }

@@ -53,6 +53,20 @@ final class RangeTest {
         door.close();
     }
 
+    /// G3. What stayed counted would add up, until the connection is refused everything.
+    @Test
+    void rangeThatEndsAtItsLimit_givesBackWhatItHasReadAhead() {
+        for (int i = 0; i < 8; i++) {
+            door.set("k" + i, pattern(1000, i));
+        }
+
+        door.stub()
+                .range(RangeRequest.newBuilder().setPrefix(bytes("k")).setLimit(1).build())
+                .forEachRemaining(_ -> {});
+
+        door.awaitNothingHeld();
+    }
+
     /// G3.
     @Test
     void valuesThatAreReadAhead_areCountedAndCanBeReleased() {
