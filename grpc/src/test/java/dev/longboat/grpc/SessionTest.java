@@ -242,7 +242,8 @@ final class SessionTest {
         session.awaitAnswers(1);
         Account taken = door.resources.budget().open();
         taken.take(door.resources.budget().bytesMax() + Account.OWN_BYTES);
-        door.resources.budget().accounts().forEach(account -> account.take(Account.OWN_BYTES - 2500));
+        List<Account> accounts = List.copyOf(door.resources.budget().accounts());
+        accounts.forEach(account -> account.take(Account.OWN_BYTES - 2500));
         session.send(set(1, "k", "x".repeat(3000)));
         session.awaitAnswers(2);
         session.send(set(2, "k", "small"));
@@ -252,6 +253,7 @@ final class SessionTest {
                 .isEqualTo("OVERLOADED {applied=no, limit=bytes under way for this connection}");
         assertThat(session.answer(1).getError().getDetailsCount()).isEqualTo(2);
         assertThat(session.answer(2).hasSet()).isTrue();
+        accounts.forEach(account -> account.give(Account.OWN_BYTES - 2500));
     }
 
     /// G4. The request is refused when it has arrived completely, because only then its id is
