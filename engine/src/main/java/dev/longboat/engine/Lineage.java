@@ -154,8 +154,8 @@ final class Lineage {
                 lender(put.at()).filter(_ -> it.kind() != Update.Kind.DELETE)));
     }
 
-    /// Returns the put or delete of a program's key at a revision, unless it has been removed or
-    /// forgotten. The floor and the notes of erases say so, without a step for each later change.
+    /// Returns the put or delete of a program's key or a floor at a revision, unless it has been
+    /// removed or forgotten. Floors and notes of erases say so, without a step for each later one.
     ///
     /// @param revision one that the store has made as a site, and not below the horizon
     Optional<Change> kept(Key key, long revision) throws IOException {

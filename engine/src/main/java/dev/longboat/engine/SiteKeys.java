@@ -74,7 +74,7 @@ record SiteKeys(Key key) {
     }
 
     static boolean isFloor(Key own) {
-        return own.stored()[1] == 'f';
+        return own.isIn(Keyspace.SITES) && own.stored()[1] == 'f';
     }
 
     /// Returns the update that a key of the shelves stands for; empty for any other key.

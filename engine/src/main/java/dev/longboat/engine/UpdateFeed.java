@@ -148,11 +148,15 @@ public final class UpdateFeed {
         return updates;
     }
 
+    /// The reader may walk all later changes of a key, so it is not asked about one that has many.
     private Optional<Change> visible(Key key, long revision, WatchReader reader, Lineage lineage) throws IOException {
         isOfSite = isOfSite || lineage.wasSite(revision);
-        return isOfSite && key.isIn(Keyspace.DATA)
-                ? lineage.kept(key, revision)
-                : reader.visible(key.stored(), revision);
+        if (isOfSite && (key.isIn(Keyspace.DATA) || SiteKeys.isFloor(key))) {
+            return lineage.kept(key, revision);
+        }
+        return key.isIn(Keyspace.DATA) || SiteKeys.BESIDE_ANY.contains(key)
+                ? reader.visible(key.stored(), revision)
+                : Optional.empty();
     }
 
     private static boolean isDeleteBeside(Key key, Held held) {

@@ -1,0 +1,80 @@
+package dev.longboat.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.Keyspace;
+import dev.longboat.api.Operation;
+import dev.longboat.api.Retention;
+import dev.longboat.api.Transaction;
+import dev.longboat.testkit.SimClock;
+import dev.longboat.testkit.SimDisk;
+import dev.longboat.testkit.SimRandomness;
+import java.io.IOException;
+import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/// Counts the blocks that a site reads to tell a key. A past that is twice as long may take about
+/// twice as many, and not four times.
+final class SendingCostTest {
+    private static final int ROUNDS = 400;
+    private static final Key KEY = Key.of("k");
+    private static final Retention MANY = new Retention.Versions(10 * ROUNDS);
+
+    @Test
+    void feedOfManyTrims() throws IOException {
+        assertLinear(MANY, SendingCostTest::follow, (store, rounds) -> {
+            for (int i = 0; i < rounds; i++) {
+                var _ = store.put("k", "");
+                store.commit(Transaction.of(new Operation.Trim(KeyRange.only(KEY), 1)));
+            }
+        });
+    }
+
+    @Test
+    void feedOfALinkThatIsOftenSaved() throws IOException {
+        assertLinear(
+                MANY,
+                SendingCostTest::follow,
+                (store, rounds) -> IntStream.range(0, rounds)
+                        .forEach(_ -> store.put(Key.of(Keyspace.SITES, "m/link/oslo"), new byte[1])));
+    }
+
+    private static void assertLinear(Retention retention, Consumer<SiteStore> telling, ObjIntConsumer<Store> past)
+            throws IOException {
+        long once = blocks(retention, telling, store -> past.accept(store, ROUNDS));
+        long twice = blocks(retention, telling, store -> past.accept(store, 2 * ROUNDS));
+
+        assertThat(twice).isLessThan(once * 5 / 2);
+    }
+
+    private static long blocks(Retention retention, Consumer<SiteStore> telling, Consumer<Store> past)
+            throws IOException {
+        StoreOptions options =
+                StoreOptions.builder().retention(retention).blockBytes(256).build();
+        try (Store store =
+                Store.open(new StorePorts(new SimDisk(), new SimClock(), new SimRandomness(1), false), options)) {
+            SiteStore site = SiteStore.begin(store, "ship");
+            past.accept(store);
+            store.flush();
+            long before = blocksRead(store);
+            telling.accept(site);
+            return 1 + blocksRead(store) - before;
+        }
+    }
+
+    private static long blocksRead(Store store) {
+        return store.statistics().blockHits() + store.statistics().blockMisses();
+    }
+
+    private static void follow(SiteStore site) {
+        UpdateFeed feed = site.follow(site.begun());
+        UpdateFeed.Batch batch;
+        do {
+            batch = feed.next(8, _ -> false);
+        } while (batch.through() < batch.newest());
+    }
+}
