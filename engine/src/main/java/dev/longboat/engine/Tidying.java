@@ -14,6 +14,7 @@ import dev.longboat.api.Sweep;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.Update;
 import dev.longboat.api.View;
+import dev.longboat.rows.VersionReader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,14 +79,15 @@ final class Tidying {
         return hasMore;
     }
 
-    /// A key of a damaged block keeps its note, and holds up no other.
+    /// A key keeps its note if either lies in a damaged block, and holds up no other.
     private List<Chore> chores(KeyRange range) {
         OpenStore parts = site.store().parts;
         OpenStore.Beginning read = parts.beginApplied();
         Lineage lineage = Lineage.of(read, 0, parts.values());
         Salvage salvage = new Salvage(read.set(), parts.damaged());
+        VersionReader reader = new VersionReader(salvage, read.reach(), read.revision(), View.NEWEST);
         List<Chore> chores = new ArrayList<>();
-        try (ScanCursor notes = lineage.keys(range, Order.ASCENDING)) {
+        try (ScanCursor notes = ScanCursor.known(salvage, reader, parts.values(), range, Order.ASCENDING)) {
             while (chores.size() < KEYS_MAX && notes.next()) {
                 salvage.attempt(() -> Optional.of(chore(notes.current(), lineage, read)))
                         .ifPresent(chores::add);
@@ -99,6 +101,7 @@ final class Tidying {
     }
 
     private static Chore chore(KeyValue note, Lineage lineage, OpenStore.Beginning read) throws IOException {
+        var _ = read.set().find(note.key().stored(), read.revision()); // Damage may hide its end.
         Key key = SiteKeys.owning(note.key()).key();
         return new Chore(
                 note,

@@ -197,6 +197,29 @@ final class DamageTest {
         assertThat(store(bergen).get("later")).isPresent();
     }
 
+    @Test
+    void damagedNotesOfKeysToBeTidied_holdUpNoOtherKey() {
+        bergen.start();
+        List<String> keys = IntStream.range(0, 100)
+                .mapToObj(i -> key(i) + (i == 50 ? "rotten" : "sounds") + "x".repeat(200))
+                .toList();
+        for (String key : keys) {
+            long winner = store(bergen).put(key, "a mistake").revision();
+            merge(key, Update.Kind.PUT, 1, "good");
+            store(bergen).commit(Transaction.of(new Operation.Erase(Key.of(key), winner)));
+        }
+        IntStream.range(0, KEYS).forEach(i -> store(bergen).put(key(i), "sound"));
+
+        bergen.cutPower();
+        bergen.rot("rotten", String::lastIndexOf); // The notes are the last rows of a table.
+        bergen.start();
+        world.pass(3000);
+
+        assertThat(store(bergen).get(keys.getFirst())).isPresent();
+        assertThat(store(bergen).get(keys.getLast())).isPresent();
+        assertThat(bergen.site().orElseThrow().damage()).isPresent();
+    }
+
     private void merge(String key, Update.Kind kind, int ordinal, String text) {
         Update update = new Update(Key.of(key), kind, new Rank(ordinal, ordinal, "gone", 1), "(gone)");
         NewValue value = NewValue.of(text.getBytes(StandardCharsets.UTF_8));

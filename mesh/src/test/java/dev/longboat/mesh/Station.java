@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.ToIntBiFunction;
 
 /// A simulated site: a real store and mesh on a simulated disk, with clocks of its own. Confined to
 /// the test's thread.
@@ -135,9 +136,14 @@ final class Station implements Clock {
 
     /// Damages the first byte of a text, wherever the disk has it.
     void rot(String text) {
+        rot(text, String::indexOf);
+    }
+
+    /// @param search finds the place of the text in a file
+    void rot(String text, ToIntBiFunction<String, String> search) {
         AtRest stored = disk.atRest();
         for (String file : stored.files()) {
-            int at = new String(stored.bytes(file), StandardCharsets.ISO_8859_1).indexOf(text);
+            int at = search.applyAsInt(new String(stored.bytes(file), StandardCharsets.ISO_8859_1), text);
             if (at >= 0) {
                 stored.flipBit(file, (long) Byte.SIZE * at);
             }
