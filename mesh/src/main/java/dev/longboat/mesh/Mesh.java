@@ -216,8 +216,9 @@ final class Mesh implements AutoCloseable {
     }
 
     private void keepHouse(long now) {
-        loans.values().stream().filter(Loan::isAbandoned).forEach(Loan::close);
-        loans.values().removeIf(Loan::isAbandoned);
+        List<Loan> abandoned = loans.values().stream().filter(Loan::isAbandoned).toList();
+        loans.values().removeAll(abandoned);
+        abandoned.forEach(Loan::close);
         if (now >= nextTidyMillis) {
             nextTidyMillis = now + Herald.BEAT_MILLIS;
             links.all().stream()
