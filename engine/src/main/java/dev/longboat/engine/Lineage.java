@@ -432,13 +432,15 @@ final class Lineage {
     }
 
     /// Returns the rank of the version that was erased last among those that beat a row.
-    Optional<Rank> lastErasedAbove(Held row) throws IOException {
+    ///
+    /// @param revisionMax if there are erases after this revision, any of those may be returned
+    Optional<Rank> lastErasedAbove(Held row, long revisionMax) throws IOException {
         SiteKeys own = new SiteKeys(row.update().key());
         Optional<Rank> last = Optional.empty();
         long revision = 0;
         try (ScanCursor erases =
-                keys(own.shelf(SiteKeys.Shelf.ERASED, row.rank().ordinal(), Rank.NUMBER_MAX), Order.ASCENDING)) {
-            while (erases.next()) {
+                keys(own.shelf(SiteKeys.Shelf.ERASED, row.rank().ordinal(), Rank.NUMBER_MAX), Order.DESCENDING)) {
+            while (revision <= revisionMax && erases.next()) {
                 Rank rank = SiteKeys.update(erases.key(), "").orElseThrow().rank();
                 if (rank.beats(row.rank()) && erases.current().version().revision() > revision) {
                     last = Optional.of(rank);

@@ -122,6 +122,7 @@ public final class UpdateFeed {
         Salvage salvage = new Salvage(read.set(), parts.damaged());
         List<Held> updates = new ArrayList<>();
         Map<Key, Optional<Uncovering>> tops = new HashMap<>();
+        long end = found.stream().limit(keysMax).mapToLong(ChangedKeys::revision).max().orElse(searched);
         for (int left = keysMax; left > 0 && !found.isEmpty(); left--) {
             ChangedKeys changed = found.getFirst();
             if (told < changed.storedKeys().size()) {
@@ -134,7 +135,7 @@ public final class UpdateFeed {
                 held.filter(it -> it.lender().filter(skipsLender).isEmpty())
                         .ifPresent(it -> (isDeleteBeside(key, it) ? uncovered : updates).add(it));
                 if (held.isPresent() && held.get().update().kind() == Update.Kind.ERASE) {
-                    salvage.attempt(() -> uncoveredBy(held.get(), lineage, tops))
+                    salvage.attempt(() -> uncoveredBy(held.get(), end, lineage, tops))
                             .ifPresent(uncovered::add);
                 }
             }
@@ -167,13 +168,14 @@ public final class UpdateFeed {
     /// because the one from which it has the key had forgotten it. It may be long, so it goes only
     /// with the last erase above it.
     ///
+    /// @param end no later revision is told in this batch
     /// @param tops what has been looked up, each perhaps behind many erased versions
-    private static Optional<Held> uncoveredBy(Held erase, Lineage lineage, Map<Key, Optional<Uncovering>> tops)
+    private static Optional<Held> uncoveredBy(Held erase, long end, Lineage lineage, Map<Key, Optional<Uncovering>> tops)
             throws IOException {
         Key key = erase.update().key();
         if (!tops.containsKey(key)) {
             Optional<Held> top = lineage.topRow(key, View.NEWEST).filter(Held::isPut);
-            Optional<Rank> last = top.isEmpty() ? Optional.empty() : lineage.lastErasedAbove(top.get());
+            Optional<Rank> last = top.isEmpty() ? Optional.empty() : lineage.lastErasedAbove(top.get(), end);
             tops.put(key, last.map(rank -> new Uncovering(rank, top.orElseThrow())));
         }
         return tops.getOrDefault(key, Optional.empty())

@@ -5,13 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Keyspace;
+import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
+import dev.longboat.api.Rank;
 import dev.longboat.api.Retention;
 import dev.longboat.api.Transaction;
+import dev.longboat.api.Update;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
@@ -76,5 +80,20 @@ final class SendingCostTest {
         do {
             batch = feed.next(8, _ -> false);
         } while (batch.through() < batch.newest());
+    }
+
+    @Test
+    void feedOfManyErasesAboveAVersion() throws IOException {
+        assertLinear(Retention.all(), SendingCostTest::follow, (store, rounds) -> {
+            var _ = store.put("k", "");
+            merge(store, Update.Kind.ERASE, rounds + 1, Optional.empty());
+            IntStream.rangeClosed(2, rounds).forEach(i -> merge(store, Update.Kind.ERASE, i, Optional.empty()));
+        });
+    }
+
+    private static void merge(Store store, Update.Kind kind, int ordinal, Optional<Operation.Grant> lease) {
+        Update update = new Update(KEY, kind, new Rank(ordinal, ordinal, "oslo", 1), "(oslo)", lease);
+        store.commit(Transaction.of(new Operation.Merge(update, NewValue.of(new byte[0]), 0))
+                .by(SiteStore.authorOf(update, "oslo")));
     }
 }
