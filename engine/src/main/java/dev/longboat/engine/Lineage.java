@@ -395,10 +395,14 @@ final class Lineage {
     /// Whether what lies beside a key has been forgotten with its rows up to an ordinal. It would
     /// otherwise pass for the winner in their place. What may still become the newest stays.
     boolean isForgotten(Held beside, long ordinalMax) throws IOException {
+        return forgets()
+                && topRow(beside.update().key(), View.NEWEST.ordinalMax(ordinalMax)).isEmpty()
+                && isForgottenWithoutRows(beside);
+    }
+
+    /// Like [#isForgotten], if the store forgets and the key has no row up to that ordinal.
+    boolean isForgottenWithoutRows(Held beside) throws IOException {
         Key key = beside.update().key();
-        if (!forgets() || topRow(key, View.NEWEST.ordinalMax(ordinalMax)).isPresent()) {
-            return false;
-        }
         Optional<Held> winner = winnerBeside(key, Long.MAX_VALUE);
         Optional<Held> best = winner.isPresent() ? winner : topRow(key, View.NEWEST);
         boolean isBeaten = best.isPresent()

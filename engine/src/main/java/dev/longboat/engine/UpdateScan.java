@@ -43,6 +43,9 @@ public final class UpdateScan implements AutoCloseable {
     /// The revision of the oldest row of the present key. No delete from there on is removed.
     private long oldestRevision;
 
+    /// The ordinal of that row.
+    private long oldestOrdinal;
+
     /// The highest ordinal that has been told of the present key.
     private long toldOrdinal;
 
@@ -88,6 +91,7 @@ public final class UpdateScan implements AutoCloseable {
         } else if (!rows.isEmpty()) {
             toldRevision = rows.getFirst().at().revision();
             oldestRevision = Math.min(oldestRevision, toldRevision);
+            oldestOrdinal = Math.min(oldestOrdinal, rows.getFirst().at().ordinal());
             return told(lineage.row(keys.key(), rows.removeFirst()));
         } else if (!groups.isEmpty()) {
             load(groups.removeFirst());
@@ -110,6 +114,7 @@ public final class UpdateScan implements AutoCloseable {
         toldOrdinal = 0;
         toldRevision = 0;
         oldestRevision = Long.MAX_VALUE;
+        oldestOrdinal = Long.MAX_VALUE;
         groups.add(read.revision());
         SiteKeys own = new SiteKeys(key);
         if (lineage.hasRows(own.beside())) {
@@ -160,8 +165,9 @@ public final class UpdateScan implements AutoCloseable {
     private boolean isStale(Held held) throws IOException {
         Key key = held.update().key();
         Rank rank = held.rank();
+        boolean mayBeForgotten = held.isPut() && lineage.forgets() && rank.ordinal() < oldestOrdinal;
         return lineage.floor(key).filter(floor -> floor.beats(rank)).isPresent()
-                || (held.isPut() && lineage.isForgotten(held, rank.ordinal()))
+                || (mayBeForgotten && lineage.isForgottenWithoutRows(held))
                 || (held.update().kind() == Update.Kind.DELETE && lineage.hasRowFrom(key, rank, oldestRevision));
     }
 

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// Counts the blocks that a site reads to tell a key. A past that is twice as long may take about
@@ -95,5 +96,28 @@ final class SendingCostTest {
         Update update = new Update(KEY, kind, new Rank(ordinal, ordinal, "oslo", 1), "(oslo)", lease);
         store.commit(Transaction.of(new Operation.Merge(update, NewValue.of(new byte[0]), 0))
                 .by(SiteStore.authorOf(update, "oslo")));
+    }
+
+    @Test
+    void scanOfManyLosersBelowManyErases() throws IOException {
+        assertLinear(Retention.all(), SendingCostTest::scan, (store, rounds) -> {
+            IntStream.range(0, rounds).forEach(_ -> store.put("k", "wins"));
+            IntStream.rangeClosed(1, rounds).forEach(i -> merge(store, Update.Kind.PUT, i, Optional.empty()));
+            for (int i = 0; i < rounds; i++) {
+                var _ = store.put("k", "stays");
+                putAndErase(store);
+            }
+            store.trimTo(2);
+        });
+    }
+
+    private static void putAndErase(Store store) {
+        store.commit(Transaction.of(new Operation.Erase(KEY, store.put("k", "goes").revision())));
+    }
+
+    private static void scan(SiteStore site) {
+        try (UpdateScan scan = site.scan(KeyRange.all())) {
+            var _ = Stream.generate(scan::next).takeWhile(Optional::isPresent).count();
+        }
     }
 }
