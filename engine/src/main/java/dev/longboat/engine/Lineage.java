@@ -23,7 +23,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -35,6 +37,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Confined to one thread. Lifetime: borrows the rows.
 final class Lineage {
+    private static final int REMEMBERED_MAX = 256;
+
     private final RowSource set;
     private final Reach reach;
     private final VersionReader reader;
@@ -76,12 +80,24 @@ final class Lineage {
     /// Returns the lineage that a read sees at a revision, or now if that is 0.
     static Lineage of(OpenStore.Beginning read, long revision, ValueReader values) {
         VersionReader reader = new VersionReader(read.set(), read.reach(), read.revision(), View.at(revision));
-        return new Lineage(
-                read.set(),
-                read.reach(),
-                reader,
-                values,
-                key -> reader.find(key.stored()).map(put -> values.pair(key.stored(), put)));
+        Points points = key -> reader.find(key.stored()).map(put -> values.pair(key.stored(), put));
+        return new Lineage(read.set(), read.reach(), reader, values, remembering(points));
+    }
+
+    /// The newest version of a program's key may lie behind many erased ones, and is asked for with
+    /// each older one.
+    private static Points remembering(Points points) {
+        Map<Key, Optional<KeyValue>> known = new HashMap<>();
+        return key -> {
+            Optional<KeyValue> newest = known.containsKey(key) ? known.get(key) : points.get(key);
+            if (known.size() == REMEMBERED_MAX) {
+                known.clear();
+            }
+            if (key.isIn(Keyspace.DATA)) {
+                known.put(key, newest);
+            }
+            return newest;
+        };
     }
 
     /// Whether the store is a site.
@@ -175,10 +191,10 @@ final class Lineage {
     private boolean isRetained(Key key, Change change, Moment last) throws IOException {
         long revision = change.at().revision();
         return change instanceof Change.Put
-                && reader.find(key.stored())
+                && points.get(key)
+                        .map(KeyValue::version)
                         .filter(live -> live.createRevision() <= revision)
-                        .filter(live ->
-                                live.at().revision() == revision || !reach.isBeyond(change.at(), last.ordinal()))
+                        .filter(live -> live.revision() == revision || !reach.isBeyond(change.at(), last.ordinal()))
                         .isPresent();
     }
 

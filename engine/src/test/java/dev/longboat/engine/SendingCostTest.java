@@ -120,4 +120,13 @@ final class SendingCostTest {
             var _ = Stream.generate(scan::next).takeWhile(Optional::isPresent).count();
         }
     }
+
+    @Test
+    void scanOfManyLeasedVersionsBelowManyErases() throws IOException {
+        assertLinear(Retention.all(), SendingCostTest::scan, (store, rounds) -> {
+            Optional<Operation.Grant> lease = Optional.of(new Operation.Grant(7, 60_000));
+            IntStream.rangeClosed(1, rounds).forEach(i -> merge(store, Update.Kind.PUT, i, lease));
+            IntStream.range(0, rounds / 2).forEach(_ -> putAndErase(store));
+        });
+    }
 }
