@@ -6,6 +6,7 @@ import dev.longboat.client.SiteCalls;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -68,7 +69,7 @@ final class SiteVerb implements Verb {
             names = "--ordinal",
             paramLabel = "N",
             description = "bring-back: the conflict; default the newest in which that site has a part.")
-    private long ordinal;
+    private @Nullable Long ordinal;
 
     @Override
     public boolean isRawForPipes() {
@@ -77,9 +78,13 @@ final class SiteVerb implements Verb {
 
     @Override
     public ExitCode run(Call call) throws IOException {
-        if (ordinal != 0 && action != Action.bring_back) {
+        if (ordinal != null && action != Action.bring_back) {
             throw new UsageException("--ordinal belongs to bring-back");
         }
+        if (ordinal != null && ordinal < 1) {
+            throw new UsageException("--ordinal is at least 1");
+        }
+        long meant = ordinal == null ? 0 : ordinal;
         if (words.size() > action.wordsMax) {
             throw new UsageException("%s takes no %s", action, words.get(action.wordsMax));
         }
@@ -91,7 +96,7 @@ final class SiteVerb implements Verb {
             case add -> changed(call, sites.add(word(0, "NAME:KEY")));
             case remove -> changed(call, sites.remove(word(0, "NAME")));
             case conflicts -> conflicts(call, sites.conflicts(call.key(words.isEmpty() ? "" : words.getFirst())));
-            case bring_back -> broughtBack(call, sites.bringBack(call.key(word(0, "KEY")), word(1, "SITE"), ordinal));
+            case bring_back -> broughtBack(call, sites.bringBack(call.key(word(0, "KEY")), word(1, "SITE"), meant));
         };
     }
 

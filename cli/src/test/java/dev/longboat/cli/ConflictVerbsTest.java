@@ -74,4 +74,12 @@ final class ConflictVerbsTest {
         var _ = run("undo " + served.store().revision());
         assertThat(run("get price")).isEqualTo("twelve");
     }
+
+    @Test
+    void bringBack_ofOrdinalZero_isRefused() {
+        int code = served.lbclient("site", "bring-back", "price", "oslo", "--ordinal", "0");
+
+        assertThat(run("get price")).isEqualTo("twelve");
+        assertThat(code).isEqualTo(2);
+    }
 }
