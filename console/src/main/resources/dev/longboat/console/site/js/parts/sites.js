@@ -9,7 +9,7 @@ export const Sites = ({ site, title }) => html`
   <section class="sites">
     <h2>${title}</h2>
     <p class="quiet">${text.sites.hint} <span class="mono">${site.broker}</span></p>
-    ${hasReason(site) && html`<p class="trouble" lang="en">${site.verdict}</p>`}
+    ${(hasReason(site) || hasRemarks(site)) && html`<p class="trouble" lang="en">${site.verdict}</p>`}
     ${site.others.length > 0 && html`
       <table>
         <thead><tr>
@@ -27,6 +27,9 @@ const named = ({ others }, wanted) => others.filter(({ state }) => state === wan
 
 /** Whether only the server can say what is wrong: with the broker, or with its store. */
 const hasReason = (site) => site.health === 'cut_off' || (site.health === 'degraded' && !named(site, 'out_of_reach'));
+
+/** Whether the server says more than one sentence: of updates that are left out, of a clock, of a site that is deaf. */
+const hasRemarks = (site) => site.verdict.includes('. ');
 
 /** How the site is, in one sentence. */
 export const siteVerdict = (site) => `${text.sites.title(site.name)} ${verdict(site)}`;
