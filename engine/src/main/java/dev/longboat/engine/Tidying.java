@@ -36,6 +36,10 @@ final class Tidying {
     /// The notes that the present round has not come to.
     private KeyRange ahead = SiteKeys.UNTIDY_ANY;
 
+    /// The revision at which that round began. Notes that have been created since wait for the next
+    /// one, or it might never end.
+    private long begun;
+
     /// What a key needs.
     ///
     /// @param note the key of [SiteKeys#untidy] that asks for this, as it was read
@@ -55,6 +59,7 @@ final class Tidying {
     /// Tidies some keys, and returns whether more may wait in this round.
     boolean step() {
         KeyRange notes = ahead;
+        begun = notes.equals(SiteKeys.UNTIDY_ANY) ? site.store().revision() : begun;
         ahead = SiteKeys.UNTIDY_ANY;
         List<Chore> chores = chores(notes);
         for (Chore chore : chores) {
@@ -89,8 +94,10 @@ final class Tidying {
         List<Chore> chores = new ArrayList<>();
         try (ScanCursor notes = ScanCursor.known(salvage, reader, parts.values(), range, Order.ASCENDING)) {
             while (chores.size() < KEYS_MAX && notes.next()) {
-                salvage.attempt(() -> Optional.of(chore(notes.current(), lineage, read)))
-                        .ifPresent(chores::add);
+                if (notes.current().version().createRevision() <= begun) {
+                    salvage.attempt(() -> Optional.of(chore(notes.current(), lineage, read)))
+                            .ifPresent(chores::add);
+                }
             }
             return chores;
         } catch (IOException e) {

@@ -253,6 +253,30 @@ final class SiteStoreTest {
         assertThat(valueIn(store, View.NEWEST)).isEqualTo("loser");
     }
 
+    @Test
+    void everNewKeysThatArePurged_keepNoEarlierOneFromItsReprise() {
+        SiteStore ship = site("ship", StoreOptions.defaults());
+        Store store = ship.store();
+        put(oslo, "loser");
+        put(ship, "winner");
+        long winner = store.revision();
+        send(oslo, ship);
+
+        for (int step = 0; step < 10; step++) {
+            for (int i = 0; i < 70; i++) {
+                Key key = Key.of("queue/" + (1000 + 70 * step + i));
+                var _ = store.put(key, new byte[0]);
+                long second = store.put(key, new byte[0]).revision();
+                store.commit(Transaction.of(new Operation.Erase(key, second)));
+                store.commit(Transaction.of(new Operation.Purge(KeyRange.only(key))));
+            }
+            var _ = ship.tidy();
+            store.commit(Transaction.of(new Operation.Erase(KEY, winner)));
+        }
+
+        assertThat(valueIn(store, View.NEWEST)).isEqualTo("loser");
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"ERASE", "TRIM"})
     void conflictAfterManyLosersWereRemoved_isMerged(Update.Kind removal) {
