@@ -412,7 +412,8 @@ final class Lineage {
     /// otherwise pass for the winner in their place. What may still become the newest stays.
     boolean isForgotten(Held beside, long ordinalMax) throws IOException {
         return forgets()
-                && topRow(beside.update().key(), View.NEWEST.ordinalMax(ordinalMax)).isEmpty()
+                && topRow(beside.update().key(), View.NEWEST.ordinalMax(ordinalMax))
+                        .isEmpty()
                 && isForgottenWithoutRows(beside);
     }
 

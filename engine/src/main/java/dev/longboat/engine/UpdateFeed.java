@@ -122,7 +122,11 @@ public final class UpdateFeed {
         Salvage salvage = new Salvage(read.set(), parts.damaged());
         List<Held> updates = new ArrayList<>();
         Map<Key, Optional<Uncovering>> tops = new HashMap<>();
-        long end = found.stream().limit(keysMax).mapToLong(ChangedKeys::revision).max().orElse(searched);
+        long end = found.stream()
+                .limit(keysMax)
+                .mapToLong(ChangedKeys::revision)
+                .max()
+                .orElse(searched);
         for (int left = keysMax; left > 0 && !found.isEmpty(); left--) {
             ChangedKeys changed = found.getFirst();
             if (told < changed.storedKeys().size()) {
@@ -170,8 +174,8 @@ public final class UpdateFeed {
     ///
     /// @param end no later revision is told in this batch
     /// @param tops what has been looked up, each perhaps behind many erased versions
-    private static Optional<Held> uncoveredBy(Held erase, long end, Lineage lineage, Map<Key, Optional<Uncovering>> tops)
-            throws IOException {
+    private static Optional<Held> uncoveredBy(
+            Held erase, long end, Lineage lineage, Map<Key, Optional<Uncovering>> tops) throws IOException {
         Key key = erase.update().key();
         if (!tops.containsKey(key)) {
             Optional<Held> top = lineage.topRow(key, View.NEWEST).filter(Held::isPut);

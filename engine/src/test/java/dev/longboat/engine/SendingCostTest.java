@@ -112,7 +112,8 @@ final class SendingCostTest {
     }
 
     private static void putAndErase(Store store) {
-        store.commit(Transaction.of(new Operation.Erase(KEY, store.put("k", "goes").revision())));
+        store.commit(
+                Transaction.of(new Operation.Erase(KEY, store.put("k", "goes").revision())));
     }
 
     private static void scan(SiteStore site) {
