@@ -2,6 +2,7 @@ package dev.longboat.web;
 
 import dev.longboat.disk.Clock;
 import dev.longboat.grpc.Failures;
+import io.netty.channel.ChannelFutureListener;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
@@ -27,12 +28,13 @@ final class EventStream implements Answer.Sink {
         this.reply = reply;
         this.clock = clock;
         this.silenceNanosMax = silenceMax.toNanos();
-        var _ = reply.channel().closeFuture().addListener(_ -> over.countDown());
     }
 
     /// Tells all events of a source. If it fails before the first one, the client gets an ordinary
     /// refusal, and otherwise an event named `failure`.
     void tell(Answer.Source source) throws Exception {
+        ChannelFutureListener leaving = _ -> over.countDown();
+        var _ = reply.channel().closeFuture().addListener(leaving);
         try {
             source.tell(this);
             begin();
@@ -44,6 +46,9 @@ final class EventStream implements Answer.Sink {
             }
             String document = new String(Refusal.document(Failures.ofRead(e)), StandardCharsets.UTF_8);
             var _ = write(("event: failure\ndata: " + document + "\n\n").getBytes(StandardCharsets.UTF_8));
+        } finally {
+            // The connection may go on, and would keep this stream with the head of its request (W6).
+            var _ = reply.channel().closeFuture().removeListener(leaving);
         }
     }
 

@@ -32,6 +32,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -125,15 +126,20 @@ final class OpenWeb implements AutoCloseable {
 
     /// Returns whether all connections leave the memory, with whatever came on them.
     boolean forgetsItsConnections() throws InterruptedException {
+        return areForgotten(admitted);
+    }
+
+    /// Returns whether there were such objects, and all of them leave the memory.
+    static boolean areForgotten(Collection<? extends WeakReference<?>> objects) throws InterruptedException {
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MILLIS);
-        while (admitted.stream().anyMatch(connection -> !connection.refersTo(null))) {
+        while (objects.stream().anyMatch(each -> !each.refersTo(null))) {
             if (System.nanoTime() - deadline > 0) {
                 return false;
             }
             System.gc();
             TimeUnit.MILLISECONDS.sleep(50);
         }
-        return !admitted.isEmpty();
+        return !objects.isEmpty();
     }
 
     private static int freePort() throws IOException {

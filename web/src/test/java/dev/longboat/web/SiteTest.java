@@ -10,6 +10,7 @@ import dev.longboat.grpc.RefusedException;
 import dev.longboat.proto.v1.ErrorReason;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.http.HttpClient;
@@ -53,6 +54,9 @@ final class SiteTest {
 
     /// Who has asked for `/caller`.
     private final Set<Caller> callers = ConcurrentHashMap.newKeySet();
+
+    /// Where the events of `/no-events` would have gone.
+    private final CompletableFuture<WeakReference<Answer.Sink>> emptyStream = new CompletableFuture<>();
 
     private final OpenWeb web;
 
@@ -103,6 +107,7 @@ final class SiteTest {
                         // It waits for the end of the server.
                     }
                 });
+            case "/no-events" -> new Answer.Events(sink -> emptyStream.complete(new WeakReference<>(sink)));
             case "/flood" -> new Answer.Events(this::flood);
             default ->
                 text(request.method() + " " + request.path() + " "
@@ -290,6 +295,18 @@ final class SiteTest {
                 data: {"n": 3}
 
                 """);
+    }
+
+    /// Tests invariant W6.
+    @Test
+    void streamThatHasEnded_isNotKeptByItsConnection() throws Exception {
+        try (Socket client = web.connect()) {
+            String requests = "GET /api/v1/no-events HTTP/1.1\r\nHost: localhost\r\n\r\n"
+                    + "GET /api/v1/endless HTTP/1.1\r\nHost: localhost\r\n\r\n";
+            client.getOutputStream().write(requests.getBytes(UTF_8));
+            assertThat(OpenWeb.areForgotten(List.of(emptyStream.get(1, TimeUnit.MINUTES))))
+                    .isTrue();
+        }
     }
 
     /// Tests invariant W6. What the network itself holds is a few MiB.
