@@ -112,6 +112,9 @@ final class Http2Streams implements StreamControl {
         /// Whether the last flush left something behind.
         private boolean isFull;
 
+        /// Whether a look for streams that were reset is to come.
+        private boolean willLook;
+
         @Override
         public void write(ChannelHandlerContext to, Object message, ChannelPromise promise) {
             if (isFull) {
@@ -127,9 +130,27 @@ final class Http2Streams implements StreamControl {
             to.flush();
             Channel connection = to.channel();
             isFull = connection.bytesBeforeUnwritable() < connection.config().getWriteBufferHighWaterMark();
+            if (isFull && !willLook) {
+                willLook = true;
+                to.executor().execute(this::endResetStreams);
+            }
             if (bytesUnsent() > unsentCounted + UNCOUNTED_UNSENT_BYTES_MAX) {
                 countBacklog();
                 backlogs.check();
+            }
+        }
+
+        /// Ends the streams whose resets wait for the socket, and their calls. Netty would keep
+        /// them until these have left, with unsent answers that no account counts any more, and
+        /// with refused requests beyond the connection's share. The client is sent nothing more.
+        private void endResetStreams() {
+            willLook = false;
+            for (Http2Stream stream : open()) {
+                if (stream.isResetSent()) {
+                    handler.onError(
+                            context, false, Http2Exception.streamError(stream.id(), Http2Error.STREAM_CLOSED, "reset"));
+                    stream.close();
+                }
             }
         }
     }
