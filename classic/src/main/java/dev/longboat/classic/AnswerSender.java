@@ -6,6 +6,7 @@ import dev.longboat.grpc.Failures;
 import dev.longboat.grpc.Reply;
 import dev.longboat.grpc.Responder;
 import dev.longboat.proto.v1.ErrorReason;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// Sends answers that may be very large, and counts their memory (C4). Safe for concurrent use.
@@ -35,14 +36,16 @@ final class AnswerSender {
     /// @param reply makes the answer when it can leave
     /// @param sent runs when the transport has the answer, or the request has failed
     void send(Responder responder, long bytes, Supplier<Reply> reply, Runnable sent) {
+        Consumer<Runnable> passing = left -> passSoon(responder, reply, left, sent);
         boolean waits = false;
         try {
             if (bytes > bytesMax) {
                 responder.fail(tooLarge(bytes, bytesMax));
             } else if (bytes <= BasicDoor.COMMON_ANSWER_BYTES_MAX) {
                 responder.answer(reply.get());
-            } else if (gate.enter(responder.account(), bytes, left -> passSoon(responder, reply, left, sent))) {
+            } else if (gate.enter(responder.account(), bytes, passing)) {
                 waits = true;
+                responder.whenGivenUp(() -> withdraw(responder, passing, sent));
             } else {
                 responder.fail(gate.refusal());
             }
@@ -50,6 +53,15 @@ final class AnswerSender {
             if (!waits) {
                 sent.run();
             }
+        }
+    }
+
+    private void withdraw(Responder responder, Consumer<Runnable> passing, Runnable sent) {
+        if (gate.withdraw(passing)) {
+            resources.readers().execute(responder.account(), () -> {
+                responder.fail(gate.refusal()); // Nobody hears it.
+                sent.run();
+            });
         }
     }
 

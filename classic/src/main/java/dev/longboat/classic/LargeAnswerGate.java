@@ -67,10 +67,30 @@ final class LargeAnswerGate {
 
     /// Records that an answer has left, and sends the ones that may pass now.
     private void leave(Answer answer) {
-        List<Answer> next = new ArrayList<>();
         synchronized (this) {
             passing.remove(answer.caller());
             bytesPassing -= answer.bytes();
+        }
+        sendNext();
+    }
+
+    /// Takes an answer out of the queue, because nobody waits for it any more.
+    ///
+    /// @param send as it was given to [#enter]
+    /// @return false if it does not wait
+    boolean withdraw(Consumer<Runnable> send) {
+        synchronized (this) {
+            if (!waiting.removeIf(answer -> answer.send().equals(send))) {
+                return false;
+            }
+        }
+        sendNext();
+        return true;
+    }
+
+    private void sendNext() {
+        List<Answer> next = new ArrayList<>();
+        synchronized (this) {
             for (Iterator<Answer> line = waiting.iterator(); line.hasNext(); ) {
                 Answer first = line.next();
                 if (passing.contains(first.caller())) {

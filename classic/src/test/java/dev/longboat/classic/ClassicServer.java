@@ -89,7 +89,7 @@ final class ClassicServer implements AutoCloseable {
                     .prepare(NettyServerBuilder.forAddress(loopback()), _ -> StreamControl.NONE)
                     .directExecutor()
                     .maxInboundMessageSize(Limits.INBOUND_BYTES_MAX)
-                    .addService(new BasicDoor(resources, 16 << 20, ZoneId.of("Europe/Madrid")))
+                    .addService(new BasicDoor(resources, 32 << 20, ZoneId.of("Europe/Madrid")))
                     .addService(new CounterDoor(resources));
             new TimestampDoor(resources).services().forEach(builder::addService);
             server = builder.build().start();

@@ -10,6 +10,8 @@ import dev.longboat.api.Key;
 import dev.longboat.api.View;
 import dev.longboat.grpc.ByteBudget;
 import dev.longboat.grpc.ReplySource;
+import dev.longboat.proto.keyvalue.GetRequest;
+import dev.longboat.proto.keyvalue.KeyValueGrpc;
 import dev.longboat.proto.project.KeyRange;
 import dev.longboat.proto.project.KeyRequest;
 import dev.longboat.proto.project.KeyValueRequest;
@@ -122,6 +124,23 @@ final class UnreadAnswersTest {
         call.sendMessage(request);
         call.halfClose();
         return begun;
+    }
+
+    /// C4.
+    @Test
+    void largeAnswerThatIsGivenUp_waitsNoLonger() {
+        server.store.put(Key.of("large"), new byte[BasicDoor.COMMON_ANSWER_BYTES_MAX + 1]);
+        GetRequest get = GetRequest.newBuilder().setKey("large").build();
+        ClientCall<GetRequest, ?> unread = server.channel.newCall(KeyValueGrpc.getGetMethod(), CallOptions.DEFAULT);
+        askWithoutReading(unread, get).join();
+        ClientCall<GetRequest, ?> behind = server.channel.newCall(KeyValueGrpc.getGetMethod(), CallOptions.DEFAULT);
+        var _ = askWithoutReading(behind, get);
+        await().until(() -> server.resources.statistics().gets().sum() == 2 && server.waitingForAReader.isEmpty());
+
+        behind.cancel("enough", null);
+
+        await().until(() -> budget.bytesOfConnections() == 0);
+        unread.cancel("enough", null);
     }
 
     @Test

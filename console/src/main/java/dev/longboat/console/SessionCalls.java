@@ -12,7 +12,8 @@ import dev.longboat.web.Visitor;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
@@ -83,9 +84,19 @@ record SessionCalls(Access access) {
                 if (wait == 0 || waited > WAIT_MILLIS_MAX) {
                     throw e;
                 }
-                CompletableFuture.runAsync(() -> {}, CompletableFuture.delayedExecutor(wait, TimeUnit.MILLISECONDS))
-                        .join();
+                pause(wait);
             }
+        }
+    }
+
+    /// Waits, unless the visitor leaves. No limit of connections counts him after that, so what he
+    /// has sent must not stay in memory.
+    private static void pause(long millis) {
+        try {
+            var _ = new CountDownLatch(1).await(millis, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new CancellationException("nobody waits for the login any more");
         }
     }
 

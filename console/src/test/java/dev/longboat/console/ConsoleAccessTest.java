@@ -18,7 +18,9 @@ import dev.longboat.testkit.SimClock;
 import dev.longboat.web.Site;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -98,6 +100,24 @@ final class ConsoleAccessTest {
                     .isInstanceOfSatisfying(
                             UnauthenticatedException.class,
                             refusal -> assertThat(refusal.waitMillis()).isPositive());
+        }
+    }
+
+    /// The thread of a request is interrupted when its visitor leaves. With a clock that stands
+    /// still, a login that goes on would wait for as long as it may, and then be told no more.
+    @Test
+    void loginOfAVisitorWhoHasLeft_doesNotWait(@TempDir Path directory) {
+        try (OpenConsole still = new OpenConsole(directory, StoreOptions.tiny(), new SimClock())) {
+            Caller stranger = new Caller(still, still.root().account(), Map.of());
+            for (int i = 0; i < 3; i++) {
+                assertThatThrownBy(() -> logIn(stranger, "wrong")).isInstanceOf(UnauthenticatedException.class);
+            }
+            Thread.currentThread().interrupt();
+            try {
+                assertThatThrownBy(() -> logIn(stranger, "wrong")).isInstanceOf(CancellationException.class);
+            } finally {
+                var _ = Thread.interrupted();
+            }
         }
     }
 

@@ -11,6 +11,7 @@ import io.grpc.Grpc;
 import io.grpc.ServerCallHandler;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /// Exchanges passwords for tokens. After failures, the next attempts must wait. They do so on the
@@ -66,14 +67,20 @@ final class LoginOperation {
     /// Tries again later if the attempt came too early. Otherwise it has failed.
     private void refuse(Attempt attempt, long waitedMillis, UnauthenticatedException refused) {
         long wait = refused.waitMillis();
+        Failure failure = new Failure(ErrorReason.UNAUTHENTICATED, String.valueOf(refused.getMessage()), Map.of(), wait)
+                .notApplied();
         if (wait == 0
                 || waitedMillis + wait > WAIT_MILLIS_MAX
                 || resources.timer().isShutdown()) {
-            attempt.responder()
-                    .fail(new Failure(ErrorReason.UNAUTHENTICATED, String.valueOf(refused.getMessage()), Map.of(), wait)
-                            .notApplied());
+            attempt.responder().fail(failure);
             return;
         }
-        var _ = resources.timer().schedule(() -> begin(attempt, waitedMillis + wait), wait, TimeUnit.MILLISECONDS);
+        Future<?> again =
+                resources.timer().schedule(() -> begin(attempt, waitedMillis + wait), wait, TimeUnit.MILLISECONDS);
+        attempt.responder().whenGivenUp(() -> {
+            if (again.cancel(false)) {
+                attempt.responder().fail(failure);
+            }
+        });
     }
 }

@@ -92,4 +92,9 @@ final class ReservedResponder implements Responder {
     public void work(Runnable work) {
         responder.work(work);
     }
+
+    @Override
+    public void whenGivenUp(Runnable action) {
+        responder.whenGivenUp(action);
+    }
 }

@@ -39,4 +39,12 @@ public interface Responder {
     /// @throws java.util.concurrent.CancellationException when the caller has given up before the
     ///     work began, or when the work has noticed it
     void work(Runnable work);
+
+    /// Says how to end a long wait of the request when the caller gives up. No limit of connections
+    /// counts him after that, so the request must not stay in memory. Only calls with a single
+    /// request may wait long, and only they run the action.
+    ///
+    /// @param action replaces an earlier one. It must not block, and may run twice or when the wait
+    ///     is over
+    default void whenGivenUp(Runnable action) {}
 }

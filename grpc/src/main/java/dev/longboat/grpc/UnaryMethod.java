@@ -147,6 +147,9 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
         /// The thread that works for this call now, if the work may take long.
         private volatile @Nullable Thread worker;
 
+        /// Ends a wait of the request. Forgotten with the request, which it keeps.
+        private volatile @Nullable Runnable givingUp;
+
         /// The bytes that the request takes from the account until it is answered or fails.
         private int requestBytes;
 
@@ -275,6 +278,17 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
             }
         }
 
+        @Override
+        public void whenGivenUp(Runnable action) {
+            givingUp = action;
+            int now = state.get();
+            if ((now & TOLD) != 0) {
+                givingUp = null;
+            } else if ((now & ENDED) != 0) {
+                action.run();
+            }
+        }
+
         /// Interrupts the thread that works for this call, if there is one.
         private void interruptWork() {
             if (worker != null) {
@@ -334,6 +348,9 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
             if (request != null) {
                 request = null;
             }
+            if (givingUp != null) {
+                givingUp = null;
+            }
             account.give(requestBytes);
         }
 
@@ -361,6 +378,7 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
                 settle(); // No handler will see it.
             } else {
                 interruptWork();
+                Optional.ofNullable(givingUp).ifPresent(Runnable::run);
             }
         }
 

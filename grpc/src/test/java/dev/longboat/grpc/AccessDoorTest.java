@@ -31,6 +31,9 @@ import io.grpc.stub.AbstractStub;
 import io.grpc.stub.MetadataUtils;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -188,6 +191,30 @@ final class AccessDoorTest {
         assertThat(events).extracting(AuditEvent::getWhat).containsExactly("login", "login-failed");
         assertThat(events.getFirst().getDetail()).endsWith("(2 events before this one were not stored)");
         assertThat(events).extracting(AuditEvent::getAddress).containsOnly("127.0.0.1");
+    }
+
+    /// The timer is kept busy, so that no wait ends by itself.
+    @Test
+    void loginsThatAreGivenUp_waitNoLonger() {
+        var _ = root();
+        CountDownLatch busy = new CountDownLatch(1);
+        door.timer.execute(() -> OpenDoor.hold(busy));
+        await().until(door.timer.getQueue()::isEmpty);
+        try {
+            LoginRequest wrong =
+                    LoginRequest.newBuilder().setUser("root").setPassword("no").build();
+            List<? extends Future<?>> logins = IntStream.range(0, 8)
+                    .mapToObj(_ -> AccessGrpc.newFutureStub(door.channel).login(wrong))
+                    .toList();
+            await().until(() -> !door.timer.getQueue().isEmpty());
+
+            logins.forEach(login -> login.cancel(true));
+
+            door.awaitNothingHeld();
+            await().until(door.timer.getQueue()::isEmpty);
+        } finally {
+            busy.countDown();
+        }
     }
 
     @Test
