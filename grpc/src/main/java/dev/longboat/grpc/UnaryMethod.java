@@ -171,8 +171,9 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
             this.account = CallMeter.account(call);
         }
 
+        /// Excludes [#cutOff], which would miss the bytes that are being taken.
         @Override
-        public void onMessage(Received<Q> message) {
+        public synchronized void onMessage(Received<Q> message) {
             if ((state.get() & TOLD) != 0) {
                 return;
             }
@@ -400,7 +401,7 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
         }
 
         @Override
-        public void cutOff(Failure why) {
+        public synchronized void cutOff(Failure why) {
             if (state.compareAndSet(0, TOLD)) { // Once begun, it gets its own responder.
                 giveRequestBack();
                 refuse(why.notApplied());

@@ -18,7 +18,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,6 +74,30 @@ final class EndedCallsTest {
         ((UnderWay) listener).cutOff(account.refusal());
 
         awaitForgottenBy(listener);
+    }
+
+    /// Another thread cuts off the call whose request is just arriving, thousands of times.
+    @Test
+    void requestsThatArriveWhileTheyAreCutOff_areGivenBack() throws InterruptedException {
+        List<ServerCall.Listener<Received<Object>>> calls = Stream.generate(() -> unary(new RecordedCall<>(account)))
+                .limit(5000)
+                .toList();
+        Failure why = account.refusal();
+        AtomicInteger arriving = new AtomicInteger();
+        Thread patience = Thread.ofPlatform().start(() -> {
+            for (int at = 0; at < calls.size(); at = arriving.get()) {
+                ((UnderWay) calls.get(at)).cutOff(why);
+            }
+        });
+
+        for (ServerCall.Listener<Received<Object>> call : calls) {
+            call.onMessage(new Received.Message<>(new Object(), 0));
+            arriving.incrementAndGet();
+        }
+        patience.join();
+        calls.forEach(ServerCall.Listener::onCancel);
+
+        assertThat(account.bytesHeld()).isZero();
     }
 
     @Test
