@@ -163,11 +163,14 @@ final class EndedCallsTest {
     }
 
     private void awaitForgottenBy(Object holder) {
-        await().until(() -> {
-            System.gc();
-            return brought.stream().allMatch(each -> each.refersTo(null));
-        });
-        Reference.reachabilityFence(holder);
+        try {
+            await().until(() -> {
+                System.gc();
+                return brought.stream().allMatch(each -> each.refersTo(null));
+            });
+        } finally {
+            Reference.reachabilityFence(holder);
+        }
     }
 
     private static CallMeter meter(RecordedCall<Object> call) {

@@ -61,7 +61,10 @@ final class RangeTest {
         }
 
         door.stub()
-                .range(RangeRequest.newBuilder().setPrefix(bytes("k")).setLimit(1).build())
+                .range(RangeRequest.newBuilder()
+                        .setPrefix(bytes("k"))
+                        .setLimit(1)
+                        .build())
                 .forEachRemaining(_ -> {});
 
         door.awaitNothingHeld();

@@ -301,9 +301,10 @@ final class SiteTest {
     @Test
     void streamThatHasEnded_isNotKeptByItsConnection() throws Exception {
         try (Socket client = web.connect()) {
-            String requests = "GET /api/v1/no-events HTTP/1.1\r\nHost: localhost\r\n\r\n"
-                    + "GET /api/v1/endless HTTP/1.1\r\nHost: localhost\r\n\r\n";
-            client.getOutputStream().write(requests.getBytes(UTF_8));
+            for (String path : List.of("no-events", "endless")) {
+                String request = "GET /api/v1/" + path + " HTTP/1.1\r\nHost: localhost\r\n\r\n";
+                client.getOutputStream().write(request.getBytes(UTF_8));
+            }
             assertThat(OpenWeb.areForgotten(List.of(emptyStream.get(1, TimeUnit.MINUTES))))
                     .isTrue();
         }
