@@ -21,9 +21,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /// Measures what a put costs two servers that are sites, beside two that are not. They take turns,
-/// and make the same puts in each round. The two plain servers differ only by noise. Both sites send
-/// every update to a broker, but only one has a listener, whose work takes processors of the same
-/// machine. Confined to the main thread.
+/// and make the same puts in each round. The two plain servers differ only by noise. Both sites
+/// send every update to a broker, but only one has a listener, whose work takes processors of the
+/// same machine. Confined to the main thread.
 @Command(
         name = "site-cost",
         mixinStandardHelpOptions = true,

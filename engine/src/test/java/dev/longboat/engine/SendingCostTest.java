@@ -30,7 +30,7 @@ final class SendingCostTest {
     private static final Retention MANY = new Retention.Versions(10 * ROUNDS);
 
     @Test
-    void feedOfManyTrims() throws IOException {
+    void feedOfManyTrims_readsBlocksInProportion() throws IOException {
         assertLinear(MANY, SendingCostTest::follow, (store, rounds) -> {
             for (int i = 0; i < rounds; i++) {
                 var _ = store.put("k", "");
@@ -40,7 +40,7 @@ final class SendingCostTest {
     }
 
     @Test
-    void feedOfALinkThatIsOftenSaved() throws IOException {
+    void feedOfALinkThatIsOftenSaved_readsBlocksInProportion() throws IOException {
         assertLinear(
                 MANY,
                 SendingCostTest::follow,
@@ -84,7 +84,7 @@ final class SendingCostTest {
     }
 
     @Test
-    void feedOfManyErasesAboveAVersion() throws IOException {
+    void feedOfManyErasesAboveAVersion_readsBlocksInProportion() throws IOException {
         assertLinear(Retention.all(), SendingCostTest::follow, (store, rounds) -> {
             var _ = store.put("k", "");
             merge(store, Update.Kind.ERASE, rounds + 1, Optional.empty());
@@ -99,7 +99,7 @@ final class SendingCostTest {
     }
 
     @Test
-    void scanOfManyLosersBelowManyErases() throws IOException {
+    void scanOfManyLosersBelowManyErases_readsBlocksInProportion() throws IOException {
         assertLinear(Retention.all(), SendingCostTest::scan, (store, rounds) -> {
             IntStream.range(0, rounds).forEach(_ -> store.put("k", "wins"));
             IntStream.rangeClosed(1, rounds).forEach(i -> merge(store, Update.Kind.PUT, i, Optional.empty()));
@@ -123,7 +123,7 @@ final class SendingCostTest {
     }
 
     @Test
-    void scanOfManyLeasedVersionsBelowManyErases() throws IOException {
+    void scanOfManyLeasedVersionsBelowManyErases_readsBlocksInProportion() throws IOException {
         assertLinear(Retention.all(), SendingCostTest::scan, (store, rounds) -> {
             Optional<Operation.Grant> lease = Optional.of(new Operation.Grant(7, 60_000));
             IntStream.rangeClosed(1, rounds).forEach(i -> merge(store, Update.Kind.PUT, i, lease));

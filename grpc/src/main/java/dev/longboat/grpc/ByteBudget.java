@@ -16,7 +16,7 @@ public final class ByteBudget {
     /// The budget divided by this is the reserve. It is also what a single connection may hold.
     private static final int FIFTH = 5;
 
-    /// Of the bytes that others leave free beyond the reserve, a connection may hold one in so many.
+    /// A connection may hold what others leave free beyond the reserve, divided by this.
     private static final int LARGE_SHARES = 4;
 
     /// With bytes of the reserve, a connection may hold the budget divided by this at most.

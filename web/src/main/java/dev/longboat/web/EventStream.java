@@ -47,7 +47,7 @@ final class EventStream implements Answer.Sink {
             String document = new String(Refusal.document(Failures.ofRead(e)), StandardCharsets.UTF_8);
             var _ = write(("event: failure\ndata: " + document + "\n\n").getBytes(StandardCharsets.UTF_8));
         } finally {
-            // The connection may go on, and would keep this stream with the head of its request (W6).
+            // The connection may go on, and would keep this stream with its request (W6).
             var _ = reply.channel().closeFuture().removeListener(leaving);
         }
     }

@@ -137,7 +137,7 @@ final class OpenWeb implements AutoCloseable {
                 return false;
             }
             System.gc();
-            TimeUnit.MILLISECONDS.sleep(50);
+            TimeUnit.MILLISECONDS.sleep(50); // Nothing tells when the server has let go.
         }
         return !objects.isEmpty();
     }
