@@ -5,6 +5,7 @@ import dev.longboat.api.CorruptionException;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
+import dev.longboat.api.KeyVersion;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Order;
@@ -17,8 +18,11 @@ import dev.longboat.api.View;
 import dev.longboat.rows.VersionReader;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 /// Finishes the removals of a site, with work that may be too long for the store-journal thread.
 ///
@@ -30,8 +34,16 @@ import java.util.Optional;
 final class Tidying {
     private static final System.Logger LOGGER = System.getLogger(Tidying.class.getName());
     private static final int KEYS_MAX = 64;
+    private static final long REST_NANOS = TimeUnit.MINUTES.toNanos(10);
 
     private final SiteStore site;
+
+    /// The notes of keys whose winner could not be read. They rest for a while, because each try
+    /// may copy most of a long value.
+    private final Set<KeyVersion> resting = new HashSet<>();
+
+    /// When the first of these began to rest.
+    private long restingNanos;
 
     /// The notes that the present round has not come to.
     private KeyRange ahead = SiteKeys.UNTIDY_ANY;
@@ -46,11 +58,7 @@ final class Tidying {
     /// @param ordinal that of its last row
     /// @param liveRevision that of its newest version; 0 if it does not exist
     private record Chore(
-            KeyValue note, Optional<Rank> floor, Optional<Reprise> reprise, long ordinal, long liveRevision) {
-        Chore withoutReprise() {
-            return new Chore(note, floor, Optional.empty(), ordinal, liveRevision);
-        }
-    }
+            KeyValue note, Optional<Rank> floor, Optional<Reprise> reprise, long ordinal, long liveRevision) {}
 
     Tidying(SiteStore site) {
         this.site = site;
@@ -58,6 +66,11 @@ final class Tidying {
 
     /// Tidies some keys, and returns whether more may wait in this round.
     boolean step() {
+        long now = site.store().ports.clock().monotonicNanos();
+        if (resting.isEmpty() || now - restingNanos >= REST_NANOS) {
+            resting.clear();
+            restingNanos = now;
+        }
         KeyRange notes = ahead;
         begun = notes.equals(SiteKeys.UNTIDY_ANY) ? site.store().revision() : begun;
         ahead = SiteKeys.UNTIDY_ANY;
@@ -70,13 +83,13 @@ final class Tidying {
                 finish(keys.key(), chore);
             } catch (RevisionException _) {
                 // The winner has been removed meanwhile, and the key is looked at again.
-            } catch (CorruptionException e) { // It would hold up all later keys.
+            } catch (CorruptionException e) { // The note stays, because damage can end.
                 LOGGER.log(
                         System.Logger.Level.WARNING,
                         "a damaged version of {0} cannot become the newest; write the key again: {1}",
                         keys.key(),
                         e.getMessage());
-                finish(keys.key(), chore.withoutReprise());
+                resting.add(chore.note().version());
             }
         }
         boolean hasMore = chores.size() == KEYS_MAX;
@@ -94,7 +107,8 @@ final class Tidying {
         List<Chore> chores = new ArrayList<>();
         try (ScanCursor notes = ScanCursor.known(salvage, reader, parts.values(), range, Order.ASCENDING)) {
             while (chores.size() < KEYS_MAX && notes.next()) {
-                if (notes.current().version().createRevision() <= begun) {
+                KeyVersion note = notes.current().version();
+                if (note.createRevision() <= begun && !resting.contains(note)) {
                     salvage.attempt(() -> Optional.of(chore(notes.current(), lineage, read)))
                             .ifPresent(chores::add);
                 }

@@ -220,6 +220,33 @@ final class DamageTest {
         assertThat(bergen.site().orElseThrow().damage()).isPresent();
     }
 
+    @Test
+    void winnerThatCouldNotBeReadForAWhile_becomesTheNewest() {
+        bergen.start();
+        oslo.start();
+        String good = "x".repeat(5000) + "rotten";
+        store(oslo).put("a", good);
+        world.pass(1);
+        long mistake = store(bergen).put("a", "a mistake").revision();
+        world.pass(3000);
+        IntStream.range(0, KEYS).forEach(i -> store(bergen).put(key(i), "sound"));
+        bergen.cutPower();
+        bergen.start();
+
+        bergen.rot("rotten");
+        air.cut(oslo);
+        store(bergen).commit(Transaction.of(new Operation.Erase(Key.of("a"), mistake)));
+        world.pass(3000);
+        assertThat(store(bergen).get("a")).isEmpty();
+        bergen.rot("sotten"); // The same bit once more.
+        air.mend();
+        world.pass(11 * 60_000);
+
+        assertThat(stations)
+                .extracting(it -> store(it).get("a").map(pair -> pair.value().size()))
+                .containsOnly(Optional.of((long) good.length()));
+    }
+
     private void merge(String key, Update.Kind kind, int ordinal, String text) {
         Update update = new Update(Key.of(key), kind, new Rank(ordinal, ordinal, "gone", 1), "(gone)");
         NewValue value = NewValue.of(text.getBytes(StandardCharsets.UTF_8));
