@@ -17,8 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Tells all updates that a site holds of a range, key by key. Those of a key come in an order in
 /// which another site can merge them as rows: puts and deletes from the oldest on, then removals.
-/// Its memory hardly grows with the history of a key. Confined to one thread at a time. Lifetime:
-/// keeps files open until it is closed.
+/// The highest erase comes first, so that the others add no row to the key there. Its memory hardly
+/// grows with the history of a key. Confined to one thread at a time. Lifetime: keeps files open
+/// until it is closed.
 public final class UpdateScan implements AutoCloseable {
     private static final int ROWS_AT_ONCE = 512;
 
@@ -143,7 +144,9 @@ public final class UpdateScan implements AutoCloseable {
     /// Moves by one of the keys beside the present one.
     private Optional<Held> nextBeside() throws IOException {
         if (shelf == null) {
-            shelf = lineage.keys(shelves.removeFirst(), Order.ASCENDING);
+            KeyRange range = shelves.removeFirst();
+            boolean isOfErases = range.equals(new SiteKeys(keys.key()).shelf(SiteKeys.Shelf.ERASED));
+            shelf = lineage.keys(range, isOfErases ? Order.DESCENDING : Order.ASCENDING);
         }
         boolean hasNext = false;
         try {

@@ -58,10 +58,7 @@ final class SendingCostTest {
 
     private static long blocks(Retention retention, Consumer<SiteStore> telling, Consumer<Store> past)
             throws IOException {
-        StoreOptions options =
-                StoreOptions.builder().retention(retention).blockBytes(256).build();
-        try (Store store =
-                Store.open(new StorePorts(new SimDisk(), new SimClock(), new SimRandomness(1), false), options)) {
+        try (Store store = open(retention)) {
             SiteStore site = SiteStore.begin(store, "ship");
             past.accept(store);
             store.flush();
@@ -69,6 +66,12 @@ final class SendingCostTest {
             telling.accept(site);
             return 1 + blocksRead(store) - before;
         }
+    }
+
+    private static Store open(Retention retention) {
+        StoreOptions options =
+                StoreOptions.builder().retention(retention).blockBytes(256).build();
+        return Store.open(new StorePorts(new SimDisk(), new SimClock(), new SimRandomness(1), false), options);
     }
 
     private static long blocksRead(Store store) {
@@ -93,7 +96,10 @@ final class SendingCostTest {
     }
 
     private static void merge(Store store, Update.Kind kind, int ordinal, Optional<Operation.Grant> lease) {
-        Update update = new Update(KEY, kind, new Rank(ordinal, ordinal, "oslo", 1), "(oslo)", lease);
+        merge(store, new Update(KEY, kind, new Rank(ordinal, ordinal, "oslo", 1), "(oslo)", lease));
+    }
+
+    private static void merge(Store store, Update update) {
         store.commit(Transaction.of(new Operation.Merge(update, NewValue.of(new byte[0]), 0))
                 .by(SiteStore.authorOf(update, "oslo")));
     }
@@ -119,6 +125,29 @@ final class SendingCostTest {
     private static void scan(SiteStore site) {
         try (UpdateScan scan = site.scan(KeyRange.all())) {
             var _ = Stream.generate(scan::next).takeWhile(Optional::isPresent).count();
+        }
+    }
+
+    /// Each merge reads the key, and so would pass a row for each erase before it.
+    @Test
+    void newSiteThatGetsManyErasesAboveAVersion_findsItInFewSteps() throws IOException {
+        try (Store old = open(Retention.all());
+                Store young = open(Retention.all())) {
+            SiteStore site = SiteStore.begin(old, "oslo");
+            var _ = SiteStore.begin(young, "ship");
+            var _ = old.put("k", "");
+            IntStream.range(0, ROUNDS).forEach(_ -> putAndErase(old));
+
+            try (UpdateScan scan = site.scan(KeyRange.all())) {
+                for (Optional<Held> next = scan.next(); next.isPresent(); next = scan.next()) {
+                    merge(young, next.get().update());
+                }
+            }
+            young.flush();
+            long before = blocksRead(young);
+
+            assertThat(young.get(KEY)).isPresent();
+            assertThat(blocksRead(young) - before).isLessThan(10);
         }
     }
 
