@@ -122,6 +122,7 @@ final class Serving {
         WebConnection connection = WebConnection.of(channel);
         connection.headCame(channel, Arrivals.heapBytes(request));
         long headBytes = Arrivals.requestBytes(request);
+        connection.countBeyondEnd(channel, headBytes, times.unread());
         Reply reply = new Reply(request, response, channel, connection.account(), times.unread());
         Body body = new Body(connection.account());
         boolean hasRoom = body.tryHold(headBytes);

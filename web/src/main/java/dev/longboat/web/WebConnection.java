@@ -4,6 +4,7 @@ import dev.longboat.access.GuardedStore;
 import dev.longboat.access.Origin;
 import dev.longboat.grpc.Account;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -30,6 +31,9 @@ final class WebConnection extends ChannelInboundHandlerAdapter {
     private static final AttributeKey<WebConnection> KEY = AttributeKey.valueOf("dev.longboat.web-connection");
     private static final int STREAMS_WITHOUT_ROOM_MAX = 4;
 
+    /// The bytes of ended streams that a connection may keep although it has no room.
+    private static final int ENDED_BYTES_WITHOUT_ROOM_MAX = 64 << 10;
+
     private final Channel channel;
     private final Account account;
     private final Arrivals arrivals;
@@ -43,6 +47,9 @@ final class WebConnection extends ChannelInboundHandlerAdapter {
     private boolean isServed;
 
     private int streamsWithoutRoom;
+
+    /// The bytes of the heads of ended streams whose frames may still wait for the socket.
+    private long endedBytes;
 
     /// Closes the connection when the head has not arrived in time; null if none is arriving.
     private @Nullable Future<?> end;
@@ -161,6 +168,36 @@ final class WebConnection extends ChannelInboundHandlerAdapter {
                     account.give(headBytes);
                 })
                 .subscribe();
+    }
+
+    /// Counts the head of a stream of HTTP/2 beyond the end of that stream, if the socket is full
+    /// then. Each frame that waits for the socket keeps its request in memory, even after a reset.
+    void countBeyondEnd(Channel stream, long headBytes, Duration unreadMax) {
+        if (!stream.equals(channel)) {
+            Runnable counting = () -> awaitSocket(headBytes, unreadMax);
+            var _ = stream.closeFuture().addListener(_ -> channel.eventLoop().execute(counting));
+        }
+    }
+
+    /// Counts bytes until the socket has taken all that has been written. Frames cannot be taken
+    /// back, so the connection ends if there is no room or no more time for that.
+    private void awaitSocket(long bytes, Duration unreadMax) {
+        ChannelHandlerContext behindHttp = channel.pipeline().context(this);
+        boolean isFull = channel.bytesBeforeUnwritable() < channel.config().getWriteBufferHighWaterMark();
+        if (behindHttp == null || !channel.isActive() || !isFull) {
+            return;
+        }
+        Future<?> cutOff = closeAfter(unreadMax);
+        account.take(bytes);
+        endedBytes += bytes;
+        var _ = behindHttp.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(_ -> {
+            cutOff.cancel(false);
+            account.give(bytes);
+            endedBytes -= bytes;
+        });
+        if (endedBytes > ENDED_BYTES_WITHOUT_ROOM_MAX && account.room() == 0) {
+            var _ = channel.pipeline().firstContext().close(); // HTTP/2 and TLS would wait to say goodbye.
+        }
     }
 
     private Future<?> closeAfter(Duration time) {

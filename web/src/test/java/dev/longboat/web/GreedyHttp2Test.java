@@ -5,6 +5,7 @@ import static io.netty.handler.codec.http2.Http2FrameTypes.HEADERS;
 import static io.netty.handler.codec.http2.Http2FrameTypes.PING;
 import static io.netty.handler.codec.http2.Http2FrameTypes.RST_STREAM;
 import static io.netty.handler.codec.http2.Http2FrameTypes.SETTINGS;
+import static io.netty.handler.codec.http2.Http2FrameTypes.WINDOW_UPDATE;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
@@ -18,6 +19,7 @@ import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -146,6 +148,39 @@ final class GreedyHttp2Test {
                 send(socket, RST_STREAM, 0, 1, "\0\0\0\10");
                 assertThat(heldBytes(web, socket)).isPositive();
             }
+            assertThat(web.forgetsItsConnections()).isTrue();
+        }
+    }
+
+    @Test
+    void headsOfResetStreams_behindAFullSocket_endTheirConnectionWhenThereIsNoRoom() throws Exception {
+        try (OpenWeb web = open(HOUR);
+                Socket socket = connect(web)) {
+            await(socket, SETTINGS);
+            web.fillSockets();
+            try {
+                for (int stream = 1; stream < 200; stream += 2) {
+                    send(socket, HEADERS, END_STREAM, stream, HEALTH);
+                    for (int i = 0; i < 4; i++) {
+                        send(socket, CONTINUATION, i == 3 ? END_HEADERS : 0, stream, BALLAST);
+                    }
+                    send(socket, RST_STREAM, 0, stream, "\0\0\0\10");
+                }
+            } catch (SocketException _) {
+                // The connection has ended already.
+            }
+            assertThat(web.forgetsItsConnections()).isTrue();
+        }
+    }
+
+    @Test
+    void streamWhoseResetCannotLeave_endsItsConnection() throws Exception {
+        try (OpenWeb web = open(Duration.ofMillis(1));
+                Socket socket = connect(web)) {
+            send(socket, HEADERS, END_HEADERS, 1, HEALTH + BALLAST);
+            assertThat(heldBytes(web, socket)).isPositive();
+            web.fillSockets();
+            send(socket, WINDOW_UPDATE, 0, 1, "\177\377\377\377");
             assertThat(web.forgetsItsConnections()).isTrue();
         }
     }

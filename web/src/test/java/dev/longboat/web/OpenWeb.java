@@ -14,6 +14,7 @@ import dev.longboat.grpc.DoorStatistics;
 import dev.longboat.grpc.Draining;
 import dev.longboat.grpc.ReaderPool;
 import dev.longboat.grpc.SingleServer;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -122,6 +123,16 @@ final class OpenWeb implements AutoCloseable {
 
     private boolean admit(Channel connection) {
         return admitted.add(new WeakReference<>(connection));
+    }
+
+    /// Fills the sockets of all connections. Their clients must read nothing from now on.
+    void fillSockets() {
+        for (WeakReference<Channel> each : admitted) {
+            Channel connection = each.get();
+            if (connection != null) {
+                var _ = connection.pipeline().firstContext().writeAndFlush(Unpooled.wrappedBuffer(new byte[32 << 20]));
+            }
+        }
     }
 
     /// Returns whether all connections leave the memory, with whatever came on them.
