@@ -68,8 +68,6 @@
     <picocli.version>4.7.7</picocli.version>
     <!-- What every test JVM gets; a room may add to it. -->
     <longboat.test.args>-ea -Xmx2g --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</longboat.test.args>
-    <!-- Most tests end before the optimising compiler has paid for itself. Rooms that simulate much set this to 4. -->
-    <longboat.test.tier>1</longboat.test.tier>
     <!-- Rooms with a module-info still test on the class path: tests see package-private types either way. -->
     <longboat.lint>-Xlint:all,-processing,-classfile,-requires-automatic,-requires-transitive-automatic</longboat.lint>
   </properties>
@@ -236,7 +234,7 @@
           <version>3.6.0</version>
           <configuration>
             <useModulePath>false</useModulePath>
-            <argLine>${longboat.test.args} -XX:TieredStopAtLevel=${longboat.test.tier}</argLine>
+            <argLine>${longboat.test.args}</argLine>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
         </plugin>

@@ -11,10 +11,6 @@
   <name>Longboat access</name>
   <description>Users, roles and tokens, and the store as each of them may use it.</description>
 
-  <properties>
-    <longboat.test.tier>4</longboat.test.tier>
-  </properties>
-
   <dependencies>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-engine</artifactId></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId></dependency>

@@ -11,10 +11,6 @@
   <name>Longboat engine</name>
   <description>The store itself, embeddable.</description>
 
-  <properties>
-    <longboat.test.tier>4</longboat.test.tier>
-  </properties>
-
   <dependencies>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-disk</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-journal</artifactId></dependency>

@@ -11,10 +11,6 @@
   <name>Longboat raft</name>
   <description>Several nodes that hold the same store.</description>
 
-  <properties>
-    <longboat.test.tier>4</longboat.test.tier>
-  </properties>
-
   <dependencies>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-disk</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-api</artifactId></dependency>

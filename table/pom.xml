@@ -11,10 +11,6 @@
   <name>Longboat table</name>
   <description>Immutable sorted files and what reads them.</description>
 
-  <properties>
-    <longboat.test.tier>4</longboat.test.tier>
-  </properties>
-
   <dependencies>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-disk</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-testkit</artifactId><scope>test</scope></dependency>
