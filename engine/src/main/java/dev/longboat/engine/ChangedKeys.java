@@ -1,5 +1,6 @@
 package dev.longboat.engine;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
@@ -13,9 +14,13 @@ record ChangedKeys(long revision, List<byte[]> storedKeys) {
 
     /// Returns those of a revision's keys that lie in a range of stored keys.
     static ChangedKeys within(long revision, byte[][] storedKeys, byte[] from, byte[] to) {
-        return new ChangedKeys(
-                revision,
-                Arrays.stream(storedKeys).filter(key -> isWithin(key, from, to)).toList());
+        List<byte[]> within = new ArrayList<>(storedKeys.length);
+        for (byte[] key : storedKeys) {
+            if (isWithin(key, from, to)) {
+                within.add(key);
+            }
+        }
+        return new ChangedKeys(revision, within);
     }
 
     /// Returns the keys that follow this one; all keys if it is not among them.

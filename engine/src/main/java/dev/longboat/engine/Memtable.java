@@ -46,7 +46,8 @@ final class Memtable {
     /// If a range has at least this many marks, the marks alone tell how many rows it has.
     private static final int MARKS_ENOUGH = 64;
 
-    private volatile Place place = new Place.Heap(new ConcurrentSkipListSet<>(), new ConcurrentSkipListSet<>());
+    private volatile Place place =
+            new Place.Heap(new ConcurrentSkipListSet<>(), new ConcurrentSkipListSet<>(), new LatestRows());
     private final AtomicLong bytes = new AtomicLong();
     private final AtomicLong count = new AtomicLong();
     private final AtomicInteger holders = new AtomicInteger();
@@ -69,7 +70,17 @@ final class Memtable {
         /// The rows are on the heap.
         ///
         /// @param marked some of them, which stand for all where there are too many to count
-        record Heap(NavigableSet<Row> rows, NavigableSet<Row> marked) implements Place {}
+        record Heap(NavigableSet<Row> rows, NavigableSet<Row> marked, LatestRows latest) implements Place {
+            private Optional<Change> find(byte[] storedKey, long revision) {
+                Row row = latest.of(storedKey);
+                if (row == null || row.revision() > revision) {
+                    row = rows.ceiling(Row.probe(storedKey, revision));
+                }
+                return row != null && Arrays.equals(row.key(), storedKey)
+                        ? Optional.of(row.change())
+                        : Optional.empty();
+            }
+        }
 
         /// The rows are in a table that holds all of them and nothing else.
         record Flushed(LiveTable table) implements Place {}
@@ -149,9 +160,10 @@ final class Memtable {
         return place;
     }
 
-    /// Adds a row. Must not be called after the memtable has been sealed.
+    /// Adds a row, which must not be older than any other of its key. Must not be called after the
+    /// memtable has been sealed.
     void add(byte[] storedKey, Change change) {
-        if (!(place instanceof Place.Heap(NavigableSet<Row> rows, NavigableSet<Row> marked))) {
+        if (!(place instanceof Place.Heap(NavigableSet<Row> rows, NavigableSet<Row> marked, LatestRows latest))) {
             throw new IllegalStateException("the memtable has been flushed");
         }
         if (change instanceof Change.Removal) {
@@ -161,6 +173,7 @@ final class Memtable {
         byte[] payload = RowCodec.encode(change);
         Row row = new Row(storedKey, at.revision(), at.ordinal(), at.stamp(), payload);
         if (rows.add(row)) {
+            latest.add(row);
             bytes.addAndGet((long) storedKey.length + payload.length + ROW_OVERHEAD_BYTES);
             if (count.incrementAndGet() % MARKED_EACH == 0) {
                 marked.add(row);
@@ -177,7 +190,7 @@ final class Memtable {
     /// Returns the newest change of the key at or before the revision.
     Optional<Change> find(byte[] storedKey, long revision) throws IOException {
         return switch (place) {
-            case Place.Heap(NavigableSet<Row> rows, var _) -> find(rows, storedKey, revision);
+            case Place.Heap heap -> heap.find(storedKey, revision);
             case Place.Flushed(LiveTable table) -> table.find(storedKey, revision);
         };
     }
@@ -188,14 +201,9 @@ final class Memtable {
     /// @throws dev.longboat.table.NotCachedException when the answer is not in memory
     Optional<Change> findInMemory(byte[] storedKey, long revision) throws IOException {
         return switch (place) {
-            case Place.Heap(NavigableSet<Row> rows, var _) -> find(rows, storedKey, revision);
+            case Place.Heap heap -> heap.find(storedKey, revision);
             case Place.Flushed(LiveTable table) -> table.findInMemory(storedKey, revision);
         };
-    }
-
-    private static Optional<Change> find(NavigableSet<Row> rows, byte[] storedKey, long revision) {
-        Row row = rows.ceiling(Row.probe(storedKey, revision));
-        return row != null && Arrays.equals(row.key(), storedKey) ? Optional.of(row.change()) : Optional.empty();
     }
 
     MemtableCursor cursor() {

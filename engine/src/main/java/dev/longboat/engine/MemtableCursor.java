@@ -43,7 +43,7 @@ final class MemtableCursor implements RowCursor {
             return null;
         }
         return switch (memtable.place()) {
-            case Memtable.Place.Heap(NavigableSet<Memtable.Row> rows, var _) -> rows;
+            case Memtable.Place.Heap heap -> heap.rows();
             case Memtable.Place.Flushed(LiveTable live) -> {
                 RowCursor rows = live.table().cursor();
                 flushed = rows;

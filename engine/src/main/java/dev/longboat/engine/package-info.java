@@ -68,9 +68,9 @@
 /// - Reading: ScanCursor, FetchingCursor, KnownKeys, HistoryCursor, Leap, ValueReader,
 ///   ValueStream, TimeIndex, LargeChanges, ActivityReader, RangeFigures, HistorySample, RowPlaces,
 ///   RevisionScan, StoredValue, Cancellation.
-/// - Memtables and tables: Memtable, MemtableCursor, MemtableLimit, MemoryBudget, TableSet,
-///   SortedRun, RunCursor, LiveTable, ReleasedTables, TableFiles, TableOutput, TablePreload,
-///   Compressor.
+/// - Memtables and tables: Memtable, LatestRows, MemtableCursor, MemtableLimit, MemoryBudget,
+///   TableSet, SortedRun, RunCursor, LiveTable, ReleasedTables, TableFiles, TableOutput,
+///   TablePreload, Compressor.
 /// - Upkeep: Background, BackgroundDriver, InlineBackground, WorkerDriver, Pace, Flush,
 ///   Compactor, Compaction, CompactionPicker, CompactionJob, CompactionTally, OwnRows,
 ///   PassedTables, Obstacles, Relocation, SegmentCollector, SegmentPins, Ageing.
