@@ -334,21 +334,47 @@ final class Lineage {
     /// store was a site.
     boolean hasRow(Key key, Rank rank) throws IOException {
         return (rank.epoch() != 0 && !reach.limitsVersions() && hasRowFrom(key, rank, reach.horizon() + 1))
-                || rowOf(key, rank).isPresent();
+                || (hasRowFrom(key, rank, 0) && rowOf(key, rank).isPresent());
     }
 
     /// Whether a rank has a row at a revision or later, even if that has been removed.
     boolean hasRowFrom(Key key, Rank rank, long revision) throws IOException {
-        try (RowCursor rows = set.cursor()) {
-            rows.seekAtMost(key.stored(), reader.began(), rank.ordinal(), Long.MAX_VALUE);
-            for (; isAt(rows, key, rank.ordinal()) && rows.revision() >= revision; rows.next()) {
-                Moment at = VersionReader.changeAt(rows).at();
-                if (!at.isOfRemoval() && rank(key, at).equals(rank)) {
-                    return true;
-                }
+        for (Change row : writtenAt(key, rank.ordinal())) {
+            if (row.at().revision() >= revision && rank(key, row.at()).equals(rank)) {
+                return true;
             }
         }
         return false;
+    }
+
+    /// Whether a key has a put with an ordinal among its rows, even if that has been removed.
+    boolean hasWrittenPut(Key key, long ordinal) throws IOException {
+        return writtenAt(key, ordinal).stream().anyMatch(Change.Put.class::isInstance);
+    }
+
+    /// Whether the store has forgotten all rows of a key up to an ordinal.
+    boolean hasForgottenUpTo(Key key, long ordinal) throws IOException {
+        return forgets()
+                && (reach.limitsVersions()
+                        || writtenAt(key, ordinal).stream()
+                                .noneMatch(row -> row.at().revision() > reach.horizon()))
+                && topRow(key, View.NEWEST.ordinalMax(ordinal)).isEmpty();
+    }
+
+    /// Returns the puts and deletes with an ordinal that the tables have, be they removed or
+    /// forgotten. Unlike a read, this takes no step for each later removal.
+    private List<Change> writtenAt(Key key, long ordinal) throws IOException {
+        List<Change> written = new ArrayList<>();
+        try (RowCursor rows = set.cursor()) {
+            rows.seekAtMost(key.stored(), reader.began(), ordinal, Long.MAX_VALUE);
+            for (; isAt(rows, key, ordinal); rows.next()) {
+                Change row = VersionReader.changeAt(rows);
+                if (!row.at().isOfRemoval()) {
+                    written.add(row);
+                }
+            }
+        }
+        return written;
     }
 
     private static boolean isAt(RowCursor rows, Key key, long ordinal) {

@@ -86,7 +86,7 @@ final class SiteEvaluation {
         Update update = merge.update();
         SiteKeys keys = new SiteKeys(merge.key());
         if (update.kind() == Update.Kind.PUT
-                && hasPutAt(merge.key(), update.rank().ordinal())) {
+                && mayHaveRival(merge.key(), update.rank().ordinal())) {
             note(keys.contested(update.rank().ordinal()));
         }
         catchUpWith(merge.key(), update.rank(), last);
@@ -194,7 +194,6 @@ final class SiteEvaluation {
     private boolean mergeLate(Operation.Merge merge, KeyState before) throws IOException {
         Key key = merge.key();
         Rank rank = merge.update().rank();
-        View upToIt = View.NEWEST.ordinalMax(rank.ordinal());
         if (lineage.hasRow(key, rank)) {
             return false;
         }
@@ -209,11 +208,11 @@ final class SiteEvaluation {
             append(merge, before);
             return true;
         }
-        if (!mayWin && lineage.forgets() && lineage.topRow(key, upToIt).isEmpty()) {
+        if (!mayWin && lineage.hasForgottenUpTo(key, rank.ordinal())) {
             return false; // It is older than all that this site keeps of the key.
         }
         SiteKeys keys = new SiteKeys(key);
-        if (merge.update().kind() == Update.Kind.PUT && hasPutAt(key, rank.ordinal())) {
+        if (merge.update().kind() == Update.Kind.PUT && mayHaveRival(key, rank.ordinal())) {
             note(keys.contested(rank.ordinal()));
         }
         keep(keys.beside(merge.update().kind(), rank), merge.value());
@@ -223,9 +222,10 @@ final class SiteEvaluation {
         return true;
     }
 
-    private boolean hasPutAt(Key key, long ordinal) throws IOException {
+    /// [Conflicts] finds out whether the rival is still there.
+    private boolean mayHaveRival(Key key, long ordinal) throws IOException {
         KeyRange rivals = new SiteKeys(key).shelf(SiteKeys.Shelf.VERSIONS, ordinal, ordinal);
-        return !lineage.putsAt(key, ordinal).isEmpty() || isInFlight(rivals);
+        return lineage.hasWrittenPut(key, ordinal) || lineage.hasRows(rivals) || isInFlight(rivals);
     }
 
     private boolean mergeErase(Key key, Rank rank, Moment last) throws IOException {

@@ -19,15 +19,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Shows that a site tells a key with a long past in about as many steps as that has changes. With
-/// the square of that number, each test would take many times its timeout.
-@Timeout(120)
+/// What a site tells of a key with a long past. [SendingCostTest] counts what that costs.
 final class LongLineageTest {
-    private static final int ROUNDS = 25_000;
+    private static final int ROUNDS = 1500;
     private static final Key KEY = Key.of("k");
 
     private final Store store = open(Retention.all());

@@ -15,12 +15,16 @@ import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Counts the blocks that a site reads to tell a key. A past that is twice as long may take about
 /// twice as many, and not four times.
@@ -36,6 +40,47 @@ final class SendingCostTest {
                 var _ = store.put("k", "");
                 store.commit(Transaction.of(new Operation.Trim(KeyRange.only(KEY), 1)));
             }
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void feedOfManyErasesBetweenVersions_readsBlocksInProportion(boolean limitsVersions) throws IOException {
+        assertLinear(
+                limitsVersions ? MANY : Retention.all(), SendingCostTest::follow, SendingCostTest::eraseEveryOther);
+    }
+
+    private static void eraseEveryOther(Store store, int rounds) {
+        for (int i = 0; i < rounds; i++) {
+            var _ = store.put("k", "stays");
+            putAndErase(store);
+        }
+    }
+
+    @Test
+    void versionsBetweenManyErasesThatComeAgain_readBlocksInProportion() throws IOException {
+        Consumer<SiteStore> mergingAgain = site -> scan(site).forEach(update -> merge(site.store(), update));
+        assertLinear(Retention.all(), mergingAgain, SendingCostTest::eraseEveryOther);
+    }
+
+    @Test
+    void scanOfManyDeletesThatErasesHaveUncovered_readsBlocksInProportion() throws IOException {
+        assertLinear(Retention.all(), SendingCostTest::scan, (store, rounds) -> {
+            for (int i = 0; i < rounds; i++) {
+                var _ = store.put("k", "stays");
+                store.delete(KEY);
+                putAndErase(store);
+            }
+            store.trimTo(store.revision() / 2);
+        });
+    }
+
+    @Test
+    void scanOfManyLosersAboveTheHorizon_readsBlocksInProportion() throws IOException {
+        assertLinear(Retention.all(), SendingCostTest::scan, (store, rounds) -> {
+            long early = store.put("other", "").revision();
+            IntStream.range(0, rounds).forEach(i -> merge(store, Update.Kind.PUT, rounds - i, Optional.empty()));
+            store.trimTo(early);
         });
     }
 
@@ -109,11 +154,25 @@ final class SendingCostTest {
         assertLinear(Retention.all(), SendingCostTest::scan, (store, rounds) -> {
             IntStream.range(0, rounds).forEach(_ -> store.put("k", "wins"));
             IntStream.rangeClosed(1, rounds).forEach(i -> merge(store, Update.Kind.PUT, i, Optional.empty()));
-            for (int i = 0; i < rounds; i++) {
-                var _ = store.put("k", "stays");
-                putAndErase(store);
-            }
+            eraseEveryOther(store, rounds);
             store.trimTo(2);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 2})
+    void mergeOfManyLosersBelowManyErases_readsBlocksInProportion(long horizon) throws IOException {
+        AtomicInteger losers = new AtomicInteger();
+        Consumer<SiteStore> merging = site -> IntStream.rangeClosed(1, losers.get())
+                .forEach(i -> merge(site.store(), Update.Kind.PUT, i, Optional.empty()));
+        assertLinear(Retention.all(), merging, (store, rounds) -> {
+            losers.set(rounds);
+            IntStream.range(0, rounds).forEach(_ -> store.put("k", "wins"));
+            IntStream.range(0, rounds).forEach(_ -> putAndErase(store));
+            var _ = store.put("k", "stays");
+            if (horizon > 0) {
+                store.trimTo(horizon);
+            }
         });
     }
 
@@ -122,9 +181,12 @@ final class SendingCostTest {
                 Transaction.of(new Operation.Erase(KEY, store.put("k", "goes").revision())));
     }
 
-    private static void scan(SiteStore site) {
+    private static List<Update> scan(SiteStore site) {
         try (UpdateScan scan = site.scan(KeyRange.all())) {
-            var _ = Stream.generate(scan::next).takeWhile(Optional::isPresent).count();
+            return Stream.generate(scan::next)
+                    .takeWhile(Optional::isPresent)
+                    .map(held -> held.orElseThrow().update())
+                    .toList();
         }
     }
 
@@ -138,11 +200,7 @@ final class SendingCostTest {
             var _ = old.put("k", "");
             IntStream.range(0, ROUNDS).forEach(_ -> putAndErase(old));
 
-            try (UpdateScan scan = site.scan(KeyRange.all())) {
-                for (Optional<Held> next = scan.next(); next.isPresent(); next = scan.next()) {
-                    merge(young, next.get().update());
-                }
-            }
+            scan(site).forEach(update -> merge(young, update));
             young.flush();
             long before = blocksRead(young);
 
