@@ -171,7 +171,7 @@ final class Committer {
         log.forgetUnwritten();
         try {
             if (e instanceof DiskFullException full && space.full(full)) {
-                lanes.reversed().forEach(Lane::putBack);
+                waiting.putBack();
                 return;
             }
         } catch (IOException also) {

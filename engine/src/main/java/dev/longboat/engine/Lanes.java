@@ -193,6 +193,12 @@ final class Lanes {
                 });
     }
 
+    /// Puts all proposals of this step back, so that it can be tried again. A caller who was passed
+    /// over may have had a second turn among the others, so the last lane begins.
+    void putBack() {
+        all.reversed().forEach(Lane::putBack);
+    }
+
     /// Fails every waiting proposal.
     void fail(StoreException e) {
         for (Lane lane : all) {

@@ -123,6 +123,22 @@ final class CallerTest {
     }
 
     @Test
+    void stepThatIsTriedAgain_keepsTheOrderOfACallerWhoWasInTwoLanes() {
+        List<Proposal> asked = List.of(proposal(many), proposal(many));
+        asked.forEach(lanes::add);
+        lanes.putOff(laneOfCallers(), Allowance.Limit.SHORT);
+        for (int i = 0; i < asked.size(); i++) {
+            Lane lane = laneOfCallers();
+            lane.answers().add(new Committer.Answer(() -> {}, lanes.remove(lane)));
+        }
+
+        lanes.putBack();
+
+        assertThat(List.of(lanes.remove(laneOfCallers()), lanes.remove(laneOfCallers())))
+                .isEqualTo(asked);
+    }
+
+    @Test
     void costlyStep_takesEverybody_whenNoSlightTransactionHasComeForASecond() {
         lanes.add(proposal(one));
         Lane lane = laneOfCallers();
