@@ -1,7 +1,6 @@
 package dev.longboat.mesh;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -26,14 +25,7 @@ public record PeerStatus(
     /// Returns the status of a site that has been introduced, and was never heard.
     static PeerStatus unheard(String name, long waiting) {
         return new PeerStatus(
-                name,
-                Optional.empty(),
-                false,
-                false,
-                OptionalLong.empty(),
-                waiting,
-                Duration.ZERO,
-                new Share(List.of()));
+                name, Optional.empty(), false, false, OptionalLong.empty(), waiting, Duration.ZERO, Share.NONE);
     }
 
     /// Says in a word how a site is.

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 /// @param prefixes in order, and none begins with another; the empty one stands for all keys
 public record Share(List<String> prefixes) {
     public static final Share ALL = new Share(List.of(""));
+    static final Share NONE = new Share(List.of());
 
     public Share {
         List<String> given = prefixes;

@@ -20,6 +20,9 @@ final class Tenure implements AutoCloseable {
     /// For how long the status shows a failure after it last happened.
     private static final long TROUBLE_MILLIS = 5000;
 
+    /// How old the list of trusted sites may be when a letter is checked.
+    private static final long TRUST_MILLIS = 250;
+
     private final SiteStore site;
     private final SiteOptions options;
     private final Keyring keyring;
@@ -28,7 +31,7 @@ final class Tenure implements AutoCloseable {
     private final Gate gate;
     private final Broker broker;
     private final Mesh mesh;
-    private long nextTrustMillis = Long.MIN_VALUE;
+    private long trustedMillis = Long.MIN_VALUE;
     private Optional<String> trouble = Optional.empty();
     private long troubleMillis;
 
@@ -65,8 +68,20 @@ final class Tenure implements AutoCloseable {
     ///
     /// @return how many milliseconds may pass before the next step
     long step() {
-        if (millis() >= nextTrustMillis) {
-            nextTrustMillis = millis() + Herald.BEAT_MILLIS / 4;
+        renewTrust(Herald.BEAT_MILLIS);
+        broker.watch(millis());
+        return mesh.step();
+    }
+
+    void take(byte[] signed) {
+        renewTrust(TRUST_MILLIS);
+        gate.admit(signed, millis()).ifPresent(mesh::take);
+    }
+
+    /// Reads which sites are trusted, unless that has been done within some milliseconds.
+    private void renewTrust(long ageMax) {
+        if (trustedMillis <= millis() - ageMax) {
+            trustedMillis = millis();
             mesh.forgetRemoved(); // This comes first, so that the gate is shut to all it forgets.
             SiteOptions.Surroundings around = options.surroundings();
             gate.trust(
@@ -74,12 +89,6 @@ final class Tenure implements AutoCloseable {
                             .toList(),
                     around.acceptsAnybody());
         }
-        broker.watch(millis());
-        return mesh.step();
-    }
-
-    void take(byte[] signed) {
-        gate.admit(signed, millis()).ifPresent(mesh::take);
     }
 
     /// Notes why a step or a letter has failed. What was left undone is tried again by itself.
