@@ -143,8 +143,9 @@ enum TextRule {
             new Source("docs/a.md", "fetch it from https://reg" + "istry.example.org/thing\n")) {
         @Override
         Stream<String> violations(Source source) {
-            return IntStream.range(0, source.lines().size())
-                    .filter(i -> REGISTRY.matcher(source.lines().get(i)).find())
+            List<String> lines = source.lines();
+            return IntStream.range(0, lines.size())
+                    .filter(i -> REGISTRY.matcher(lines.get(i)).find())
                     .mapToObj(source::at);
         }
     },
