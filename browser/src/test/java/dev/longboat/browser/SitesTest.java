@@ -13,13 +13,16 @@ import dev.longboat.client.LongboatClient;
 import dev.longboat.engine.SiteStore;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.rig.Mosquitto;
 import dev.longboat.rig.Ports;
+import dev.longboat.testkit.Installed;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The console of a site that has a conflict, knows another site, and finds no broker.
+/// The console of a site.
 final class SitesTest {
     private static final Key PRICE = Key.of("prices/rope");
 
@@ -53,6 +56,23 @@ final class SitesTest {
             page.open("cluster");
             page.sees(".conflicts tr", "prices/rope");
             assertThat(inspection.faults()).isEmpty();
+        }
+    }
+
+    @Test
+    void remarkOfTheVerdict_isShown(@TempDir Path directory) throws IOException {
+        var _ = Installed.program("mosquitto", "mosquitto");
+        Path oslo = Files.createDirectory(directory.resolve("oslo")).resolve("data");
+        try (Mosquitto broker = Mosquitto.onLoopback(directory);
+                ConsoleServer _ = new ConsoleServer(oslo, "--site=oslo", "--mqtt=" + broker.url());
+                Workplace workplace = Workplace.on(
+                        directory.resolve("data"),
+                        "--site=bergen",
+                        "--mqtt=" + broker.url(),
+                        "--site-keys=" + directory.resolve("nobody"))) {
+            workplace.page().open("cluster");
+
+            workplace.page().sees(".sites .trouble", "A stranger on the topic is ignored.");
         }
     }
 
