@@ -80,6 +80,11 @@ public final class Access implements Reception, AutoCloseable {
         lastKnown.requireUsers();
     }
 
+    /// Whether everybody may do everything, because there are no users and none are required.
+    public boolean needsNoLogin() {
+        return lastKnown.needsNoLogin();
+    }
+
     @Override
     public GuardedStore withoutCredentials() {
         requireCurrent();

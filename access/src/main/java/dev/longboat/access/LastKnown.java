@@ -28,6 +28,11 @@ final class LastKnown implements Reception {
         needsUsers = true;
     }
 
+    /// Returns what [Access#needsNoLogin] says.
+    boolean needsNoLogin() {
+        return !needsUsers && !isOn();
+    }
+
     @Override
     public boolean isOn() {
         return register.known().people().isAny();

@@ -185,8 +185,11 @@ final class RunningServer implements Running {
             if (config.site().isEmpty()) {
                 var _ = RunningSite.endEpoch(backing.store());
             }
+            boolean wantsCertificates =
+                    config.tls().filter(TlsFiles::requiresClient).isPresent();
             return config.site().isPresent()
-                    ? Optional.of(RunningSite.start(config.site().get(), backing, protection.access()))
+                    ? Optional.of(
+                            RunningSite.start(config.site().get(), backing, protection.access(), wantsCertificates))
                     : Optional.empty();
         } catch (ConfigException | RuntimeException e) {
             protection.giveUp();

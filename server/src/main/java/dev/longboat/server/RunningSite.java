@@ -36,18 +36,20 @@ final class RunningSite implements Sites, AutoCloseable {
 
     private final Store store;
     private final SiteDriver driver;
-    private final Optional<KeyFolder> keys;
+    private final Around around;
     private final ConflictCount conflicts;
 
-    private RunningSite(Store store, SiteDriver driver, Optional<KeyFolder> keys) {
-        this.keys = keys;
+    private RunningSite(Store store, SiteDriver driver, Around around) {
+        this.around = around;
         this.store = store;
         this.driver = driver;
         this.conflicts = new ConflictCount(() -> Conflicts.count(store, CONFLICTS_COUNTED), Clock.system());
     }
 
     /// What the site asks the server.
-    private record Around(Backing backing, Access access, boolean isLoopback, Optional<KeyFolder> keys)
+    ///
+    /// @param allowsGuests whether the settings let sites in that nobody has introduced
+    private record Around(Backing backing, Access access, boolean allowsGuests, Optional<KeyFolder> keys)
             implements SiteOptions.Surroundings {
         @Override
         public boolean speaks() {
@@ -56,10 +58,15 @@ final class RunningSite implements Sites, AutoCloseable {
                     .orElse(true);
         }
 
-        /// A store that has users does not let every process of its machine write.
+        /// A node that has not caught up may not know of the users yet.
         @Override
         public boolean acceptsAnybody() {
-            return isLoopback && keys.isEmpty() && !access.isOn();
+            return access.trouble().isEmpty() && isOpen();
+        }
+
+        /// No process of the machine may write through the broker if the ports would refuse it.
+        boolean isOpen() {
+            return allowsGuests && access.needsNoLogin();
         }
 
         @Override
@@ -68,16 +75,18 @@ final class RunningSite implements Sites, AutoCloseable {
         }
     }
 
+    /// @param wantsCertificates whether the server refuses clients that show none
     /// @throws ConfigException when a file cannot be used, or the store is that of another site
-    static RunningSite start(SiteConfig config, Backing backing, Access access) throws ConfigException {
+    static RunningSite start(SiteConfig config, Backing backing, Access access, boolean wantsCertificates)
+            throws ConfigException {
         Around around = new Around(
                 backing,
                 access,
-                SiteConfig.isLoopback(config.broker()),
+                SiteConfig.isLoopback(config.broker()) && config.keys().isEmpty() && !wantsCertificates,
                 config.keys().map(KeyFolder::new));
         SiteOptions options = new SiteOptions(config.name(), config.share(), config.brokerOptions(), around);
         try {
-            return new RunningSite(backing.store(), SiteDriver.start(backing.store(), options), around.keys());
+            return new RunningSite(backing.store(), SiteDriver.start(backing.store(), options), around);
         } catch (IllegalArgumentException e) {
             throw new ConfigException(List.of("--site: " + e.getMessage()
                     + ". A new site starts with a directory of its own (--data), and fills it from the others"));
@@ -125,7 +134,7 @@ final class RunningSite implements Sites, AutoCloseable {
                 "  site        " + options.name() + ", sharing "
                         + (options.share().equals(Share.ALL) ? "all keys" : String.join(" and ", prefixes)) + " over "
                         + options.broker().url() + ", topic " + options.broker().topic(),
-                options.surroundings().acceptsAnybody()
+                around.isOpen()
                         ? "              it accepts sites that nobody has introduced, because the broker is on this machine"
                         : "              it accepts only sites that have been introduced; see lbclient site invite");
     }
@@ -206,13 +215,13 @@ final class RunningSite implements Sites, AutoCloseable {
             throw new IllegalArgumentException("no site " + name + " is known here");
         }
         return name + " is forgotten, and what it wrote stays. "
-                + (driver.options().surroundings().acceptsAnybody()
+                + (around.isOpen()
                         ? "If it is still running it comes back, because this site accepts anybody."
                         : "Remove it at the other sites too.");
     }
 
     private void refuseIfInFolder(String what, Predicate<Introduction> isMeant) {
-        Optional<Path> file = keys.flatMap(folder -> folder.fileOf(isMeant));
+        Optional<Path> file = around.keys().flatMap(folder -> folder.fileOf(isMeant));
         if (file.isPresent()) {
             throw new IllegalArgumentException(
                     what + " stays trusted as long as " + file.get() + " exists; delete that first");

@@ -3,6 +3,8 @@ package dev.longboat.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longboat.access.Access;
+import dev.longboat.access.CertifiedUser;
 import dev.longboat.api.Key;
 import dev.longboat.certs.Authority;
 import dev.longboat.certs.Certificates;
@@ -185,6 +187,41 @@ final class MosquittoTest {
                 .orElseThrow()
                 .change(SiteChange.newBuilder().setRemove("bergen").build());
         await(() -> status(oslo).getSitesCount() == 0);
+    }
+
+    @Test
+    void serverThatRequiresCertificates_acceptsNoStranger() throws Exception {
+        startBroker("");
+        RunningServer bergen = site(
+                "bergen",
+                Map.of(
+                        Setting.TLS_CERT, folder + "/broker.crt",
+                        Setting.TLS_KEY, folder + "/broker.key",
+                        Setting.TLS_CLIENT_CA, folder + "/ca.crt",
+                        Setting.TLS_REQUIRE_CLIENT_CERT, "true"));
+
+        assertIgnoresAStranger(bergen);
+    }
+
+    @Test
+    void secureServerWithoutItsLastUser_acceptsNoStranger() throws Exception {
+        startBroker("");
+        RunningServer bergen = site("bergen", Map.of(Setting.SECURE, "true"));
+        Access access = bergen.protection().access();
+
+        access.deleteUser(access.by(new CertifiedUser("root", Long.MAX_VALUE)).principal(), "root");
+
+        assertIgnoresAStranger(bergen);
+    }
+
+    /// A first letter may meet a list of trusted sites that is a moment old.
+    private void assertIgnoresAStranger(RunningServer server) throws Exception {
+        site("stranger", Map.of()).store().put("forged", "");
+
+        await(() -> server.store().get("forged").isPresent()
+                || status(server).getStrangers(0).getLetters() > 3);
+
+        assertThat(server.store().get("forged")).isEmpty();
     }
 
     @Test
