@@ -224,11 +224,14 @@ final class Mesh implements AutoCloseable {
             links.all().stream()
                     .filter(link -> link.needsMending(now) && !isPulling(link))
                     .forEach(Link::doubt);
-            if (links.all().stream().anyMatch(Link::needsSaving)) {
-                links.save();
-            }
-            if (office.site().tidy()) {
-                nextTidyMillis = now;
+            try {
+                if (links.all().stream().anyMatch(Link::needsSaving)) {
+                    links.save();
+                }
+            } finally { // A store that has no room for the links may get some by tidying.
+                if (office.site().tidy()) {
+                    nextTidyMillis = now;
+                }
             }
         }
     }

@@ -1,0 +1,74 @@
+package dev.longboat.mesh;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyCursor;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.Keyspace;
+import dev.longboat.api.NewValue;
+import dev.longboat.api.Operation;
+import dev.longboat.api.Order;
+import dev.longboat.api.Rank;
+import dev.longboat.api.ResourceExhaustedException;
+import dev.longboat.api.Transaction;
+import dev.longboat.api.Update;
+import dev.longboat.engine.SiteStore;
+import dev.longboat.engine.Snapshot;
+import dev.longboat.engine.Store;
+import dev.longboat.engine.StoreOptions;
+import dev.longboat.engine.StorePorts;
+import dev.longboat.testkit.SimClock;
+import dev.longboat.testkit.SimDisk;
+import dev.longboat.testkit.SimRandomness;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/// Shows that a site without room can still free some.
+final class FullSiteTest implements Post {
+    private static final Key A = Key.of("a");
+
+    private final SimClock clock = new SimClock();
+    private final StorePorts ports = new StorePorts(new SimDisk(), clock, new SimRandomness(1), false);
+
+    @Test
+    void loserOfAPurgedKey_isRemoved_althoughALinkCannotBeSaved() {
+        try (Store store = Store.open(ports, StoreOptions.tiny())) {
+            var _ = SiteStore.begin(store, "ship");
+            store.put("a", "winner");
+            Update loser = new Update(A, Update.Kind.PUT, new Rank(1, 0, "oslo", 1), "(oslo)");
+            store.commit(Transaction.of(new Operation.Merge(loser, NewValue.of(new byte[5000]), 0))
+                    .by(SiteStore.authorOf(loser, "oslo")));
+        }
+        StoreOptions full = StoreOptions.tiny().toBuilder().quotaBytes(1).build();
+        try (Store store = Store.open(ports, full);
+                Mesh mesh = new Mesh(SiteStore.begin(store, "ship"), Share.ALL, this, clock, Sizes.USUAL)) {
+            Message news = new Message.News(0, Message.Parcel.EMPTY, Map.of(), List.of());
+            mesh.take(new Letter("bergen", Optional.empty(), new Mark(1, 1), 1, 0, Share.ALL, news));
+            store.commit(Transaction.of(new Operation.Purge(KeyRange.only(A))));
+            assertThat(keepsAnyLoser(store)).isTrue();
+
+            assertThatThrownBy(mesh::step).isInstanceOf(ResourceExhaustedException.class);
+
+            assertThat(keepsAnyLoser(store)).isFalse();
+        }
+    }
+
+    private static boolean keepsAnyLoser(Store store) {
+        try (Snapshot now = store.snapshot();
+                KeyCursor beside = now.keys(KeyRange.prefix(Keyspace.SITES, "k"), Order.ASCENDING)) {
+            return beside.next();
+        }
+    }
+
+    @Override
+    public boolean isOpen() {
+        return false;
+    }
+
+    @Override
+    public void send(Letter letter) {}
+}
