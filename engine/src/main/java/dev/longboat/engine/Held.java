@@ -1,5 +1,7 @@
 package dev.longboat.engine;
 
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.KeyVersion;
 import dev.longboat.api.Rank;
 import dev.longboat.api.Update;
 import dev.longboat.api.Value;
@@ -18,5 +20,23 @@ public record Held(Update update, Optional<Value> value, long revision, Optional
 
     boolean isPut() {
         return update.kind() == Update.Kind.PUT;
+    }
+
+    /// Returns a put beside its key as readers are told of it; empty for any other update.
+    Optional<KeyValue> pair() {
+        long ordinal = rank().ordinal();
+        return value.map(it -> new KeyValue(
+                new KeyVersion(
+                        update.key(),
+                        revision,
+                        0,
+                        revision,
+                        ordinal,
+                        ordinal,
+                        rank().stampMs(),
+                        0,
+                        update.author(),
+                        it.size()),
+                it));
     }
 }

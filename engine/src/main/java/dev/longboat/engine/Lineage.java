@@ -431,7 +431,7 @@ final class Lineage {
         Optional<Held> winner = winnerBeside(key, ordinalMax);
         return winner.isEmpty() || isForgotten(winner.get(), ordinalMax)
                 ? seen
-                : winner.get().value().map(value -> pair(winner.get(), value));
+                : winner.get().pair();
     }
 
     /// Whether what lies beside a key has been forgotten with its rows up to an ordinal. It would
@@ -505,24 +505,6 @@ final class Lineage {
         return new Rank(erased.ordinal(), erased.stampMs(), erased.site(), epoch);
     }
 
-    private static KeyValue pair(Held held, Value value) {
-        Update update = held.update();
-        long ordinal = update.rank().ordinal();
-        return new KeyValue(
-                new KeyVersion(
-                        update.key(),
-                        held.revision(),
-                        0,
-                        held.revision(),
-                        ordinal,
-                        ordinal,
-                        update.rank().stampMs(),
-                        0,
-                        update.author(),
-                        value.size()),
-                value);
-    }
-
     /// Returns the puts of a key that have one ordinal, in no order.
     List<Held> putsAt(Key key, long ordinal) throws IOException {
         List<Held> puts = new ArrayList<>();
@@ -545,8 +527,7 @@ final class Lineage {
     /// Returns the best put that is kept beside a key.
     Optional<KeyValue> putBeside(Key key) throws IOException {
         return key.isIn(Keyspace.DATA) && isSite()
-                ? findBeside(key, Long.MAX_VALUE, Held::isPut)
-                        .map(put -> pair(put, put.value().orElseThrow()))
+                ? findBeside(key, Long.MAX_VALUE, Held::isPut).flatMap(Held::pair)
                 : Optional.empty();
     }
 
