@@ -128,8 +128,8 @@ final class Reply {
     }
 
     /// Sends bytes that are counted already. If the client takes nothing for too long, its
-    /// connection ends. A server that stops ends the connections too, so an interrupt is not needed
-    /// here.
+    /// connection ends, or its stream of HTTP/2. A server that stops ends the connections too, so
+    /// an interrupt is not needed here.
     private boolean transmit(byte[] bytes) {
         if (isHead) {
             return false;

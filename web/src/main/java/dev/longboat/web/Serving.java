@@ -108,7 +108,7 @@ final class Serving {
     /// Begins to speak with a visitor. Called on the event loop of the connection.
     void open(Channel connection) {
         connection.pipeline().addLast(http);
-        WebConnection.follow(connection, network.budget().open(), threads, times.arrival());
+        WebConnection.follow(connection, network.budget().open(), threads, times);
     }
 
     /// Answers one request.
@@ -122,7 +122,6 @@ final class Serving {
         WebConnection connection = WebConnection.of(channel);
         connection.headCame(channel, Arrivals.heapBytes(request));
         long headBytes = Arrivals.requestBytes(request);
-        connection.countBeyondEnd(channel, headBytes, times.unread());
         Reply reply = new Reply(request, response, channel, connection.account(), times.unread());
         Body body = new Body(connection.account());
         boolean hasRoom = body.tryHold(headBytes);
@@ -143,8 +142,8 @@ final class Serving {
                     response.status(failure instanceof RejectedExecutionException ? UNAVAILABLE : REQUEST_TIMEOUT);
                     return Mono.empty();
                 })
-                .doOnTerminate(() -> request.withConnection(
-                        exchange -> connection.awaitDeparture(exchange, headBytes, times.unread())));
+                .doOnTerminate(
+                        () -> request.withConnection(exchange -> connection.awaitDeparture(exchange, headBytes)));
     }
 
     /// Ends a request whose body has not come in time. Reactor Netty's own timer for this outlasts

@@ -4,13 +4,13 @@ import dev.longboat.access.GuardedStore;
 import dev.longboat.access.Origin;
 import dev.longboat.grpc.Account;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ServerChannel;
 import io.netty.handler.ssl.ApplicationProtocolNames;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.AttributeKey;
 import io.netty.util.concurrent.Future;
 import java.time.Duration;
@@ -31,9 +31,6 @@ final class WebConnection extends ChannelInboundHandlerAdapter {
     private static final AttributeKey<WebConnection> KEY = AttributeKey.valueOf("dev.longboat.web-connection");
     private static final int STREAMS_WITHOUT_ROOM_MAX = 4;
 
-    /// The bytes of ended streams that a connection may keep although it has no room.
-    private static final int ENDED_BYTES_WITHOUT_ROOM_MAX = 64 << 10;
-
     private final Channel channel;
     private final Account account;
     private final Arrivals arrivals;
@@ -41,20 +38,17 @@ final class WebConnection extends ChannelInboundHandlerAdapter {
     private final Turns reading;
     private final Turns longWork;
     private final Turns reverts;
-    private final Duration headMax;
+    private final WebTimes times;
 
     /// Whether a request is being answered, so that what arrives is not a new head.
     private boolean isServed;
 
     private int streamsWithoutRoom;
 
-    /// The bytes of the heads of ended streams whose frames may still wait for the socket.
-    private long endedBytes;
-
     /// Closes the connection when the head has not arrived in time; null if none is arriving.
     private @Nullable Future<?> end;
 
-    private WebConnection(Channel channel, Account account, WebThreads threads, Duration headMax) {
+    private WebConnection(Channel channel, Account account, WebThreads threads, WebTimes times) {
         this.channel = channel;
         this.account = account;
         this.arrivals = new Arrivals(account);
@@ -62,15 +56,15 @@ final class WebConnection extends ChannelInboundHandlerAdapter {
         this.reading = new Turns(threads.reading(), account);
         this.longWork = new Turns(threads.longWork(), account);
         this.reverts = new Turns(threads.reverts(), account);
-        this.headMax = headMax;
+        this.times = times;
     }
 
     /// Adds this handler to a connection. Call it after the other handlers have been added.
     ///
     /// @param account is closed with the connection
     /// @param threads the threads on which its requests take turns with those of other connections
-    static void follow(Channel channel, Account account, WebThreads threads, Duration headMax) {
-        WebConnection connection = new WebConnection(channel, account, threads, headMax);
+    static void follow(Channel channel, Account account, WebThreads threads, WebTimes times) {
+        WebConnection connection = new WebConnection(channel, account, threads, times);
         channel.attr(KEY).set(connection);
         var _ = channel.closeFuture().addListener(_ -> {
             connection.awaitNoHead();
@@ -94,9 +88,19 @@ final class WebConnection extends ChannelInboundHandlerAdapter {
     }
 
     @Override
+    public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+        if (event instanceof SslHandshakeCompletionEvent
+                && speaksHttp2()
+                && ctx.pipeline().get(Outbox.class) == null) {
+            ctx.pipeline().addBefore(ctx.name(), null, new Outbox(account, times.unread()));
+        }
+        ctx.fireUserEventTriggered(event);
+    }
+
+    @Override
     public void channelRead(ChannelHandlerContext ctx, Object bytes) {
         if (!isServed && end == null && channel.isOpen()) {
-            end = closeAfter(headMax);
+            end = closeAfter(times.arrival());
         }
         ByteBuf raw = (ByteBuf) bytes;
         boolean hasRoom = !channel.isOpen() || !speaksHttp2() || headerBlock.add(raw);
@@ -156,10 +160,9 @@ final class WebConnection extends ChannelInboundHandlerAdapter {
     }
 
     /// Counts a head until the end of its answer has left, because Reactor Netty keeps it so long.
-    /// If the client does not take that in time, the connection ends: closing a stream of HTTP/2
-    /// would leave its last frame in the queue.
-    void awaitDeparture(Connection exchange, long headBytes, Duration unreadMax) {
-        Future<?> cutOff = closeAfter(unreadMax);
+    /// If the client does not take that in time, the connection ends.
+    void awaitDeparture(Connection exchange, long headBytes) {
+        Future<?> cutOff = closeAfter(times.unread());
         account.take(headBytes);
         var _ = exchange.onTerminate()
                 .onErrorComplete()
@@ -168,36 +171,6 @@ final class WebConnection extends ChannelInboundHandlerAdapter {
                     account.give(headBytes);
                 })
                 .subscribe();
-    }
-
-    /// Counts the head of a stream of HTTP/2 beyond the end of that stream, if the socket is full
-    /// then. Each frame that waits for the socket keeps its request in memory, even after a reset.
-    void countBeyondEnd(Channel stream, long headBytes, Duration unreadMax) {
-        if (!stream.equals(channel)) {
-            Runnable counting = () -> awaitSocket(headBytes, unreadMax);
-            var _ = stream.closeFuture().addListener(_ -> channel.eventLoop().execute(counting));
-        }
-    }
-
-    /// Counts bytes until the socket has taken all that has been written. Frames cannot be taken
-    /// back, so the connection ends if there is no room or no more time for that.
-    private void awaitSocket(long bytes, Duration unreadMax) {
-        ChannelHandlerContext behindHttp = channel.pipeline().context(this);
-        boolean isFull = channel.bytesBeforeUnwritable() < channel.config().getWriteBufferHighWaterMark();
-        if (behindHttp == null || !channel.isActive() || !isFull) {
-            return;
-        }
-        Future<?> cutOff = closeAfter(unreadMax);
-        account.take(bytes);
-        endedBytes += bytes;
-        var _ = behindHttp.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(_ -> {
-            cutOff.cancel(false);
-            account.give(bytes);
-            endedBytes -= bytes;
-        });
-        if (endedBytes > ENDED_BYTES_WITHOUT_ROOM_MAX && account.room() == 0) {
-            var _ = channel.pipeline().firstContext().close(); // HTTP/2 and TLS would wait to say goodbye.
-        }
     }
 
     private Future<?> closeAfter(Duration time) {

@@ -1,6 +1,7 @@
 package dev.longboat.web;
 
 import static io.netty.handler.codec.http2.Http2FrameTypes.CONTINUATION;
+import static io.netty.handler.codec.http2.Http2FrameTypes.DATA;
 import static io.netty.handler.codec.http2.Http2FrameTypes.HEADERS;
 import static io.netty.handler.codec.http2.Http2FrameTypes.PING;
 import static io.netty.handler.codec.http2.Http2FrameTypes.RST_STREAM;
@@ -18,6 +19,7 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
@@ -28,6 +30,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
@@ -41,8 +45,15 @@ final class GreedyHttp2Test {
     private static final int END_STREAM = 1;
     private static final int END_HEADERS = 4;
 
-    /// `GET https://db1/health/live`, as HPACK writes it.
-    private static final String HEALTH = "\202\207\1\3db1\4\14/health/live";
+    /// `GET https://db1`, as HPACK writes it.
+    private static final String GET = "\202\207\1\3db1";
+
+    private static final String HEALTH = GET + "\4\14/health/live";
+
+    private static final String WRONG_PORT = HEALTH.replace("db1", "d:x");
+
+    /// A window that may not grow: one more byte is an error of its stream.
+    private static final String LARGEST_WINDOW = "\177\377\377\377";
 
     /// A hundred headers of a hundred bytes.
     private static final String BALLAST = ("\0\1a\144" + "x".repeat(100)).repeat(100);
@@ -153,18 +164,41 @@ final class GreedyHttp2Test {
     }
 
     @Test
-    void headsOfResetStreams_behindAFullSocket_endTheirConnectionWhenThereIsNoRoom() throws Exception {
+    void headOfAResetStream_leavesTheMemory_althoughTheSocketIsFull() throws Exception {
         try (OpenWeb web = open(HOUR);
                 Socket socket = connect(web)) {
             await(socket, SETTINGS);
-            web.fillSockets();
+            web.fillSocket();
+            SeenHead head = SeenHead.on(web.connection());
+            send(socket, HEADERS, END_STREAM | END_HEADERS, 1, HEALTH + BALLAST);
+            send(socket, RST_STREAM, 0, 1, "\0\0\0\10");
+            assertThat(head.isForgotten()).isTrue();
+        }
+    }
+
+    @Test
+    void headThatReactorRefuses_leavesTheMemory_althoughTheSocketIsFull() throws Exception {
+        try (OpenWeb web = open(HOUR);
+                Socket socket = connect(web)) {
+            await(socket, SETTINGS);
+            web.fillSocket();
+            SeenHead head = SeenHead.on(web.connection());
+            send(socket, HEADERS, END_STREAM | END_HEADERS, 1, WRONG_PORT + BALLAST);
+            assertThat(head.isForgotten()).isTrue();
+        }
+    }
+
+    @Test
+    void framesBehindAFullSocket_endTheirConnection_whenThereIsNoRoom() throws Exception {
+        try (OpenWeb web = open(HOUR);
+                Socket socket = connect(web)) {
+            send(socket, HEADERS, END_STREAM | END_HEADERS, 1, HEALTH);
+            await(socket, DATA);
+            web.fillSocket();
+            web.budget().open().take(web.budget().bytesMax());
             try {
-                for (int stream = 1; stream < 200; stream += 2) {
-                    send(socket, HEADERS, END_STREAM, stream, HEALTH);
-                    for (int i = 0; i < 4; i++) {
-                        send(socket, CONTINUATION, i == 3 ? END_HEADERS : 0, stream, BALLAST);
-                    }
-                    send(socket, RST_STREAM, 0, stream, "\0\0\0\10");
+                for (int i = 0; i < 9_000; i++) { // Netty itself lets 10,000 answers to pings wait.
+                    send(socket, PING, 0, 0, "12345678");
                 }
             } catch (SocketException _) {
                 // The connection has ended already.
@@ -179,9 +213,30 @@ final class GreedyHttp2Test {
                 Socket socket = connect(web)) {
             send(socket, HEADERS, END_HEADERS, 1, HEALTH + BALLAST);
             assertThat(heldBytes(web, socket)).isPositive();
-            web.fillSockets();
-            send(socket, WINDOW_UPDATE, 0, 1, "\177\377\377\377");
+            web.fillSocket();
+            send(socket, WINDOW_UPDATE, 0, 1, LARGEST_WINDOW);
             assertThat(web.forgetsItsConnections()).isTrue();
+        }
+    }
+
+    @Test
+    void answerOfAStreamThatTheServerEnds_leavesTheMemory_althoughTheSocketIsFull() throws Exception {
+        Queue<WeakReference<byte[]>> answers = new ConcurrentLinkedQueue<>();
+        Site site = _ -> {
+            byte[] body = new byte[100_000];
+            answers.add(new WeakReference<>(body));
+            return new Answer.Bytes(200, "text/plain", body, Map.of());
+        };
+        try (OpenWeb web = open(HOUR, Map.of("/site", site));
+                Socket socket = connect(web)) {
+            closeWindows(socket);
+            send(socket, HEADERS, END_STREAM | END_HEADERS, 1, GET + "\4\7/site/a");
+            send(socket, WINDOW_UPDATE, 0, 1, "\0\0\0\1");
+            await(socket, DATA);
+            web.fillSocket();
+            send(socket, WINDOW_UPDATE, 0, 1, LARGEST_WINDOW);
+            send(socket, WINDOW_UPDATE, 0, 1, LARGEST_WINDOW);
+            assertThat(OpenWeb.areForgotten(answers)).isTrue();
         }
     }
 
@@ -195,6 +250,10 @@ final class GreedyHttp2Test {
     }
 
     private OpenWeb open(Duration unread) throws IOException {
+        return open(unread, Map.of());
+    }
+
+    private OpenWeb open(Duration unread, Map<String, Site> sites) throws IOException {
         Instant made = Instant.parse("2026-01-01T00:00:00Z");
         KeyedCertificate own = Authority.create("test", made).server(List.of("db1"), made);
         SslContext encryption = SslContextBuilder.forServer(own.key(), own.chain())
@@ -206,12 +265,7 @@ final class GreedyHttp2Test {
                 .build();
         WebTimes times = new WebTimes(HOUR, HOUR, HOUR, HOUR, unread, HOUR);
         return new OpenWeb(
-                directory,
-                Map.of(),
-                8 << 20,
-                times,
-                Executors.newVirtualThreadPerTaskExecutor(),
-                Optional.of(encryption));
+                directory, sites, 8 << 20, times, Executors.newVirtualThreadPerTaskExecutor(), Optional.of(encryption));
     }
 
     private static Socket connect(OpenWeb web) throws Exception {

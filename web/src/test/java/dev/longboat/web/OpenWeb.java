@@ -36,6 +36,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -125,14 +126,16 @@ final class OpenWeb implements AutoCloseable {
         return admitted.add(new WeakReference<>(connection));
     }
 
-    /// Fills the sockets of all connections. Their clients must read nothing from now on.
-    void fillSockets() {
-        for (WeakReference<Channel> each : admitted) {
-            Channel connection = each.get();
-            if (connection != null) {
-                var _ = connection.pipeline().firstContext().writeAndFlush(Unpooled.wrappedBuffer(new byte[32 << 20]));
-            }
-        }
+    /// Returns the server's end of the first connection.
+    Channel connection() {
+        return Objects.requireNonNull(admitted.element().get());
+    }
+
+    /// Fills the socket of the first connection. Its client must read nothing from now on.
+    void fillSocket() {
+        Channel connection = connection();
+        var _ = connection.pipeline().firstContext().writeAndFlush(Unpooled.wrappedBuffer(new byte[32 << 20]));
+        connection.eventLoop().submit(() -> {}).syncUninterruptibly();
     }
 
     /// Returns whether all connections leave the memory, with whatever came on them.
