@@ -72,6 +72,7 @@ public final class Logging extends ContextAwareBase implements Configurator {
             context.getLogger("io.grpc").setLevel(Level.ERROR);
             context.getLogger("io.netty").setLevel(Level.ERROR);
             context.getLogger("reactor").setLevel(Level.ERROR);
+            context.addTurboFilter(new BrokenConnections());
             // It speaks of ids and indexes. A node tells the same in plain sentences.
             context.getLogger("io.microraft").setLevel(Level.OFF);
         }

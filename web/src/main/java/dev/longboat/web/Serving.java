@@ -19,6 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Mono;
@@ -29,6 +30,7 @@ import reactor.netty.http.server.HttpServer;
 import reactor.netty.http.server.HttpServerConfig;
 import reactor.netty.http.server.HttpServerRequest;
 import reactor.netty.http.server.HttpServerResponse;
+import reactor.util.context.Context;
 
 /// Speaks HTTP with visitors. The event loop of a connection gathers a request, and then a thread
 /// of its own answers it, which may block. What is known at once needs no thread. Safe for
@@ -43,6 +45,11 @@ final class Serving {
     private static final int REQUEST_TIMEOUT = 408;
     private static final int UNAVAILABLE = 503;
     private static final Set<String> METHODS = Set.of("GET", "PUT", "POST", "DELETE");
+
+    /// Reactor Netty tells twice why a body has failed, and would log the second time as an error,
+    /// with a stack trace. This ignores the second time, so that strangers cannot fill the log.
+    private static final Context FAILING_ONCE =
+            Context.of("reactor.onErrorDropped.local", (Consumer<Throwable>) _ -> {});
 
     private final WebNetwork network;
     private final Visitors visitors;
@@ -133,6 +140,7 @@ final class Serving {
                 answer(request, connection, reply, body, hasRoom).doOnTerminate(() -> connection.answered(channel));
         Future<?> deadline = endAfter(channel, times.request());
         return request.receive()
+                .contextWrite(FAILING_ONCE)
                 .doFinally(_ -> deadline.cancel(false))
                 .doOnNext(connection::partCame)
                 .doOnNext(body::add)

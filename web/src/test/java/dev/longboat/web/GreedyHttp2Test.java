@@ -38,6 +38,7 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import reactor.core.publisher.Hooks;
 
 /// Strangers write frames of HTTP/2 by hand, to make the server hold the heads of requests (W6).
 final class GreedyHttp2Test {
@@ -238,6 +239,22 @@ final class GreedyHttp2Test {
             send(socket, WINDOW_UPDATE, 0, 1, LARGEST_WINDOW);
             assertThat(OpenWeb.areForgotten(answers)).isTrue();
         }
+    }
+
+    @Test
+    void bodyThatFails_leavesNoErrorForTheLog() throws Exception {
+        Queue<Throwable> logged = new ConcurrentLinkedQueue<>();
+        Hooks.onErrorDropped(logged::add);
+        try (OpenWeb web = open(HOUR);
+                Socket socket = connect(web)) {
+            send(socket, HEADERS, END_HEADERS, 1, HEALTH + BALLAST);
+            assertThat(heldBytes(web, socket)).isPositive();
+            send(socket, WINDOW_UPDATE, 0, 1, LARGEST_WINDOW);
+            assertThat(heldBytes(web, socket)).isZero();
+        } finally {
+            Hooks.resetOnErrorDropped();
+        }
+        assertThat(logged).isEmpty();
     }
 
     /// Returns what is counted once the event loop has dealt with everything that was sent.
