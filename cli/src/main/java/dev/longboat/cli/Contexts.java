@@ -151,6 +151,7 @@ final class Contexts {
         Path written = Files.createTempFile(directory, "contexts", ".part", OWNER_ONLY);
         try {
             Files.writeString(written, new ContextFile(current, all()).text());
+            PartFile.sync(written);
             Files.move(written, target, StandardCopyOption.ATOMIC_MOVE);
         } finally {
             Files.deleteIfExists(written);

@@ -176,6 +176,7 @@ final class GetVerb implements Verb {
                     found = stream(call, key, view, out);
                 }
                 if (found.isPresent()) {
+                    PartFile.sync(part);
                     replace(target, part);
                 }
                 return found;

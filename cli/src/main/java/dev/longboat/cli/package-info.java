@@ -53,7 +53,8 @@
 ///   PasswordOption.
 /// - Users and certificates: UserVerb, RoleVerb, TokenVerb, AuditVerb, CertVerb, GrantedKeys.
 /// - Output: Report, OutputFormat, TableReport, JsonReport, CsvReport, RawReport, Paper, Facts,
-///   Records, Columns, Detail, Bars, ByteCount, ShownText, ValueView, ProgressLine, LiveScreen.
+///   Records, Columns, Detail, Bars, ByteCount, ShownText, ValueView, ProgressLine, LiveScreen,
+///   PartFile.
 /// - Help: HelpVerb, HelpPage, Misreading, Suggestions, CompletionVerb, FishCompletion,
 ///   VersionVerb, Version.
 /// - Languages: Language, Phrase, Words, Catalogue, HelpTexts.

@@ -50,6 +50,15 @@ final class ContextsTest {
     }
 
     @Test
+    void file_isSynced_beforeItGetsItsName() throws IOException {
+        try (Syncs syncs = new Syncs()) {
+            save();
+
+            assertThat(syncs.in(file.resolveSibling(""))).containsExactly("contexts.part");
+        }
+    }
+
+    @Test
     void contexts_comeBackAsTheyWere_andOnlyForTheirOwner() throws IOException {
         assertThat(Contexts.of(env).current()).contains(ADA);
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))

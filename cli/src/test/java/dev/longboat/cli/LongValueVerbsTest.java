@@ -108,6 +108,16 @@ final class LongValueVerbsTest {
     }
 
     @Test
+    void download_isSynced_beforeItGetsItsName() throws IOException {
+        put("value");
+        try (Syncs syncs = new Syncs()) {
+            assertThat(served.lbclient("get", "k", "--out", file.toString())).isZero();
+
+            assertThat(syncs.in(file.resolveSibling(""))).containsExactly("lbclient-.part");
+        }
+    }
+
+    @Test
     void download_keepsThePermissionsOfItsFile_andALinkToIt() throws IOException {
         put("secret");
         Files.setPosixFilePermissions(Files.createFile(file), PosixFilePermissions.fromString("r--r-----"));
