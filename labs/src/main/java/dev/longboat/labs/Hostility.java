@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// A kind of bad client: bad by accident, such as a process that hangs, or on purpose. Immutable.
 ///
@@ -212,6 +213,24 @@ record Hostility(String name, String words, Dose.Scale scale, Scene scene, Opene
                             i -> Opening.unread(LongboatGrpc.getRangeMethod(), Requests.range(Stock.PREFIX))
                                     .taking(i % 2))),
             new Hostility(
+                    "reset-requests",
+                    "begin hundreds of sets, send a long request for each, and reset it",
+                    Dose.Scale.count(200, 400).bytes(300_000, 500_000),
+                    Scene.of(Stock.NOTHING).giving(Footprint.Part.HEAP),
+                    (site, _, dose) -> resetting(site, dose)),
+            new Hostility(
+                    "passed-deadlines",
+                    "ask for values of 1 MiB, never read the socket, and let the deadlines pass",
+                    Dose.Scale.count(400, 800),
+                    Scene.of(Stock.LARGE_VALUES).with(Neighbour.SWAPPER),
+                    (site, _, dose) -> hasty(site, dose)),
+            new Hostility(
+                    "abandoned-heads",
+                    "send a long head to the HTTP port, and leave before its body",
+                    Dose.Scale.count(1, 1).bytes(200_000, 250_000),
+                    Scene.of(Stock.NOTHING),
+                    (site, _, dose) -> new Monologue(site.httpPort(), () -> Stream.of(longHead(dose.bytes())))),
+            new Hostility(
                     "half-http-requests",
                     "send half a request to the port of metrics and health",
                     Dose.Scale.count(1, 10),
@@ -337,6 +356,20 @@ record Hostility(String name, String words, Dose.Scale scale, Scene scene, Opene
                 .mapToObj(i -> Operation.put(
                         "hostile/rows/" + client + "/" + turn % 10 + "/" + i + "/" + "x".repeat(keyBytes), "v" + turn))
                 .toArray(Operation[]::new));
+    }
+
+    private static Guest resetting(Site site, Dose dose) {
+        byte[] set = Requests.set("hostile/reset", dose.bytes()).toByteArray();
+        return new Monologue(site.process().port(), () -> Http2.resetSets(dose.count(), set));
+    }
+
+    private static Guest hasty(Site site, Dose dose) {
+        byte[] get = Requests.get(Stock.PREFIX + "large/0").toByteArray();
+        return new Monologue(site.process().port(), () -> Http2.hastyGets(dose.count(), get));
+    }
+
+    private static byte[] longHead(int bytes) {
+        return ascii("PUT / HTTP/1.1\r\nHost: x\r\nContent-Length: 1\r\nBallast: " + "x".repeat(bytes) + "\r\n\r\n");
     }
 
     private static byte[] ascii(String text) {

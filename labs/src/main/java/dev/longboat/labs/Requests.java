@@ -7,6 +7,7 @@ import dev.longboat.proto.v1.GetRequest;
 import dev.longboat.proto.v1.Operation;
 import dev.longboat.proto.v1.RangeRequest;
 import dev.longboat.proto.v1.SessionRequest;
+import dev.longboat.proto.v1.SetRequest;
 import dev.longboat.proto.v1.SetStreamHead;
 import dev.longboat.proto.v1.SetStreamRequest;
 import dev.longboat.proto.v1.Transaction;
@@ -33,6 +34,13 @@ final class Requests {
 
     static GetRequest get(String key) {
         return GetRequest.newBuilder().setKey(bytes(key)).build();
+    }
+
+    static SetRequest set(String key, int valueBytes) {
+        return SetRequest.newBuilder()
+                .setKey(bytes(key))
+                .setValue(ByteString.copyFrom(new byte[valueBytes]))
+                .build();
     }
 
     static SessionRequest sessionGet(long id, String key) {
