@@ -317,19 +317,28 @@ final class Committer {
     private void append(Proposal.Ahead ahead, List<Answer> answers) throws IOException {
         answers.add(new Answer(() -> {}, ahead));
         Runnable complete = switch (ahead) {
-            case Proposal.Extent extent -> {
-                Pointer pointer = log.append(extent.upload(), extent.number(), extent.content());
-                if (extent.moves()) {
-                    limit.moved(pointer.length());
-                }
-                yield () -> extent.done().complete(pointer);
-            }
+            case Proposal.Extent extent -> append(extent);
             case Proposal.DraftSheet sheet -> {
                 log.append(sheet.draft(), sheet.number(), sheet.isOpen());
                 yield () -> sheet.done().complete(null);
             }
         };
         answers.set(answers.size() - 1, new Answer(complete, ahead));
+    }
+
+    /// Appends an extent unless its bytes cannot be read, and returns what answers it.
+    private Runnable append(Proposal.Extent extent) throws IOException {
+        ByteBuffer content;
+        try {
+            content = extent.onHeap();
+        } catch (InvalidRequestException e) {
+            return () -> extent.fail(e);
+        }
+        Pointer pointer = log.append(extent.upload(), extent.number(), content);
+        if (extent.moves()) {
+            limit.moved(pointer.length());
+        }
+        return () -> extent.done().complete(pointer);
     }
 
     /// Commits an entry that adopts a draft, unless something has changed since the draft was made.

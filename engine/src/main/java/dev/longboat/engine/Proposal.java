@@ -1,6 +1,7 @@
 package dev.longboat.engine;
 
 import dev.longboat.api.Commit;
+import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.StoreSettings;
 import dev.longboat.api.Transaction;
@@ -172,6 +173,23 @@ sealed interface Proposal {
         /// Returns a piece that the store moves and waits for.
         static Extent moving(long move, int number, ByteBuffer content, CompletableFuture<Pointer> done) {
             return new Extent(move, number, content, true, new Caller(), 0, done);
+        }
+
+        /// Returns the content where it can be read without fail. Memory outside the heap may
+        /// belong to another thread, have been freed, or map a file that has become shorter.
+        ///
+        /// @throws InvalidRequestException when it cannot be read
+        ByteBuffer onHeap() {
+            if (!content.isDirect()) {
+                return content;
+            }
+            try {
+                return ByteBuffer.allocate(length()).put(content.duplicate()).flip();
+            } catch (WrongThreadException | IllegalStateException | InternalError e) {
+                throw new InvalidRequestException(
+                        InvalidRequestException.Reason.UPLOAD_CLOSED,
+                        "the store's thread cannot read the buffer of a piece: " + e.getMessage());
+            }
         }
 
         @Override

@@ -78,7 +78,8 @@ public final class Upload implements AutoCloseable {
     /// has been added is durable when [#finish()] completes.
     ///
     /// Short pieces are copied and gathered, and a piece longer than the store's extents is split.
-    /// If the store compresses values, the calling thread does this now.
+    /// If the store compresses values, the calling thread does this now. Otherwise a thread of the
+    /// store reads long pieces, so a buffer of a confined arena is refused.
     ///
     /// A caller who waits for each piece before adding the next is never refused for lack of
     /// memory. Other callers may have 8 MiB under way, and more only if the store has room for it.
