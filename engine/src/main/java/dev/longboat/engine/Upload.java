@@ -174,6 +174,7 @@ public final class Upload implements AutoCloseable {
     /// Returns a value of the store as one that can be put again, and waits until it is. Nothing
     /// else may be appended.
     public NewValue copy(Value value) {
+        intake.writer().checkMayWait();
         if (value.size() <= gatheredBytesMax) {
             return NewValue.of(value.bytes());
         }

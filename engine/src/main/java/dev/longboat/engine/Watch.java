@@ -213,7 +213,12 @@ public final class Watch implements AutoCloseable {
     /// Like [#poll()], but if there are no events, waits until there are some or until `patience`
     /// is over. The batch may still be empty; it then tells up to which revision nothing has
     /// happened. An interrupt ends the wait and leaves the thread interrupted.
+    ///
+    /// @throws IllegalStateException on the thread that commits, which alone could end the wait
     public WatchBatch next(Duration patience) {
+        if (patience.isPositive()) {
+            parts.writer().checkMayWait();
+        }
         WatchBatch batch = poll();
         if (!batch.events().isEmpty() || batch.more()) {
             return batch;

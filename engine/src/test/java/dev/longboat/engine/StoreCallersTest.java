@@ -327,6 +327,37 @@ final class StoreCallersTest {
         }
     }
 
+    /// A signal runs on the thread that commits, whatever the options say.
+    @Test
+    @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void copyOfAValue_onTheThreadThatCommits_isRefused() {
+        try (Store store = open(StoreOptions.tiny());
+                Upload upload = store.upload()) {
+            store.put(KEY, new byte[20_000]);
+            var value = store.get(KEY).orElseThrow().value();
+            assertRefusedInASignal(store, () -> upload.copy(value));
+        }
+    }
+
+    @Test
+    @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void waitForEvents_onTheThreadThatCommits_isRefused() {
+        try (Store store = open(StoreOptions.tiny());
+                Watch idle = store.watch(WatchQuery.prefix("idle/"))) {
+            assertRefusedInASignal(store, idle::next);
+        }
+    }
+
+    private static void assertRefusedInASignal(Store store, Runnable blocking) {
+        CompletableFuture<Void> signalled = new CompletableFuture<>();
+        CompletableFuture<Void> tried = signalled.thenRun(blocking);
+        try (Watch watch = store.watch(WatchQuery.of(KeyRange.only(KEY)), () -> signalled.complete(null))) {
+            watch.poll().close();
+            store.put(KEY, new byte[1]);
+            assertThatThrownBy(tried::join).hasCauseInstanceOf(IllegalStateException.class);
+        }
+    }
+
     @Test
     void failure_isToldWhereTheStoreCanBeClosed_andWhoeverWaitsHasHisAnswer() throws Exception {
         Store store = open(StoreOptions.tiny());
