@@ -6,8 +6,9 @@ import java.util.concurrent.CompletableFuture;
 /// Makes the calls of a [LongboatClient], but returns futures. [LongboatClient#async] gives access
 /// to it. Futures are completed on a network thread, which must not block. If a dependent action
 /// takes long or waits, attach it by one of the `…Async` methods of [CompletableFuture]. A call
-/// that fails completes its future with a [LongboatException], and cancelling the future cancels
-/// the call. Safe for concurrent use: it holds nothing that changes.
+/// that fails completes its future with a [LongboatException]. Cancelling the future, or its
+/// `orTimeout`, ends the call: it is not sent again, but a write that has been sent may still take
+/// effect. Safe for concurrent use: it holds nothing that changes.
 ///
 /// ```java
 /// client.async().get("greeting")
@@ -22,7 +23,7 @@ public final class AsyncLongboatClient {
 
     /// Stores a value of any length. The write is durable when the future completes.
     public CompletableFuture<KeyVersion> put(Key key, Value value) {
-        return put(Operation.put(key, value)).thenApply(OperationResult.Put::written);
+        return CallDriver.mapped(put(Operation.put(key, value)), OperationResult.Put::written);
     }
 
     /// Stores a value with the options of `set`, such as a lifetime.
@@ -56,10 +57,14 @@ public final class AsyncLongboatClient {
     /// Reads the version of a key that `view` sees, with its value. The result is empty if there is
     /// none.
     public CompletableFuture<Optional<KeyValue>> get(Key key, View view) {
-        return calls.start(UnaryCall.get(key, view, false))
-                .thenCompose(found -> found.filter(KeyValue::valueOmitted)
-                        .map(omitted -> calls.start(() -> LargeGet.start(calls, view, omitted.version())))
-                        .orElseGet(() -> CompletableFuture.completedFuture(found)));
+        return CallDriver.composed(calls.start(UnaryCall.get(key, view, false)), found -> whole(found, view));
+    }
+
+    /// Fetches the value if it was too long for the first answer.
+    private CompletableFuture<Optional<KeyValue>> whole(Optional<KeyValue> found, View view) {
+        return found.filter(KeyValue::valueOmitted)
+                .map(omitted -> calls.start(() -> LargeGet.start(calls, view, omitted.version())))
+                .orElseGet(() -> CompletableFuture.completedFuture(found));
     }
 
     /// Deletes a key. Its earlier versions stay readable at earlier revisions.
@@ -70,7 +75,7 @@ public final class AsyncLongboatClient {
     /// Deletes a key. Its earlier versions stay readable at earlier revisions. The result is false
     /// if the key did not exist.
     public CompletableFuture<Boolean> delete(Key key) {
-        return delete(Operation.delete(key)).thenApply(OperationResult.Delete::deleted);
+        return CallDriver.mapped(delete(Operation.delete(key)), OperationResult.Delete::deleted);
     }
 
     /// Runs a transaction. The result says whether its conditions held, and what each operation

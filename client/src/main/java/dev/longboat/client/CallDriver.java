@@ -14,6 +14,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// Sends calls, waits for their answers and sends them again if that is safe. All clocks, delays
@@ -184,7 +185,7 @@ final class CallDriver {
 
     private <Q, R, T> void attempt(
             UnaryCall<Q, R, T> call, CompletableFuture<T> future, Deadline deadline, int attempt) {
-        if (future.isCancelled()) {
+        if (future.isDone()) {
             return;
         }
         SentWitness witness = new SentWitness();
@@ -213,7 +214,7 @@ final class CallDriver {
 
     private <T> void attempt(
             Supplier<CompletableFuture<T>> step, CompletableFuture<T> future, Deadline deadline, int attempt) {
-        if (future.isCancelled()) {
+        if (future.isDone()) {
             return;
         }
         CompletableFuture<T> running = step.get();
@@ -263,10 +264,39 @@ final class CallDriver {
         }
     }
 
-    /// Cancels the call when the caller cancels the future.
+    /// Like `thenApply`, but the call ends when the caller gives the result up.
+    static <T, U> CompletableFuture<U> mapped(CompletableFuture<T> call, Function<T, U> mapping) {
+        CompletableFuture<U> result = call.thenApply(mapping);
+        CompletableFuture<?> _ = endingWith(result, call);
+        return result;
+    }
+
+    /// Like `thenCompose`, but whichever call is under way ends when the caller gives the result
+    /// up.
+    static <T, U> CompletableFuture<U> composed(CompletableFuture<T> call, Function<T, CompletableFuture<U>> next) {
+        CompletableFuture<U> result = new CompletableFuture<>();
+        CompletableFuture<?> _ = endingWith(result, call)
+                .thenCompose(first -> endingWith(result, next.apply(first)))
+                .whenComplete((value, thrown) -> {
+                    if (thrown == null) {
+                        result.complete(value);
+                    } else {
+                        result.completeExceptionally(thrown);
+                    }
+                });
+        return result;
+    }
+
+    /// Returns the call, which is cancelled if the result is completed before it.
+    private static <T> CompletableFuture<T> endingWith(CompletableFuture<?> result, CompletableFuture<T> call) {
+        CompletableFuture<?> _ = result.whenComplete((_, _) -> call.cancel(false));
+        return call;
+    }
+
+    /// Cancels the call when the caller cancels the future, or fails it by a timeout of their own.
     static void cancelWith(CompletableFuture<?> future, ClientCall<?, ?> call) {
-        CompletableFuture<?> _ = future.whenComplete((_, _) -> {
-            if (future.isCancelled()) {
+        CompletableFuture<?> _ = future.whenComplete((_, thrown) -> {
+            if (thrown != null && !(thrown instanceof LongboatException)) {
                 call.cancel("the caller cancelled", null);
             }
         });

@@ -10,12 +10,19 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.ArrayDeque;
 import java.util.Objects;
+import java.util.concurrent.Semaphore;
 
 /// Applies the ordered faults to the next calls, one fault to each call. Questions about how the
 /// node is are neither counted nor disturbed. Guarded by its own monitor.
 final class FaultInterceptor implements ServerInterceptor {
     private static final Metadata.Key<String> FRESHNESS =
             Metadata.Key.of("longboat-freshness", Metadata.ASCII_STRING_MARSHALLER);
+
+    /// Gets a permit for each call that begins to hang.
+    final Semaphore hanging = new Semaphore(0);
+
+    /// Gets a permit for each hanging call that its client ends.
+    final Semaphore givenUp = new Semaphore(0);
 
     private final ArrayDeque<Fault> ordered = new ArrayDeque<>();
     private int calls;
@@ -62,7 +69,15 @@ final class FaultInterceptor implements ServerInterceptor {
                 close(call, error);
                 yield new ServerCall.Listener<>() {};
             }
-            case Fault.Hang _ -> new ServerCall.Listener<>() {};
+            case Fault.Hang _ -> {
+                hanging.release();
+                yield new ServerCall.Listener<>() {
+                    @Override
+                    public void onCancel() {
+                        givenUp.release();
+                    }
+                };
+            }
             case Fault.LoseAnswer(StatusRuntimeException error) ->
                 next.startCall(new BreakingCall<>(call, 0, error), headers);
             case Fault.BreakAfter(int messages, StatusRuntimeException error) ->

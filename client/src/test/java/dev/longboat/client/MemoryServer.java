@@ -77,6 +77,10 @@ public final class MemoryServer implements AutoCloseable {
         faults.order(next);
     }
 
+    FaultInterceptor faults() {
+        return faults;
+    }
+
     int calls() {
         return faults.calls();
     }
