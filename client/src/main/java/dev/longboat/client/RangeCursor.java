@@ -62,8 +62,10 @@ public final class RangeCursor implements Iterator<KeyValue>, AutoCloseable {
     /// Returns whether there is another pair. Waits until this is known.
     ///
     /// @throws LongboatException if the range failed and could not be resumed
+    /// @throws IllegalStateException on the thread that completes futures, which must not wait
     @Override
     public boolean hasNext() {
+        Delivery.refuseToWait();
         while (next == null && !closed) {
             next = assembler.poll();
             if (next != null || end != null) {

@@ -81,8 +81,10 @@ public final class Watch implements Iterator<WatchBatch>, AutoCloseable {
     ///
     /// @return false if the watch is closed
     /// @throws LongboatException if the watch failed and could not be resumed
+    /// @throws IllegalStateException on the thread that completes futures, which must not wait
     @Override
     public boolean hasNext() {
+        Delivery.refuseToWait();
         while (next == null && !closed) {
             advance();
         }

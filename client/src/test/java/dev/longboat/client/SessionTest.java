@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -153,6 +154,21 @@ final class SessionTest {
             copies.forEach(CompletableFuture::join);
         }
         assertThat(client.count(RangeQuery.prefix("to/"))).isEqualTo(keys);
+    }
+
+    /// Their next part would have to be delivered by the thread that waits for it (K9).
+    @Test
+    void openRangeOrWatch_onTheThreadThatDeliversAnswers_isRefused() {
+        client.put("a", "one");
+        try (RangeCursor pairs = client.prefix("");
+                Watch watch = client.watch(WatchQuery.prefix(""))) {
+            assertThat(pairs.hasNext()).isTrue();
+            assertThat(watch.hasNext()).isTrue();
+            for (Iterator<?> open : List.<Iterator<?>>of(pairs, watch)) {
+                assertThatThrownBy(() -> Delivery.run(open::next)).isInstanceOf(IllegalStateException.class);
+                assertThat(open.next()).isNotNull();
+            }
+        }
     }
 
     /// Such a call would wait for the thread on which it runs (K9).
