@@ -105,6 +105,8 @@ final class Bulk {
     private void add(NewValue value) {
         if (value instanceof NewValue.Bytes(byte[] atHand)) {
             longestValue = Math.max(longestValue, atHand.length);
+        } else if (!(value instanceof CompressedValue || value instanceof UploadedValue)) {
+            throw new IllegalArgumentException("a value must come from NewValue.of or from an upload: " + value);
         }
         valueBytes += value.heapBytes();
         heapBytes += value.heapBytes();

@@ -6,6 +6,8 @@ import java.util.concurrent.CompletableFuture;
 /// What one write has taken from the [Caller.Purse] of its caller. A caller without a purse has
 /// room for everything. Confined to one thread at a time.
 final class Copies {
+    private static final System.Logger LOGGER = System.getLogger(Copies.class.getName());
+
     private final Optional<Caller.Purse> purse;
     private long bytes;
 
@@ -36,11 +38,16 @@ final class Copies {
         return bytes == 0 ? write : write.whenComplete((_, _) -> release());
     }
 
-    /// Gives back all the room.
+    /// Gives back all the room. A purse that throws does not change the outcome of the write.
     void release() {
-        if (bytes > 0) {
-            purse.orElseThrow().give(bytes);
-            bytes = 0;
+        long taken = bytes;
+        bytes = 0;
+        try {
+            if (taken > 0) {
+                purse.orElseThrow().give(taken);
+            }
+        } catch (RuntimeException e) {
+            LOGGER.log(System.Logger.Level.WARNING, "the purse of a caller has not taken its bytes back", e);
         }
     }
 }

@@ -44,6 +44,42 @@ final class OwnMistakesTest {
     }
 
     @Test
+    void purseThatThrows_doesNotMakeACommitLookFailed() {
+        Caller caller = Caller.accounted(new BrokenPurse());
+        Transaction withLongKey = Transaction.of(Operation.put("k".repeat(300), ""));
+        try (Store store = open()) {
+            assertThat(store.commitAsync(withLongKey, caller)).isCompleted();
+        }
+    }
+
+    private static final class BrokenPurse implements Caller.Purse {
+        @Override
+        public boolean tryTake(long bytes) {
+            return true;
+        }
+
+        @Override
+        public void give(long bytes) {
+            throw refusal();
+        }
+
+        @Override
+        public RuntimeException refusal() {
+            return new IllegalStateException("the purse has a hole");
+        }
+    }
+
+    @Test
+    void valueOfTheCallersOwnMaking_isRefusedAsAMistake_andNotAsDamage() {
+        record Forged(long size, int heapBytes) implements NewValue {}
+        try (Store store = open()) {
+            assertThatThrownBy(() -> store.commit(Transaction.of(new Operation.Put(KEY, new Forged(1, 1)))))
+                    .isInstanceOf(IllegalArgumentException.class)
+                    .hasMessageContaining("NewValue.of");
+        }
+    }
+
+    @Test
     void signalThatThrows_failsNoWriter_andSilencesNoOtherWatch() {
         List<String> signalled = new ArrayList<>();
         try (Store store = open();
