@@ -35,10 +35,16 @@ final class Lane {
         private final Caller caller;
         private final Deque<Proposal> waiting = new ArrayDeque<>(4);
         private Lane lane;
+        private long bytes;
 
         private Queue(Caller caller, Lane lane) {
             this.caller = caller;
             this.lane = lane;
+        }
+
+        private void count(long more) {
+            bytes += more;
+            lane.bytes += more;
         }
     }
 
@@ -55,7 +61,7 @@ final class Lane {
             turns.addLast(queue);
         }
         queue.waiting.addLast(proposal);
-        queue.lane.bytes += proposal.bytes();
+        queue.count(proposal.bytes());
     }
 
     private Queue begin(Caller caller) {
@@ -78,7 +84,7 @@ final class Lane {
     /// @param next the lane in which its caller has the next turn, after all others there
     Proposal remove(Lane next) {
         Proposal first = turns.getFirst().waiting.removeFirst();
-        bytes -= first.bytes();
+        turns.getFirst().count(-first.bytes());
         passTo(next);
         return first;
     }
@@ -92,12 +98,9 @@ final class Lane {
             return;
         }
         next.turns.addLast(queue);
-        if (next != this) {
-            long moved = queue.waiting.stream().mapToLong(Proposal::bytes).sum();
-            bytes -= moved;
-            next.bytes += moved;
-            queue.lane = next;
-        }
+        bytes -= queue.bytes;
+        next.bytes += queue.bytes;
+        queue.lane = next;
     }
 
     /// How much [Room] the proposals that still wait here take.
@@ -134,7 +137,7 @@ final class Lane {
                 turns.addFirst(queue);
             }
             queue.waiting.addFirst(proposal);
-            queue.lane.bytes += proposal.bytes();
+            queue.count(proposal.bytes());
         }
         answers.clear();
     }
