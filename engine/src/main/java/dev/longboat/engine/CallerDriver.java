@@ -51,20 +51,29 @@ final class CallerDriver implements Executor, AutoCloseable {
         }
     }
 
-    /// Returns the future that a caller gets for one that the store completes.
-    <T> CompletableFuture<T> given(CompletableFuture<T> known) {
-        if (!callbacksBlock || known.isDone()) {
+    /// Returns the future that a caller gets for one that the writer completes. Whatever the caller
+    /// does to it, the store's own goes on.
+    <T> CompletableFuture<T> given(Writer writer, CompletableFuture<T> known) {
+        if (known.isDone()) {
             return known;
         }
-        CompletableFuture<T> given = new CompletableFuture<>();
+        CompletableFuture<T> given = new GivenFuture<>(writer);
         var _ = known.whenComplete((value, thrown) -> {
-            room.take(CALLBACK_BYTES);
-            execute(() -> {
+            if (callbacksBlock) {
+                completeApart(given, value, thrown);
+            } else {
                 complete(given, value, thrown);
-                room.release(CALLBACK_BYTES);
-            });
+            }
         });
         return given;
+    }
+
+    private <T> void completeApart(CompletableFuture<T> given, T value, @Nullable Throwable thrown) {
+        room.take(CALLBACK_BYTES);
+        execute(() -> {
+            complete(given, value, thrown);
+            room.release(CALLBACK_BYTES);
+        });
     }
 
     private static <T> void complete(CompletableFuture<T> given, T value, @Nullable Throwable thrown) {

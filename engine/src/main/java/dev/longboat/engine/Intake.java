@@ -30,6 +30,11 @@ record Intake(
     /// @param bytes how much [Room] was taken for it
     record Ready(LargeValues.Fitting fitting, long bytes) {}
 
+    /// Returns the future that a caller gets for one that the store completes.
+    <T> CompletableFuture<T> given(CompletableFuture<T> known) {
+        return callers.given(writer, known);
+    }
+
     /// Commits a transaction, and waits until it is durable.
     Commit commit(Transaction transaction) {
         writer.checkMayWait();
@@ -56,14 +61,14 @@ record Intake(
     CompletableFuture<Commit> commitAsync(Transaction transaction, Bulk bulk, Caller caller, Copies copies) {
         try {
             if (!largeValues.fit(bulk)) {
-                return callers.given(upload(transaction, bulk, caller, copies)
+                return given(upload(transaction, bulk, caller, copies)
                         .thenCompose(ready -> propose(ready, caller))
                         .whenComplete((_, _) -> copies.release()));
             }
             Transaction compressed = largeValues.compressed(transaction, copies);
             long bytes = roomFor(caller, bulk.heapBytes());
             return room.tryTake(bytes)
-                    ? callers.given(copies.releasedAfter(propose(compressed, caller, bytes)))
+                    ? given(copies.releasedAfter(propose(compressed, caller, bytes)))
                     : CompletableFuture.failedFuture(room.refusal());
         } catch (RuntimeException e) {
             copies.release();
@@ -142,7 +147,7 @@ record Intake(
         }
         CompletableFuture<Void> done = new CompletableFuture<>();
         writer.propose(new Proposal.Trim(revision, caller, bytes, done));
-        return callers.given(done);
+        return given(done);
     }
 
     /// Appends a piece of a large value to the journal.

@@ -146,7 +146,8 @@ record OpenStore(
         if (canAnswer(view, wanted)) {
             return tryGetHere(key, view);
         }
-        return new Lookup.Unconfirmed(callers.given(replicator.barrier().thenApply(_ -> tryGetHere(key, view))));
+        return new Lookup.Unconfirmed(
+                callers.given(writer, replicator.barrier().thenApply(_ -> tryGetHere(key, view))));
     }
 
     private Lookup tryGetHere(Key key, View view) {

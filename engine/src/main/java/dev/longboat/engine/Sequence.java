@@ -70,7 +70,7 @@ public final class Sequence {
         if (!isReady) {
             var _ = ready.whenComplete((_, _) -> advance());
         }
-        return intake.callers().given(done);
+        return intake.given(done);
     }
 
     /// Looks at the store after all earlier commits of this sequence have ended, and before any
@@ -94,7 +94,7 @@ public final class Sequence {
                 seen.completeExceptionally(e);
             }
         }));
-        return intake.callers().given(seen);
+        return intake.given(seen);
     }
 
     private void add(Step step) {

@@ -250,7 +250,7 @@ public final class Store implements AutoCloseable {
     /// Like [#renew], without waiting. A lease that the rights do not allow counts as missing.
     public CompletableFuture<Optional<Duration>> renewAsync(long lease, LeaseRights rights) {
         checkOpen();
-        return parts.callers().given(parts.replicator().ask(new Request.Renew(lease, rights), parts));
+        return intake.given(parts.replicator().ask(new Request.Renew(lease, rights), parts));
     }
 
     /// Ends a lease and deletes the keys that it holds. Up to [Operation.Revoke#KEYS_MAX] keys are
@@ -282,7 +282,7 @@ public final class Store implements AutoCloseable {
     /// and so is not from one moment.
     public CompletableFuture<List<LeaseStatus>> leasesAsync(long after, int limit) {
         checkOpen();
-        return parts.callers().given(LeaseListing.of(parts, after, limit));
+        return intake.given(LeaseListing.of(parts, after, limit));
     }
 
     /// Returns keys that a lease holds, in order. It stops at about 1 MiB of keys, but returns at
@@ -515,7 +515,7 @@ public final class Store implements AutoCloseable {
     /// seconds fails it with a [dev.longboat.api.NotLeadingException].
     public CompletableFuture<Long> barrier() {
         checkOpen();
-        return parts.callers().given(parts.replicator().barrier().thenApply(_ -> revision()));
+        return intake.given(parts.replicator().barrier().thenApply(_ -> revision()));
     }
 
     /// Begins to watch keys.

@@ -102,7 +102,7 @@ public final class Upload implements AutoCloseable {
             extents.add(rest.slice(rest.position(), Math.min(rest.remaining(), pieceBytesMax)));
             rest.position(rest.position() + extents.getLast().remaining());
         }
-        return intake.callers().given(write(extents));
+        return intake.given(write(extents));
     }
 
     @GuardedBy("this")
@@ -159,16 +159,13 @@ public final class Upload implements AutoCloseable {
         ended = true;
         long total = length;
         List<CompletableFuture<Piece>> all = List.copyOf(pieces);
-        return intake.callers()
-                .given(CompletableFuture.allOf(all.toArray(CompletableFuture[]::new))
-                        .thenApply(_ -> new UploadedValue(
-                                new Stored.Uploaded(
-                                        id,
-                                        total,
-                                        all.stream()
-                                                .map(CompletableFuture::join)
-                                                .toList()),
-                                pins.store())));
+        return intake.given(CompletableFuture.allOf(all.toArray(CompletableFuture[]::new))
+                .thenApply(_ -> new UploadedValue(
+                        new Stored.Uploaded(
+                                id,
+                                total,
+                                all.stream().map(CompletableFuture::join).toList()),
+                        pins.store())));
     }
 
     /// Returns a value of the store as one that can be put again, and waits until it is. Nothing

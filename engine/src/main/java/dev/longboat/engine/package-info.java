@@ -58,8 +58,8 @@
 /// **Map.** Each type once, by what it is there for.
 /// - Face: Store, StoreOptions, StorePorts, Snapshot, RangeCursor, Sequence, Upload, Caller.
 /// - Taking in writes: Intake, Bulk, LargeValues, UploadPins, Room, Foresight, ReaderDriver,
-///   CallerDriver, Proposal, Writer, WriterDriver, InlineWriter, Lane, Lanes, Threads,
-///   UploadedValue, CompressedValue, Copies, Sweeping.
+///   CallerDriver, GivenFuture, Proposal, Writer, WriterDriver, InlineWriter, Lane, Lanes,
+///   Threads, UploadedValue, CompressedValue, Copies, Sweeping.
 /// - Evaluating: Committer, CommitClock, Proposer, ProposalView, InFlight, Allowance,
 ///   CountedRows, Evaluation, KeyState, LiveKeys, Effects.
 /// - Reverting: Reverts, RevertAttempt, Reversal, KnownValues, DraftSheets, DraftWriter.

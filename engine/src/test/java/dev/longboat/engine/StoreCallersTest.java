@@ -348,6 +348,14 @@ final class StoreCallersTest {
         }
     }
 
+    @Test
+    @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void waitForAFuture_onTheThreadThatCommits_isRefused() {
+        try (Store store = open(StoreOptions.tiny())) {
+            assertRefusedInASignal(store, () -> store.putAsync(KEY, new byte[1]).join());
+        }
+    }
+
     private static void assertRefusedInASignal(Store store, Runnable blocking) {
         CompletableFuture<Void> signalled = new CompletableFuture<>();
         CompletableFuture<Void> tried = signalled.thenRun(blocking);
