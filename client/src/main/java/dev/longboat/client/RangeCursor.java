@@ -40,6 +40,9 @@ public final class RangeCursor implements Iterator<KeyValue>, AutoCloseable {
     private long revision;
     private boolean closed;
 
+    /// Why the range has ended before it was whole; null if it has not.
+    private @Nullable LongboatException broken;
+
     /// Whether the call only asks if there are more pairs beyond the limit.
     private boolean probing;
 
@@ -61,11 +64,15 @@ public final class RangeCursor implements Iterator<KeyValue>, AutoCloseable {
 
     /// Returns whether there is another pair. Waits until this is known.
     ///
-    /// @throws LongboatException if the range failed and could not be resumed
+    /// @throws LongboatException if the range failed and could not be resumed; so does every later
+    ///     call
     /// @throws IllegalStateException on the thread that completes futures, which must not wait
     @Override
     public boolean hasNext() {
         Delivery.refuseToWait();
+        if (broken != null) {
+            throw broken;
+        }
         while (next == null && !closed) {
             next = assembler.poll();
             if (next != null || end != null) {
@@ -137,6 +144,7 @@ public final class RangeCursor implements Iterator<KeyValue>, AutoCloseable {
         }
         if (!calls.pauseBeforeRetry(failure, attempt, patience)) {
             closed = true;
+            broken = failure;
             throw failure;
         }
         attempt++;

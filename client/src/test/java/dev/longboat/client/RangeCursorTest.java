@@ -217,13 +217,13 @@ final class RangeCursorTest {
     }
 
     @Test
-    void rangeThatKeepsBreakingAtOnce_fails() {
+    void rangeThatKeepsBreakingAtOnce_fails_andNeverLooksWhole() {
         fill("a");
         Fault lost = new Fault.Refuse(Faults.lost());
         server.order(lost, lost, lost, lost, lost);
         try (RangeCursor cursor = client.prefix("")) {
             assertThatThrownBy(cursor::hasNext).isInstanceOf(LongboatException.Unavailable.class);
-            assertThat(cursor.hasNext()).isFalse();
+            assertThatThrownBy(cursor::hasNext).isInstanceOf(LongboatException.Unavailable.class);
         }
     }
 
