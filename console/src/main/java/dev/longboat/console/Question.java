@@ -17,6 +17,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /// What a caller asks the API for. Immutable.
 ///
@@ -129,6 +130,15 @@ record Question(Request request, Map<String, String> parameters) {
             case "0", "false" -> false;
             default -> throw Json.malformed(name + " must be true or false");
         };
+    }
+
+    /// Returns the revision on which a change depends. An empty text is refused, because the caller
+    /// has meant to name one.
+    OptionalLong condition(String name) {
+        if (has(name) && text(name).isEmpty()) {
+            throw Json.malformed(name + " is empty; give a revision, or leave it out");
+        }
+        return has(name) ? OptionalLong.of(number(name, 0, 0, Long.MAX_VALUE)) : OptionalLong.empty();
     }
 
     /// Returns a whole number.

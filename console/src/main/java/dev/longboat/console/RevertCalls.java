@@ -71,7 +71,7 @@ record RevertCalls(CommitTimes times) {
         if (revision == 0) {
             throw Json.malformed("at is missing: say to which moment the keys are to go back");
         }
-        long seen = question.number("unchanged_since", 0, 0, Long.MAX_VALUE);
+        long seen = question.condition("unchanged_since").orElse(0);
         return new Revert(question.keys(), revision, question.flag("keep_newer"), seen);
     }
 

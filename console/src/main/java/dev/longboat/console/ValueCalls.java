@@ -134,10 +134,8 @@ final class ValueCalls {
     /// their turns.
     private static Commit commit(Question question, Key key, List<Condition> others, Operation operation) {
         List<Condition> conditions = new ArrayList<>(others);
-        if (question.has("if_revision")) {
-            long seen = question.number("if_revision", 0, 0, Long.MAX_VALUE);
-            conditions.add(Condition.on(key).revision(Condition.Is.EQUAL, seen));
-        }
+        question.condition("if_revision")
+                .ifPresent(seen -> conditions.add(Condition.on(key).revision(Condition.Is.EQUAL, seen)));
         Transaction transaction = new Transaction(conditions, List.of(operation), List.of(Operation.get(key)));
         Caller caller = question.request().visitor().account().caller();
         return question.store().commitAsync(transaction, caller).join();

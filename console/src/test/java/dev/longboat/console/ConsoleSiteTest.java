@@ -185,6 +185,14 @@ final class ConsoleSiteTest {
     }
 
     @Test
+    void revertWithAnEmptyCondition_isRefused() {
+        page.send("PUT", "/value", "key", "a", "value", "1");
+
+        assertThat(refused(() -> page.send("POST", "/revert", "key", "a", "at", "r1", "unchanged_since", "")))
+                .isEqualTo("MESSAGE_MALFORMED");
+    }
+
+    @Test
     void twoPeopleWhoEditOneKey_theSecondIsTold_andNothingIsLost() {
         String seen = page.send("PUT", "/value", "key", "a", "value", "1", "if_revision", 0)
                 .at("/revision");
