@@ -373,11 +373,11 @@ public final class GuardedStore {
 
     /// Puts the value of a version that is in a conflict again. Blocks until that is durable.
     ///
-    /// @param isMeant chooses versions, of which the newest is taken
+    /// @param fits as for [Conflicts#choose]
     /// @return empty when there is no such version
-    public Optional<KeyVersion> bringBack(Key key, Predicate<Rank> isMeant) {
+    public Optional<KeyVersion> bringBack(Key key, Predicate<Rank> fits) {
         var _ = admitted(Transaction.of(Operation.get(key), new Operation.Put(key, NewValue.of(new byte[0]))));
-        return Conflicts.newest(store, key, isMeant).map(rival -> {
+        return Conflicts.choose(store, key, fits).map(rival -> {
             try (Upload upload = store.upload()) {
                 Commit commit = commit(Transaction.of(new Operation.Put(key, upload.copy(rival.value()))));
                 return ((OperationResult.Put) commit.results().getFirst()).written();

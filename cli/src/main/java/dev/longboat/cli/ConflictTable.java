@@ -47,7 +47,7 @@ record ConflictTable(ConflictPage page) {
         Records rows = keysOnly
                 ? new Records("losers", "ordinal", "site", "time", "author")
                 : new Records("losers", "ordinal", "site", "time", "author", "value");
-        for (Conflict conflict : page.conflicts().reversed()) {
+        for (Conflict conflict : page.conflicts()) {
             for (Conflict.Rival loser : conflict.losers()) {
                 if (rows.rows().size() < limit && (by.isEmpty() || by.equals(loser.author()))) {
                     Object[] cells = {conflict.ordinal(), loser.site(), time(loser), loser.author(), shown(loser)};
@@ -60,7 +60,7 @@ record ConflictTable(ConflictPage page) {
             call.report().records(new Facts(), rows);
         }
         if (page.more()) {
-            call.say("the key has newer conflicts than these");
+            call.say("the key has older conflicts than these");
         }
     }
 

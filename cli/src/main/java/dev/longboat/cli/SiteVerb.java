@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
         name = "site",
         description = {
             "Show how this site is in step with others, introduce sites, or look at conflicts.",
-            "status ends with exit code 0 if the site hears all others, 12 if it does not, and 13 if it is cut off",
+            "status ends with exit code 0 if all is well, 12 if a site or the store has trouble, and 13 if cut off",
             "from the broker. It takes writes all the same."
         },
         footer = {

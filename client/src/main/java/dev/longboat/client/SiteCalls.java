@@ -81,7 +81,7 @@ public final class SiteCalls {
         }
     }
 
-    /// Returns up to 1,000 conflicts of one key.
+    /// Returns the newest 1,000 conflicts of one key.
     public ConflictPage conflictsOf(Key key) {
         return conflicts(ConflictsRequest.newBuilder().setKey(key.wire()));
     }

@@ -107,6 +107,8 @@ public final class MemorySites extends SitesGrpc.SitesImplBase {
                     .addRivals(rival("bergen", "ada", 4, "14"))
                     .addRivals(rival("ship", "kim", 3, "13").setValueBytes(5000));
         }
+        var oldestFirst = List.copyOf(found.getConflictsList());
+        found.clearConflicts().addAllConflicts(request.hasKey() ? oldestFirst.reversed() : oldestFirst);
         answer(answers, _ -> found.build());
     }
 

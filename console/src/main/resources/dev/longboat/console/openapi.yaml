@@ -365,7 +365,7 @@ paths:
         - $ref: '#/components/parameters/prefix_base64'
       responses:
         '200':
-          description: up to 100 conflicts; short keys first, and those of a key from the oldest on
+          description: up to 100 conflicts; short keys first, and those of a key from the oldest on; with `key`, the newest first
           content: {application/json: {schema: {$ref: '#/components/schemas/Conflicts'}}}
         default: {$ref: '#/components/responses/Refusal'}
 

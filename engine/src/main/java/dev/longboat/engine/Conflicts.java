@@ -6,12 +6,13 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.Order;
 import dev.longboat.api.Rank;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Finds the versions that sites have written without knowing of each other. Immutable; holds no
 /// state.
@@ -19,8 +20,8 @@ public final class Conflicts {
     private Conflicts() {}
 
     /// Shows a visitor the conflicts in a range until it returns false. Short keys come first, and
-    /// the conflicts of a key from the oldest on. A store that is no site has none. May block on
-    /// disk.
+    /// the conflicts of a key from the oldest on. But if the range is one key, the newest comes
+    /// first. A store that is no site has none. May block on disk.
     public static void visit(Store store, KeyRange range, Predicate<Conflict> visitor) {
         OpenStore parts = store.parts;
         OpenStore.Beginning read = parts.beginApplied();
@@ -28,7 +29,8 @@ public final class Conflicts {
         KeyRange notes = range.single()
                 .map(key -> new SiteKeys(key).contested(0, Long.MAX_VALUE))
                 .orElse(SiteKeys.CONTESTED_ANY);
-        try (ScanCursor contested = lineage.keys(notes, Order.ASCENDING)) {
+        Order order = range.single().isPresent() ? Order.DESCENDING : Order.ASCENDING;
+        try (ScanCursor contested = lineage.keys(notes, order)) {
             while (contested.next()) {
                 Key key = SiteKeys.owning(contested.key()).key();
                 List<Held> puts =
@@ -44,17 +46,18 @@ public final class Conflicts {
         }
     }
 
-    /// Returns the newest of some versions of a key that are in conflicts. May block on disk.
-    public static Optional<Conflict.Rival> newest(Store store, Key key, Predicate<Rank> isMeant) {
-        AtomicReference<Optional<Conflict.Rival>> newest = new AtomicReference<>(Optional.empty());
+    /// Returns the best loser that fits, or else the winner, of the newest conflict of a key in
+    /// which any version fits. May block on disk.
+    public static Optional<Conflict.Rival> choose(Store store, Key key, Predicate<Rank> fits) {
+        List<Conflict.Rival> fitting = new ArrayList<>();
         visit(store, KeyRange.only(key), conflict -> {
-            newest.set(conflict.rivals().stream()
-                    .filter(rival -> isMeant.test(rival.rank()))
-                    .findFirst()
-                    .or(newest::get));
-            return true;
+            List<Conflict.Rival> rivals = conflict.rivals();
+            Stream.concat(rivals.stream().skip(1), Stream.of(rivals.getFirst()))
+                    .filter(rival -> fits.test(rival.rank()))
+                    .forEach(fitting::add);
+            return fitting.isEmpty();
         });
-        return newest.get();
+        return fitting.stream().findFirst();
     }
 
     /// Counts the conflicts of a store, up to a limit. May block on disk.

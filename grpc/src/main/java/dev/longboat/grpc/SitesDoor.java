@@ -27,14 +27,10 @@ import dev.longboat.proto.v1.SiteStatusRequest;
 import dev.longboat.proto.v1.SitesGrpc;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
-import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /// Implements the service `longboat.v1.Sites`. Its work runs on the reader pool, so its handlers
 /// never block. Safe for concurrent use.
@@ -172,34 +168,16 @@ public final class SitesDoor implements BindableService {
     public static BroughtBack bringBack(GuardedStore store, BringBackRequest request, OptionalLong stampMs) {
         long ordinal = Numbers.notNegative("ordinal", request.getOrdinal());
         Key key = Keys.of(request.getKey());
-        Optional<Rank> meant = choose(
-                store,
-                key,
-                rank -> rank.site().equals(request.getSite())
-                        && (ordinal == 0 || rank.ordinal() == ordinal)
-                        && stampMs.orElse(rank.stampMs()) == rank.stampMs());
-        KeyVersion made = store.bringBack(key, rank -> meant.equals(Optional.of(rank)))
+        Predicate<Rank> fits = rank -> rank.site().equals(request.getSite())
+                && (ordinal == 0 || rank.ordinal() == ordinal)
+                && stampMs.orElse(rank.stampMs()) == rank.stampMs();
+        KeyVersion made = store.bringBack(key, fits)
                 .orElseThrow(() -> new RefusedException(
                         Failure.of(ErrorReason.SITE_REFUSED, "no conflict of this key has such a version")));
         return BroughtBack.newBuilder()
                 .setRevision(made.revision())
                 .setOrdinal(made.ordinal())
                 .build();
-    }
-
-    /// Returns the best loser that fits, or else the winner, of the newest conflict where any does.
-    private static Optional<Rank> choose(GuardedStore store, Key key, Predicate<Rank> fits) {
-        AtomicReference<Optional<Rank>> chosen = new AtomicReference<>(Optional.empty());
-        store.conflicts(KeyRange.only(key), conflict -> {
-            List<Conflict.Rival> rivals = conflict.rivals();
-            chosen.set(Stream.concat(rivals.stream().skip(1), Stream.of(rivals.getFirst()))
-                    .map(Conflict.Rival::rank)
-                    .filter(fits)
-                    .findFirst()
-                    .or(chosen::get));
-            return true;
-        });
-        return chosen.get();
     }
 
     private static <M extends Message> ReceivedMarshaller<M> received(Parser<M> parser) {

@@ -134,6 +134,19 @@ final class SitesDoorTest {
                 .isEmpty();
     }
 
+    @Test
+    void conflictsOfOneKey_beginWithTheNewest() {
+        for (long ordinal = 1; ordinal <= 2; ordinal++) {
+            merge("loses", new Rank(ordinal, 1000 * ordinal, "oslo", 1));
+            merge("wins", new Rank(ordinal, 1000 * ordinal + 1, "ship", 1));
+        }
+
+        ConflictsResponse first = anybody.conflicts(
+                ALL.toBuilder().setKey(OpenDoor.bytes("k")).setLimit(1).build());
+
+        assertThat(first.getConflicts(0).getOrdinal()).isEqualTo(2);
+    }
+
     /// A site that has been restored writes against its own lost versions.
     @Test
     void bringBack_ofASiteThatHasWonToo_takesItsLoser() {
