@@ -7,7 +7,6 @@ import dev.longboat.disk.Clock;
 import dev.longboat.disk.Randomness;
 import dev.longboat.engine.SiteStore;
 import dev.longboat.engine.Store;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -77,11 +76,11 @@ public final class SiteDriver implements AutoCloseable {
     }
 
     private void cannotBegin(RuntimeException e) {
-        Optional<String> why = Optional.of(String.valueOf(e.getMessage()));
+        String why = String.valueOf(e.getMessage());
         if (status.storeTrouble().isEmpty()) {
-            LOGGER.log(System.Logger.Level.WARNING, "the site cannot start yet: {0}", why.get());
+            LOGGER.log(System.Logger.Level.WARNING, "the site cannot start yet: {0}", why);
         }
-        status = new SiteStatus(true, Optional.empty(), why, List.of(), List.of());
+        status = SiteStatus.failing(why);
     }
 
     private void receive(byte[] letter) {
@@ -109,7 +108,7 @@ public final class SiteDriver implements AutoCloseable {
             // Nobody but the end of the process does this.
         } catch (RuntimeException e) {
             LOGGER.log(System.Logger.Level.ERROR, "the site no longer stays in step", e);
-            status = new SiteStatus(true, Optional.empty(), Optional.of(e.toString()), List.of(), List.of());
+            status = SiteStatus.failing(e.toString());
         } finally {
             ended.complete(null);
         }

@@ -10,25 +10,33 @@ import java.util.stream.Collectors;
 /// @param speaks whether this process speaks for the site. If not, it knows nothing of the others
 /// @param brokerTrouble why letters do not get through
 /// @param storeTrouble why updates could not be read or merged just now
+/// @param damage which updates are left out because a table is damaged
 /// @param peers the other sites, by their names
 public record SiteStatus(
         boolean speaks,
         Optional<String> brokerTrouble,
         Optional<String> storeTrouble,
+        Optional<String> damage,
         List<PeerStatus> peers,
         List<Stranger> strangers) {
-    static final SiteStatus SILENT = new SiteStatus(false, Optional.empty(), Optional.empty(), List.of(), List.of());
+    static final SiteStatus SILENT =
+            new SiteStatus(false, Optional.empty(), Optional.empty(), Optional.empty(), List.of(), List.of());
 
     private static final int NAMES_MAX = 3;
 
     /// A clock that is further off than this is named in the verdict.
     private static final Duration SKEW_MAX = Duration.ofMinutes(5);
 
+    /// Returns the status of a site that cannot work.
+    static SiteStatus failing(String why) {
+        return new SiteStatus(true, Optional.empty(), Optional.of(why), Optional.empty(), List.of(), List.of());
+    }
+
     /// How a site is, in a word.
     public enum Health {
-        /// It hears all other sites.
+        /// It and all other sites hear each other, and its store has no trouble.
         HEALTHY,
-        /// It does not hear one of them, or cannot merge.
+        /// Another site is out of reach, or the store has trouble or damage.
         DEGRADED,
         /// It cannot use the broker, and works alone.
         CUT_OFF,
@@ -42,31 +50,34 @@ public record SiteStatus(
         } else if (brokerTrouble.isPresent()) {
             return Health.CUT_OFF;
         }
-        return storeTrouble.isEmpty() && names(PeerStatus.State.OUT_OF_REACH).isEmpty()
+        return storeTrouble.isEmpty()
+                        && damage.isEmpty()
+                        && names(PeerStatus.State.OUT_OF_REACH).isEmpty()
                 ? Health.HEALTHY
                 : Health.DEGRADED;
     }
 
     /// The same for people, in a sentence or two.
     public String verdict() {
-        String remarks = remarks();
         return switch (health()) {
             case ELSEWHERE -> "The leader of this cluster speaks for the site, so ask that node.";
             case CUT_OFF ->
                 "Cut off from the broker: " + brokerTrouble.orElseThrow().replaceFirst("\\.$", "")
                         + ". Writes are taken, and sent later.";
-            case DEGRADED ->
+            case DEGRADED, HEALTHY ->
                 storeTrouble
                                 .map(why -> "Updates cannot be exchanged: " + why + ".")
-                                .orElse("Out of reach: " + names(PeerStatus.State.OUT_OF_REACH) + ".")
-                        + remarks;
-            case HEALTHY -> progress() + remarks;
+                                .orElseGet(this::progress)
+                        + remarks();
         };
     }
 
     private String progress() {
+        String away = names(PeerStatus.State.OUT_OF_REACH);
         String behind = names(PeerStatus.State.CATCHING_UP);
-        if (peers.isEmpty()) {
+        if (!away.isEmpty()) {
+            return "Out of reach: " + away + ".";
+        } else if (peers.isEmpty()) {
             return "Connected to the broker, and no other site is known.";
         }
         return behind.isEmpty()
@@ -79,7 +90,8 @@ public record SiteStatus(
     }
 
     private String remarks() {
-        return peers.stream().map(SiteStatus::remark).collect(Collectors.joining())
+        return damage.map(what -> " The file " + what + ".").orElse("")
+                + peers.stream().map(SiteStatus::remark).collect(Collectors.joining())
                 + (strangers.isEmpty() ? "" : " A stranger on the topic is ignored.");
     }
 

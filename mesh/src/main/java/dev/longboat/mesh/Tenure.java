@@ -113,7 +113,8 @@ final class Tenure implements AutoCloseable {
         return new SiteStatus(
                 true,
                 broker.trouble(),
-                trouble.filter(_ -> millis() - troubleMillis <= TROUBLE_MILLIS).or(site::damage),
+                trouble.filter(_ -> millis() - troubleMillis <= TROUBLE_MILLIS),
+                site.damage(),
                 List.copyOf(peers.values()),
                 gate.strangers(millis()));
     }

@@ -292,7 +292,8 @@ final class DamageTest {
         oslo.start();
         world.pass(10_000);
 
-        SiteStatus status = new SiteStatus(true, Optional.empty(), Optional.empty(), oslo.peers(), List.of());
+        SiteStatus status =
+                new SiteStatus(true, Optional.empty(), Optional.empty(), Optional.empty(), oslo.peers(), List.of());
 
         assertThat(status.verdict()).contains("Some updates of bergen are left out");
     }

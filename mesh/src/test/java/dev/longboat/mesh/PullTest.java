@@ -89,7 +89,8 @@ final class PullTest {
 
         world.pass(6000);
 
-        SiteStatus status = new SiteStatus(true, Optional.empty(), Optional.empty(), bergen.peers(), List.of());
+        SiteStatus status =
+                new SiteStatus(true, Optional.empty(), Optional.empty(), Optional.empty(), bergen.peers(), List.of());
         assertThat(status.verdict()).startsWith("Out of reach: oslo. oslo does not take this site's letters");
     }
 
