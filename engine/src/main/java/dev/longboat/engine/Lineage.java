@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads what a site knows of a key, by ranks. The rows of a key are the changes that have been its
 /// newest here, in the order of their ranks. What was beaten before it came is kept beside them,
-/// under [SiteKeys]. Both together are the same at every site.
+/// under [SiteKeys]. Both together are the same at every site that has forgotten nothing.
 ///
 /// Confined to one thread. Lifetime: borrows the rows.
 final class Lineage {
@@ -333,12 +333,12 @@ final class Lineage {
     /// checked against each later removal, unless it may have been forgotten, or removed before the
     /// store was a site.
     boolean hasRow(Key key, Rank rank) throws IOException {
-        return (rank.epoch() != 0 && !reach.limitsVersions() && hasRowFrom(key, rank, reach.horizon() + 1))
-                || (hasRowFrom(key, rank, 0) && rowOf(key, rank).isPresent());
+        return (rank.epoch() != 0 && !reach.limitsVersions() && hasWrittenFrom(key, rank, reach.horizon() + 1))
+                || (hasWrittenFrom(key, rank, 0) && rowOf(key, rank).isPresent());
     }
 
     /// Whether a rank has a row at a revision or later, even if that has been removed.
-    boolean hasRowFrom(Key key, Rank rank, long revision) throws IOException {
+    boolean hasWrittenFrom(Key key, Rank rank, long revision) throws IOException {
         for (Change row : writtenAt(key, rank.ordinal())) {
             if (row.at().revision() >= revision && rank(key, row.at()).equals(rank)) {
                 return true;

@@ -17,8 +17,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /// A store as one of several sites, each of which takes writes by itself. Sites that have merged
-/// each other's updates have the same versions of every key (E24). This class tells and merges
-/// updates; the room `mesh` carries them.
+/// each other's updates have the same versions of every key (E24). This class tells updates,
+/// the room `mesh` carries them, and a transaction by [#authorOf] merges them.
 ///
 /// Each start is a new *epoch* with a random number, and so is each new leader of a cluster. So a
 /// revision of an epoch means one thing even if the store is restored, or its directory is replaced

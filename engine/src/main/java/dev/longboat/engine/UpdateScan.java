@@ -16,10 +16,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Tells all updates that a site holds of a range, key by key. Those of a key come in an order in
-/// which another site can merge them as rows: puts and deletes from the oldest on, then removals.
-/// The highest erase comes first, so that the others add no row to the key there. Its memory hardly
-/// grows with the history of a key. Confined to one thread at a time. Lifetime: keeps files open
-/// until it is closed.
+/// which another site can merge them as rows: its rows from the oldest on, the versions beside
+/// them, the erases, and the floor. Of the erases the highest comes first, so that the others add
+/// no row to the key there. Its memory hardly grows with the history of a key. Confined to one
+/// thread at a time. Lifetime: keeps files open until it is closed.
 public final class UpdateScan implements AutoCloseable {
     private static final int ROWS_AT_ONCE = 512;
 
@@ -171,7 +171,7 @@ public final class UpdateScan implements AutoCloseable {
         boolean mayBeForgotten = held.isPut() && lineage.forgets() && rank.ordinal() < oldestOrdinal;
         return lineage.floor(key).filter(floor -> floor.beats(rank)).isPresent()
                 || (mayBeForgotten && lineage.isForgottenWithoutRows(held))
-                || (held.update().kind() == Update.Kind.DELETE && lineage.hasRowFrom(key, rank, oldestRevision));
+                || (held.update().kind() == Update.Kind.DELETE && lineage.hasWrittenFrom(key, rank, oldestRevision));
     }
 
     @Override

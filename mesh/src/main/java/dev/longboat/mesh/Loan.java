@@ -9,7 +9,7 @@ import java.util.Optional;
 /// be asked for again. Confined to the thread `mesh`.
 final class Loan implements AutoCloseable {
     /// After so long without a want, a loan lets go of its files and its memory.
-    static final long PATIENCE_MILLIS = 60_000;
+    static final long IDLE_MILLIS_MAX = 60_000;
 
     private final Office office;
     private final long number;
@@ -40,7 +40,7 @@ final class Loan implements AutoCloseable {
     }
 
     boolean isAbandoned() {
-        return office.millis() - askedMillis > PATIENCE_MILLIS;
+        return office.millis() - askedMillis > IDLE_MILLIS_MAX;
     }
 
     /// @throws StoreException when updates cannot be read; the asker is told nothing then

@@ -26,10 +26,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Predicate;
 
-/// Merges the updates of another site into the store. Those of one revision become one transaction.
-/// The link's [Standing#received] is durable no later than the first of them, and its mark no
-/// earlier than the last (ME4). Confined to the thread `mesh`. Lifetime: may hold the upload of a
-/// long value.
+/// Merges the updates of another site into the store. Those of one revision become one transaction,
+/// as far as [#joins] allows. The link's [Standing#received] is durable no later than the first of
+/// them, and its mark no earlier than the last (ME4). Confined to the thread `mesh`. Lifetime: may
+/// hold the upload of a long value.
 final class Merger implements AutoCloseable {
     private static final int UPDATES_TOGETHER_MAX = 1000;
     private static final int UNDER_WAY_MAX = 1024;
@@ -125,7 +125,7 @@ final class Merger implements AutoCloseable {
         }
     }
 
-    /// Each update names the ordinal that those before it bring its key to. So if a transaction is
+    /// Each update names the ordinal of the one before it with the same key. So if a transaction is
     /// refused, those behind it do not overtake it.
     private List<Transaction> transactions(List<Item> items) {
         List<Transaction> transactions = new ArrayList<>();

@@ -9,7 +9,7 @@ sealed interface Message {
     /// Updates, with what is needed to tell whether the receiver has everything after merging them.
     ///
     /// @param through after merging, the receiver has the sender's mark of this revision; 0 for
-    ///     none
+    ///     none. In a comparison, it counts only once all ranges are compared
     /// @param omitted the lenders whose updates are left out, each with the mark of it that the
     ///     receiver must have in their place
     /// @param hasHoles whether the sender has passed by updates that it cannot read
@@ -34,8 +34,7 @@ sealed interface Message {
     /// @param page from 0 on
     /// @param bytes about how long the page should be
     /// @param received the asker's [Standing#received]. A lender that has lost this mark has been
-    ///     set
-    ///     back
+    ///     set back
     record Want(long pull, int page, int bytes, Map<String, Mark> has, Optional<Mark> received, Query query)
             implements Message {}
 

@@ -28,7 +28,7 @@ final class Outflow implements AutoCloseable {
     private final SiteStore site;
     private final Source source;
     private final Predicate<Key> isShared;
-    private final int revisionBytesMax;
+    private final int overhangBytesMax;
     private final Deque<Held> waiting = new ArrayDeque<>();
     private final Map<String, Mark> omitted = new TreeMap<>();
 
@@ -38,12 +38,12 @@ final class Outflow implements AutoCloseable {
     private ByteBuffer piece = ByteBuffer.wrap(NOTHING);
     private long offset;
 
-    /// @param revisionBytesMax by how much a parcel may grow to end with a revision
-    Outflow(SiteStore site, Source source, Share share, int revisionBytesMax) {
+    /// @param overhangBytesMax by how much a parcel may grow to end with a revision
+    Outflow(SiteStore site, Source source, Share share, int overhangBytesMax) {
         this.site = site;
         this.source = source;
         this.isShared = share.keys();
-        this.revisionBytesMax = revisionBytesMax;
+        this.overhangBytesMax = overhangBytesMax;
     }
 
     /// Returns the next parcel.
@@ -58,9 +58,9 @@ final class Outflow implements AutoCloseable {
         }
         List<Item> items = new ArrayList<>();
         long size = 0;
-        while (!waiting.isEmpty() && (size < bytes || (continues(items) && size < bytes + revisionBytesMax))) {
+        while (!waiting.isEmpty() && (size < bytes || (continues(items) && size < bytes + overhangBytesMax))) {
             // A value in parts would end the parcel in the middle of its revision.
-            long room = !items.isEmpty() && continues(items) ? bytes + revisionBytesMax - size : bytes;
+            long room = !items.isEmpty() && continues(items) ? bytes + overhangBytesMax - size : bytes;
             try {
                 items.add(nextItem(Math.toIntExact(Math.max(bytes, room))));
                 size += items.getLast().size();

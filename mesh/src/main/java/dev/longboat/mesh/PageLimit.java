@@ -6,7 +6,7 @@ package dev.longboat.mesh;
 final class PageLimit {
     private static final int NONE = Integer.MAX_VALUE;
     private static final int PAGES_BEFORE_FIRST_TRIAL = 16;
-    private static final int PATIENCE_FACTOR = 4;
+    private static final int TRIAL_FACTOR = 4;
 
     private int bytes = NONE;
     private long pagesBeforeTrial = PAGES_BEFORE_FIRST_TRIAL;
@@ -28,7 +28,7 @@ final class PageLimit {
         quickPages++;
         if (bytes != NONE && quickPages >= pagesBeforeTrial) {
             bytes = NONE;
-            pagesBeforeTrial *= PATIENCE_FACTOR;
+            pagesBeforeTrial *= TRIAL_FACTOR;
         }
     }
 

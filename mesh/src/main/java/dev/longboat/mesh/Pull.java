@@ -123,7 +123,7 @@ final class Pull implements AutoCloseable {
         boolean hasArrived =
                 goal.flatMap(mark -> link.has().filter(it -> it.covers(mark))).isPresent();
         boolean hasMuchToLose = merger.unfinishedBytes() > office.sizes().pageBytesMax()
-                && office.millis() - takenMillis < Loan.PATIENCE_MILLIS;
+                && office.millis() - takenMillis < Loan.IDLE_MILLIS_MAX;
         return hasArrived || (isStuck() && !hasMuchToLose);
     }
 

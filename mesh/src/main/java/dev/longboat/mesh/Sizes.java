@@ -2,7 +2,8 @@ package dev.longboat.mesh;
 
 /// How much goes into letters. Simulations make these small, so that every limit is met. Immutable.
 ///
-/// @param newsBytes of updates in the news. A longer revision is only announced, and then pulled
+/// @param newsBytes of updates in the news, which may grow to twice this to end with a revision.
+///     A longer revision is only announced, and then pulled
 /// @param pageBytesMin of the first page of a pull. Pages grow while they come quickly
 /// @param digestUpdates how many updates one digest sums up
 /// @param digestsMax how many digests a want has

@@ -24,7 +24,7 @@
 /// - ME3. What a site loses by going back to a backup, it gets back from whoever has it, and so do
 ///   all other sites.
 /// - ME4. A mark is never durable before the updates that it stands for.
-/// - ME5. Only letters that a trusted site has signed are read, and none of them twice.
+/// - ME5. Only letters that a trusted site has signed are read, and none twice in one tenure.
 @NullMarked
 package dev.longboat.mesh;
 

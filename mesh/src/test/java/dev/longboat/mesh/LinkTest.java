@@ -179,7 +179,7 @@ final class LinkTest {
 
         meet();
         for (int round = 0; round < 12; round++) {
-            world.pass(Loan.PATIENCE_MILLIS + 10_000);
+            world.pass(Loan.IDLE_MILLIS_MAX + 10_000);
             air.mend();
         }
 

@@ -33,7 +33,7 @@ final class LoanTest implements Clock, Post {
             IntStream.range(0, 200).forEach(i -> store.put("k" + i, ""));
             mesh.take(new Letter("oslo", Optional.of("bergen"), new Mark(1, 1), 1, 0, Share.ALL, want));
 
-            millis += Loan.PATIENCE_MILLIS - millisLeft;
+            millis += Loan.IDLE_MILLIS_MAX - millisLeft;
             var _ = mesh.step();
         }
 

@@ -23,7 +23,7 @@ final class SiteMetrics {
 
     private SiteMetrics(Sites sites, MeterRegistry registry) {
         this.sites = sites;
-        this.reached = ofEach("reached", "1 while the other site is heard", registry);
+        this.reached = ofEach("reached", "1 while the two sites hear each other", registry);
         this.behind = ofEach("behind", "its revisions that this site has yet to get", registry);
         this.waiting = ofEach("waiting", "revisions of this site that it has yet to confirm", registry);
         gauge("broker.connected", "1 while this node can use the broker", () -> isConnected() ? 1 : 0, registry);
