@@ -12,6 +12,7 @@ import dev.longboat.api.Rank;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.Update;
+import dev.longboat.api.View;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -94,6 +95,15 @@ public final class SiteStore {
     /// Returns the condition that no later epoch has begun.
     public Condition isRunning() {
         return Condition.on(SiteKeys.SELF).revision(Condition.Is.EQUAL, epoch.revision());
+    }
+
+    /// Whether this node knows of a later epoch. May block on disk.
+    public boolean hasEnded() {
+        try (Snapshot now = store.localSnapshot(View.NEWEST)) {
+            return now.get(SiteKeys.SELF)
+                    .filter(self -> self.version().revision() > epoch.revision())
+                    .isPresent();
+        }
     }
 
     /// Whether the store still has all that it had at a revision of some epoch. If not, it has been

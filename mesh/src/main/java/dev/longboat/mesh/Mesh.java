@@ -221,6 +221,9 @@ final class Mesh implements AutoCloseable {
         abandoned.forEach(Loan::close);
         if (now >= nextTidyMillis) {
             nextTidyMillis = now + Herald.BEAT_MILLIS;
+            if (office.site().hasEnded()) { // These links do not vouch for what has come since.
+                throw new Links.SupersededException();
+            }
             links.all().stream()
                     .filter(link -> link.needsMending(now) && !isPulling(link))
                     .forEach(Link::doubt);

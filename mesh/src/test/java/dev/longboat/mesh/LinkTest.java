@@ -203,6 +203,30 @@ final class LinkTest {
         assertThat(oslo.peers()).isEmpty();
     }
 
+    /// The thread `mesh` of a leader may be busy while another node leads for a moment.
+    @Test
+    void leaderThatHasMissedAnotherEpoch_passesOnWhatCameInIt() {
+        try (Wire wire = new Wire()) {
+            Wire.Speaker origin = wire.start("bergen", wire.open(StoreOptions.tiny()));
+            Wire.Speaker busy = wire.start("oslo", wire.open(StoreOptions.tiny()));
+            Wire.Speaker ship = wire.start("ship", wire.open(StoreOptions.tiny()));
+            wire.pass(5);
+
+            wire.detach(ship);
+            var _ = wire.start("oslo", busy.store());
+            origin.store().put("a", "last words");
+            wire.pass(3);
+            assertThat(busy.store().get("a")).isPresent();
+
+            wire.detach(origin);
+            wire.attach(busy);
+            wire.attach(ship);
+            wire.pass(60);
+
+            assertThat(ship.store().get("a")).isPresent();
+        }
+    }
+
     @Test
     void restoredSiteWhoseWritesHaveNotCome_isNotInStep() {
         meet();
