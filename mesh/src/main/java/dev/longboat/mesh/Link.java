@@ -30,6 +30,7 @@ final class Link {
     private final Deque<Letter> held = new ArrayDeque<>();
     private final PageLimit pageLimit = new PageLimit();
     private final Patience patience = new Patience();
+    private final Pause pause = new Pause();
     private Standing standing;
     private Optional<Standing> saved;
     private Optional<Comparison> comparison = Optional.empty();
@@ -106,7 +107,10 @@ final class Link {
 
     /// Notes that this site now has a mark.
     void advance(Mark mark, long nowMillis) {
-        standing = standing.having(Optional.of(has().map(old -> old.then(mark)).orElse(mark)));
+        if (has().filter(old -> old.covers(mark)).isEmpty()) {
+            standing = standing.having(Optional.of(mark));
+            pause.reset();
+        }
         comparison = Optional.empty();
         movedMillis = nowMillis;
     }
@@ -153,6 +157,10 @@ final class Link {
 
     Patience patience() {
         return patience;
+    }
+
+    Pause pause() {
+        return pause;
     }
 
     void hold(Letter news) {

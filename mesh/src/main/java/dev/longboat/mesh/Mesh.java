@@ -125,6 +125,12 @@ final class Mesh implements AutoCloseable {
                     || !link.standing().has().equals(before.has())
                     || (page.outcome() != Message.Outcome.GIVEN_UP
                             && before.has().isEmpty());
+            if (!goesOn) {
+                link.pause().reset();
+            }
+        } catch (RuntimeException e) {
+            link.pause().begin(office.millis());
+            throw e;
         } finally {
             if (!goesOn) {
                 endPull(isUseful);
@@ -178,6 +184,7 @@ final class Mesh implements AutoCloseable {
                 .filter(link -> link.isBehind() && link.isHeard(now) && !isPulling(link))
                 .filter(link -> link.has().isEmpty() || now - link.movedMillis() >= GRACE_MILLIS)
                 .filter(link -> failedMillis(link) <= now - Herald.BEAT_MILLIS)
+                .filter(link -> !link.pause().lasts(now))
                 .min(Comparator.comparingLong(this::failedMillis).thenComparingLong(Link::movedMillis));
         if (next.isPresent()) {
             pull.filter(Pull::isStuck).ifPresent(it -> it.link().patience().ranOut());
@@ -256,6 +263,11 @@ final class Mesh implements AutoCloseable {
     /// The newest revision that others may still have to get from here.
     long written() {
         return herald.written();
+    }
+
+    /// Whether the site waits before it tries again what it could not merge.
+    boolean pauses() {
+        return links.all().stream().anyMatch(link -> link.pause().lasts(office.millis()));
     }
 
     /// Tells how the other sites are.

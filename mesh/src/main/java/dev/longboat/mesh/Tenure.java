@@ -68,6 +68,9 @@ final class Tenure implements AutoCloseable {
     ///
     /// @return how many milliseconds may pass before the next step
     long step() {
+        if (mesh.pauses()) { // The failure counts as going on.
+            troubleMillis = millis();
+        }
         renewTrust(Herald.BEAT_MILLIS);
         broker.watch(millis());
         return mesh.step();

@@ -27,7 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/// Shows that a site without room can still free some.
+/// Shows that a site without room can still free some, and does not fill its line.
 final class FullSiteTest implements Post {
     private static final Key A = Key.of("a");
 
@@ -54,6 +54,31 @@ final class FullSiteTest implements Post {
             assertThatThrownBy(mesh::step).isInstanceOf(ResourceExhaustedException.class);
 
             assertThat(keepsAnyLoser(store)).isFalse();
+        }
+    }
+
+    @Test
+    void valueForWhichThereIsNoRoom_isPulledEverMoreSeldom_andComesWhenThereIs() {
+        try (Wire wire = new Wire()) {
+            Store bergen = wire.open(StoreOptions.tiny());
+            Store ship = wire.open(
+                    StoreOptions.tiny().toBuilder().quotaBytes(3 << 20).build());
+            var _ = wire.start("bergen", bergen);
+            Mesh mesh = wire.start("ship", ship).mesh();
+            wire.pass(3);
+            ship.put(Key.of("own"), new byte[1_200_000]);
+            wire.pass(3);
+
+            bergen.put(A, new byte[1_200_000]);
+            wire.pass(180);
+            assertThat(ship.get(A)).isEmpty();
+            assertThat(wire.refusals()).isBetween(2, 10);
+            assertThat(mesh.pauses()).isTrue();
+
+            ship.commit(Transaction.of(new Operation.Purge(KeyRange.only(Key.of("own")))));
+            wire.pass(65);
+            assertThat(ship.get(A)).isPresent();
+            assertThat(mesh.pauses()).isFalse();
         }
     }
 
