@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// How a site is. Immutable.
 ///
@@ -64,20 +65,22 @@ public record SiteStatus(
             case CUT_OFF ->
                 "Cut off from the broker: " + brokerTrouble.orElseThrow().replaceFirst("\\.$", "")
                         + ". Writes are taken, and sent later.";
-            case DEGRADED, HEALTHY ->
-                storeTrouble
-                                .map(why -> "Updates cannot be exchanged: " + why + ".")
-                                .orElseGet(this::progress)
-                        + remarks();
+            case DEGRADED, HEALTHY -> troubles().orElseGet(this::progress) + remarks();
         };
     }
 
+    private Optional<String> troubles() {
+        Optional<String> away =
+                Optional.of(names(PeerStatus.State.OUT_OF_REACH)).filter(names -> !names.isEmpty());
+        return Stream.concat(
+                        storeTrouble.map(why -> "Updates cannot be exchanged: " + why + ".").stream(),
+                        away.map(names -> "Out of reach: " + names + ".").stream())
+                .reduce((first, second) -> first + " " + second);
+    }
+
     private String progress() {
-        String away = names(PeerStatus.State.OUT_OF_REACH);
         String behind = names(PeerStatus.State.CATCHING_UP);
-        if (!away.isEmpty()) {
-            return "Out of reach: " + away + ".";
-        } else if (peers.isEmpty()) {
+        if (peers.isEmpty()) {
             return "Connected to the broker, and no other site is known.";
         }
         return behind.isEmpty()

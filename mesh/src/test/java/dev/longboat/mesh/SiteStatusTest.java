@@ -8,12 +8,22 @@ import org.junit.jupiter.api.Test;
 
 /// What a site says about itself.
 final class SiteStatusTest {
+    private static final List<PeerStatus> SILENT = List.of(PeerStatus.unheard("oslo", 0));
+
+    @Test
+    void troubleOfTheStore_hidesNoSiteThatIsOutOfReach() {
+        Optional<String> why = Optional.of("the disk is full");
+
+        SiteStatus status = new SiteStatus(true, Optional.empty(), why, Optional.empty(), SILENT, List.of());
+
+        assertThat(status.verdict()).isEqualTo("Updates cannot be exchanged: the disk is full. Out of reach: oslo.");
+    }
+
     @Test
     void damage_isARemark_andHidesNoSiteThatIsOutOfReach() {
         Optional<String> damage = Optional.of("tables/7 is damaged");
-        List<PeerStatus> silent = List.of(PeerStatus.unheard("oslo", 0));
 
-        SiteStatus status = new SiteStatus(true, Optional.empty(), Optional.empty(), damage, silent, List.of());
+        SiteStatus status = new SiteStatus(true, Optional.empty(), Optional.empty(), damage, SILENT, List.of());
 
         assertThat(status.verdict()).isEqualTo("Out of reach: oslo. The file tables/7 is damaged.");
     }
