@@ -85,14 +85,23 @@ public final class Upload implements AutoCloseable {
     /// memory. Other callers may have 8 MiB under way, and more only if the store has room for it.
     ///
     /// @return completes exceptionally with a [dev.longboat.api.StoreException]; the upload can
-    ///     then not be finished
+    ///     then not be finished. Nor can it be if this call throws because it cannot read the piece
     public synchronized CompletableFuture<Void> append(ByteBuffer piece) {
         if (ended) {
             return CompletableFuture.failedFuture(new StoreClosedException("the upload has ended"));
         }
-        List<ByteBuffer> extents = new ArrayList<>();
         ByteBuffer rest = piece.duplicate();
-        if (gathered.position() + rest.remaining() > gatheredBytesMax) {
+        ended = true; // It stays so if anything throws, because bytes may be missing then.
+        CompletableFuture<Void> written = write(extents(rest));
+        ended = false;
+        return intake.given(written);
+    }
+
+    /// Takes the bytes of a piece, and returns what is to be written now.
+    @GuardedBy("this")
+    private List<ByteBuffer> extents(ByteBuffer rest) {
+        List<ByteBuffer> extents = new ArrayList<>();
+        if (rest.remaining() > gatheredBytesMax - gathered.position()) {
             takeGathered(extents);
         }
         if (rest.remaining() < gatheredBytesMax) {
@@ -102,7 +111,7 @@ public final class Upload implements AutoCloseable {
             extents.add(rest.slice(rest.position(), Math.min(rest.remaining(), pieceBytesMax)));
             rest.position(rest.position() + extents.getLast().remaining());
         }
-        return intake.given(write(extents));
+        return extents;
     }
 
     @GuardedBy("this")
@@ -153,10 +162,10 @@ public final class Upload implements AutoCloseable {
         if (ended) {
             return CompletableFuture.failedFuture(new StoreClosedException("the upload has ended"));
         }
+        ended = true;
         List<ByteBuffer> last = new ArrayList<>();
         takeGathered(last);
         var _ = write(last);
-        ended = true;
         long total = length;
         List<CompletableFuture<Piece>> all = List.copyOf(pieces);
         return intake.given(CompletableFuture.allOf(all.toArray(CompletableFuture[]::new))
