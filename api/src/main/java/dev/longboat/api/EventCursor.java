@@ -9,7 +9,7 @@ public interface EventCursor extends AutoCloseable {
     /// Moves to the next event. May block on disk.
     ///
     /// @return false when no event is left
-    /// @throws CorruptionException when rows on disk are damaged
+    /// @throws CorruptionException when rows on disk are damaged; so does every later call
     boolean next();
 
     /// The event at the cursor.

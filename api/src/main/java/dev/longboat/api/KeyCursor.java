@@ -15,7 +15,7 @@ public interface KeyCursor extends AutoCloseable {
     /// Moves to the next key. May block on disk.
     ///
     /// @return false when no key is left
-    /// @throws CorruptionException when rows on disk are damaged
+    /// @throws CorruptionException when rows on disk are damaged; so does every later call
     boolean next();
 
     /// The key at the cursor, with its version and value.

@@ -5,6 +5,7 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.SearchBudget;
+import dev.longboat.api.StoreException;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.RowSource;
 import dev.longboat.rows.VersionReader;
@@ -43,6 +44,9 @@ final class HistoryCursor implements EventCursor {
 
     private Optional<Key> stoppedAt = Optional.empty();
 
+    /// Why a read has failed, if one has. The rows then have no position, as at their end.
+    private @Nullable StoreException failure;
+
     /// @param after only events of higher revisions are told; 0 for all
     HistoryCursor(
             RowSource set, VersionReader reader, ValueReader values, KeyRange range, long after, SearchBudget budget)
@@ -61,6 +65,9 @@ final class HistoryCursor implements EventCursor {
     @Override
     public boolean next() {
         current = null;
+        if (failure != null) {
+            throw failure;
+        }
         try {
             found = events.isPresent() ? events.get().next() : Optional.empty();
             for (boolean isFirst = true; found.isEmpty() && stoppedAt.isEmpty() && moveToKey(); isFirst = false) {
@@ -72,7 +79,8 @@ final class HistoryCursor implements EventCursor {
             }
             return found.isPresent();
         } catch (IOException e) {
-            throw Failures.ofRead(e);
+            failure = Failures.ofRead(e);
+            throw failure;
         }
     }
 

@@ -5,6 +5,7 @@ import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.Order;
+import dev.longboat.api.StoreException;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.RowSource;
 import dev.longboat.rows.VersionReader;
@@ -37,6 +38,9 @@ final class ScanCursor implements KeyCursor {
     private @Nullable KeyValue current;
 
     private boolean ended;
+
+    /// Why a read has failed, if one has. The rows then have no position, as at their end.
+    private @Nullable StoreException failure;
 
     /// What the cursor shows of each key.
     ///
@@ -108,6 +112,9 @@ final class ScanCursor implements KeyCursor {
     boolean look() {
         found = Optional.empty();
         current = null;
+        if (failure != null) {
+            throw failure;
+        }
         try {
             ended = ended || !moveToKey();
             if (!ended) {
@@ -116,7 +123,8 @@ final class ScanCursor implements KeyCursor {
             }
             return !ended;
         } catch (IOException e) {
-            throw Failures.ofRead(e);
+            failure = Failures.ofRead(e);
+            throw failure;
         }
     }
 

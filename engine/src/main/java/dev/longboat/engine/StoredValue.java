@@ -230,8 +230,11 @@ final class StoredValue implements Value {
             }
             Piece piece = pieces.get(next);
             byte[] bytes = read(piece.pointer(), next);
-            next++;
-            return piece.compression() == 0 ? bytes : reader.decompress(piece.compression(), bytes, piece.length());
+            if (piece.compression() != 0) {
+                bytes = reader.decompress(piece.compression(), bytes, piece.length());
+            }
+            next++; // Only now, so that a caller who tries again misses nothing.
+            return bytes;
         }
     }
 }

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.api.CorruptionException;
+import dev.longboat.api.EventCursor;
 import dev.longboat.api.Key;
+import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Lease;
 import dev.longboat.api.NewValue;
@@ -22,6 +24,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -93,6 +97,38 @@ final class BesideDamageTest {
 
         assertThat(store.renew(lease.id())).contains(TTL);
         assertThat(store.renew(ended.id())).isEmpty();
+    }
+
+    @Test
+    void keysThatHaveMetDamage_neverLookWhole() throws IOException {
+        rotAmongManyKeys();
+        try (Snapshot now = store.snapshot();
+                KeyCursor keys = now.keys(KeyRange.all(), Order.ASCENDING)) {
+            assertFailsAndFailsAgain(keys::next);
+        }
+    }
+
+    @Test
+    void eventsThatHaveMetDamage_neverLookWhole() throws IOException {
+        rotAmongManyKeys();
+        try (Snapshot now = store.snapshot();
+                EventCursor events = now.events(KeyRange.all(), 0)) {
+            assertFailsAndFailsAgain(events::next);
+        }
+    }
+
+    private void rotAmongManyKeys() throws IOException {
+        for (int i = 100; i < 200; i++) {
+            store.put("key" + i, i == 150 ? "rotten" : "whole");
+        }
+        rot("tables/", "rotten");
+    }
+
+    private static void assertFailsAndFailsAgain(BooleanSupplier next) {
+        assertThat(next.getAsBoolean()).isTrue();
+        assertThatThrownBy(() -> Stream.generate(next::getAsBoolean).allMatch(isOnRow -> isOnRow))
+                .isInstanceOf(CorruptionException.class);
+        assertThatThrownBy(next::getAsBoolean).isInstanceOf(CorruptionException.class);
     }
 
     @Test

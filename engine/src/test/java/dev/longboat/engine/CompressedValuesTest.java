@@ -137,6 +137,21 @@ final class CompressedValuesTest {
     }
 
     @Test
+    void streamThatCannotDecompressAPiece_neverGoesOnWithoutIt() throws IOException {
+        try (Store store = open(disk, COMPRESSING);
+                Upload upload = store.upload()) {
+            upload.append(ByteBuffer.wrap(text(PLAIN.extentBytes()))).join();
+            upload.append(ByteBuffer.wrap(noise(PLAIN.extentBytes()))).join();
+            store.commit(Transaction.of(new Operation.Put(LARGE, upload.finish().join())));
+        }
+        try (Store store = withoutCompressions(() -> open(disk, PLAIN));
+                InputStream value = store.get(LARGE).orElseThrow().value().open()) {
+            assertThatThrownBy(value::read).isInstanceOf(CompressionException.class);
+            assertThatThrownBy(value::read).isInstanceOf(CompressionException.class);
+        }
+    }
+
+    @Test
     void compressedValue_readsAsItWasPut_andTakesLessRoom() {
         SimDisk plain = new SimDisk();
         try (Store store = open(plain, PLAIN)) {
