@@ -3,8 +3,10 @@ package dev.longboat.engine;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyValue;
+import dev.longboat.api.StoreException;
 import java.io.IOException;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// Walks the keys of a site, each with a version that may be kept beside it. Confined to one thread
 /// at a time.
@@ -12,6 +14,9 @@ final class RankedCursor implements KeyCursor {
     private final ScanCursor rows;
     private final Chooser chooser;
     private Optional<KeyValue> found = Optional.empty();
+
+    /// Why the version of a key could not be chosen; null unless that has happened.
+    private @Nullable StoreException failure;
 
     /// Says which version the cursor shows.
     @FunctionalInterface
@@ -31,13 +36,20 @@ final class RankedCursor implements KeyCursor {
     @Override
     public boolean next() {
         found = Optional.empty();
+        if (failure != null) {
+            throw failure;
+        }
         try {
             while (found.isEmpty() && rows.look()) {
                 found = chooser.of(rows.key(), rows.isShown() ? Optional.of(rows.current()) : Optional.empty());
             }
             return found.isPresent();
         } catch (IOException e) {
-            throw Failures.ofRead(e);
+            failure = Failures.ofRead(e);
+            throw failure;
+        } catch (StoreException e) {
+            failure = e;
+            throw e;
         }
     }
 
