@@ -48,6 +48,16 @@ public final class RevisionException extends StoreException {
                 "revision " + asked + " has been trimmed, the oldest readable is " + horizon);
     }
 
+    /// Returns the exception for a time at which the store had not reached the horizon. Which
+    /// revision it had then is forgotten, so the one just below the horizon counts as asked for.
+    public static RevisionException trimmedTime(long horizon) {
+        return new RevisionException(
+                Reason.TRIMMED,
+                horizon - 1,
+                horizon,
+                "what the store was at that time has been trimmed, the oldest readable revision is " + horizon);
+    }
+
     /// Returns the exception for a revision that a restore has made unknown.
     ///
     /// @param resumed the revision at which the restored store went on

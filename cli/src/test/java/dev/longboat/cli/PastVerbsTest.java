@@ -271,6 +271,20 @@ final class PastVerbsTest {
     }
 
     @Test
+    void timeBeforeTheHorizon_isRefused_andNothingIsReverted() {
+        set("k", "old");
+        told("horizon", Long.toString(set("k", "at the horizon")));
+        set("k", "new");
+
+        int code = served.lbclient("revert", "k", "--as-of", "2001-02-03");
+
+        assertThat(told("get", "k")).isEqualTo("new");
+        assertThat(code).isEqualTo(4);
+        assertThat(served.lbclient("get", "k", "--as-of", "2001-02-03")).isEqualTo(4);
+        assertThat(served.err()).contains("REVISION_TRIMMED");
+    }
+
+    @Test
     void trimWithAZero_isRefused_andForgetsNothing() {
         set("k", "old");
         set("k", "new");

@@ -357,8 +357,8 @@ public final class LongboatClient implements AutoCloseable {
     }
 
     /// Returns the revision that was the newest at the beginning of the second in which `time`
-    /// lies. If that revision can no longer be read, returns the oldest readable one. Use it to
-    /// read the store as it was at that time:
+    /// lies. If that revision can no longer be read, fails with the reason `REVISION_TRIMMED` or
+    /// `REVISION_LOST`. Use it to read the store as it was at that time:
     ///
     /// ```java
     /// long revision = client.revisionAt(Instant.parse("2026-03-01T12:00:00Z"));

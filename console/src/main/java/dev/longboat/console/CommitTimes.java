@@ -48,7 +48,7 @@ record CommitTimes(DoorStatistics statistics) {
     private static boolean existed(GuardedStore store, long revision, long second) {
         try {
             return store.revisionAt(Instant.ofEpochSecond(second)) >= revision;
-        } catch (RevisionException e) { // The time lies between a backup and its restore.
+        } catch (RevisionException e) { // The revision of that time has been trimmed, or lost by a restore.
             return revision < e.limit();
         }
     }

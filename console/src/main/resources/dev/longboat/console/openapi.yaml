@@ -9,7 +9,7 @@ info:
       Base64 in `key_base64`, `prefix_base64` and `value_base64`. Parameters take both forms.
     - **Moments.** `at` is a revision (`r48210`), or a time in UTC (`2026-12-16T14:03:00Z`), which stands for the
       revision that was the newest when its second began. Without it, the answer is about now. A time before
-      everything that the store remembers stands for the oldest revision that can be read.
+      everything that the store remembers is refused with `REVISION_TRIMMED`.
     - **Times** are in milliseconds since 1970, and their names end in `_ms`.
     - **Fields that say nothing are missing**: `deleted`, for example, is there only when it is true.
     - **Parameters** of a `GET` stand in the address, those of other methods in a JSON object. Unknown ones are

@@ -207,16 +207,16 @@ final class ConsoleSiteTest {
     }
 
     @Test
-    void momentBeforeTheHorizon_isRefusedAsARevision_andIsTheOldestAsATime() {
+    void momentBeforeTheHorizon_isRefusedAsARevision_andAsATime() {
         for (int i = 0; i < 5; i++) {
             console.store.put("a", String.valueOf(i));
         }
         console.store.trimTo(4);
         assertThat(refused(() -> page.get("/entries", "at", "r3"))).isEqualTo("REVISION_TRIMMED");
         assertThat(refused(() -> page.get("/entries", "at", "r99"))).isEqualTo("REVISION_FUTURE");
-        Told oldest = page.get("/moment", "at", "2001-02-03T04:05:06Z");
-        assertThat(oldest.at("/revision")).isEqualTo("4");
-        assertThat(oldest.at("/oldest")).isEqualTo("4");
+        assertThat(refused(() -> page.get("/moment", "at", "2001-02-03T04:05:06Z")))
+                .isEqualTo("REVISION_TRIMMED");
+        assertThat(page.get("/moment").at("/oldest")).isEqualTo("4");
         assertThat(page.get("/moment", "at", "r4", "step", "next", "key", "a").at("/revision"))
                 .isEqualTo("5");
     }

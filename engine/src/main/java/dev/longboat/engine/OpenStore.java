@@ -194,7 +194,7 @@ record OpenStore(
             long oldest = Math.max(1, read.reach().horizon());
             long found = TimeIndex.revisionBefore(read.set(), read.known(millis), read.revision());
             if (found < oldest) {
-                return oldest;
+                throw RevisionException.trimmedTime(oldest);
             }
             state.past().checkKnown(found, millis);
             return found;

@@ -549,11 +549,11 @@ public final class Store implements AutoCloseable {
     }
 
     /// Returns the revision that was the newest at the beginning of the second in which `time`
-    /// lies, but not less than [#oldestRevision()]. Use it to read the store as it was at a time.
-    /// If the store keeps only a limited number of versions, it knows times more than a day ago to
-    /// the minute, and times more than two months ago to the hour. May block on disk.
+    /// lies. Use it to read the store as it was at a time. If the store keeps only a limited number
+    /// of versions, it knows times more than a day ago to the minute, and times more than two
+    /// months ago to the hour. May block on disk.
     ///
-    /// @throws RevisionException when the time lies between a backup and its restore
+    /// @throws RevisionException when that revision has been trimmed, or lost by a restore
     public long revisionAt(Instant time) {
         checkOpen();
         return parts.revisionAt(TimeUnit.MILLISECONDS.convert(Duration.between(Instant.EPOCH, time)));

@@ -200,10 +200,30 @@ final class StoreTimeTest {
             clock.advance(Duration.ofSeconds(5));
             write(store, 1);
             store.trimTo(5);
-            assertThat(store.revisionAt(second)).isEqualTo(5);
+            assertThatThrownBy(() -> store.revisionAt(second)).isInstanceOf(RevisionException.class);
             write(store, 100);
             assertThat(store.statistics().compactions()).isPositive();
-            assertThat(store.revisionAt(second)).isEqualTo(5);
+            assertThatThrownBy(() -> store.revisionAt(second)).isInstanceOf(RevisionException.class);
+            assertThat(store.revisionAt(second.plusSeconds(1))).isEqualTo(11);
+        }
+    }
+
+    @Test
+    void timeBeforeTheHorizon_isRefused_butNotOneAtWhichTheHorizonWasTheNewest() {
+        try (Store store = open(disk, clock, Retention.all())) {
+            Instant begun = Instant.ofEpochMilli(clock.wallMillis());
+            for (int i = 0; i < 3; i++) {
+                write(store, 1);
+                clock.advance(Duration.ofSeconds(10));
+            }
+            store.trimTo(3);
+
+            assertThatThrownBy(() -> store.revisionAt(begun.plusSeconds(5)))
+                    .isInstanceOfSatisfying(RevisionException.class, refusal -> {
+                        assertThat(refusal.reason()).isEqualTo(RevisionException.Reason.TRIMMED);
+                        assertThat(refusal.limit()).isEqualTo(3);
+                    });
+            assertThat(store.revisionAt(begun.plusSeconds(15))).isEqualTo(3);
         }
     }
 

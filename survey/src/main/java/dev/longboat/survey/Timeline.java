@@ -132,7 +132,7 @@ public record Timeline(GuardedStore store) {
         try {
             return Math.max(0, store.revisionAt(Instant.ofEpochMilli(millis)) - 1);
         } catch (RevisionException e) {
-            return e.limit() - 1; // The time lies between a backup and its restore.
+            return e.limit() - 1; // The revision of that time has been trimmed, or lost by a restore.
         }
     }
 

@@ -39,7 +39,7 @@ function Console() {
   const name = Object.hasOwn(screens, address.screen) ? address.screen : 'overview';
   const { view: Screen, follows, within } = screens[name];
   const answer = useAnswer('/moment', { at: address.at }, { every: 2000 });
-  const error = isForgotten(address.at, answer) ? { reason: 'REVISION_TRIMMED' } : unreadable(answer);
+  const error = unreadable(answer);
   const moment = error ? undefined : answer.data;
   const session = useAnswer('/session', {}, { every: 60_000 }).data;
   const person = useRef();
@@ -78,11 +78,6 @@ function Console() {
 
 /** Why the moment itself cannot be read. After other failures, the screens stay as they are. */
 const unreadable = ({ error }) => ([400, 403].includes(error?.status) ? error : undefined);
-
-/** Whether a time lies before everything that the store remembers. The server answers with the oldest that it knows. */
-const isForgotten = (at, { data }) =>
-  at && at[0] !== 'r' && data?.oldest > 1 && data.revision === data.oldest
-    && data.stamp_ms >= Date.parse(at) + 1000;
 
 /** For a moment that cannot be read. If the store has forgotten it, the oldest that it knows is offered. */
 function Unreadable({ error }) {
