@@ -71,7 +71,9 @@ final class LockVerb implements Verb {
                     Commit claimed = call.client().commit(claim(lock, lease));
                     Optional<KeyVersion> held = SwapResult.of(claimed);
                     if (held.isPresent()) {
-                        return runHolding(call, lease, held.get());
+                        ExitStatus ended = runHolding(call, lease, held.get());
+                        release(call, lease);
+                        return ended;
                     }
                     revision = claimed.revision();
                 } catch (LongboatException.OutcomeUnknown unknown) {
@@ -99,6 +101,10 @@ final class LockVerb implements Verb {
     }
 
     private ExitStatus runHolding(Call call, KeptLease lease, KeyVersion held) throws IOException {
+        if (!lease.isHeld()) { // The answer may have come late.
+            call.say("the lock was lost at once; the command was not run");
+            return ExitCode.EXHAUSTED;
+        }
         Program program = Program.start(
                 call.here(), command, Map.of("LONGBOAT_REVISION", Long.toString(held.revision())), Redirect.INHERIT);
         var lost = lease.lost().thenRun(program::end);
@@ -109,6 +115,16 @@ final class LockVerb implements Verb {
             return ExitCode.EXHAUSTED;
         }
         return ended;
+    }
+
+    /// Releases the lock. If that fails, the exit code must still say how the command has ended.
+    private static void release(Call call, KeptLease lease) {
+        boolean _ = Thread.interrupted(); // An interrupted thread could not make the call.
+        try {
+            lease.close();
+        } catch (LongboatException e) {
+            call.say("the lock could not be released, and ends by itself: %s", String.valueOf(e.getMessage()));
+        }
     }
 
     /// Waits until the key is deleted at a later revision than `revision`.

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.longboat.api.Key;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.proto.v1.LongboatGrpc;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -129,6 +130,27 @@ final class KeyVerbsTest {
         assertThat(served.lbclient("lock", "l")).isEqualTo(2);
         assertThat(served.lbclient("lock", "free", "--", "/no/such/program")).isEqualTo(10);
         assertThat(served.lbclient("exists", "free")).isEqualTo(3);
+    }
+
+    @Test
+    void lock_thatCannotBeReleased_stillHandsOnTheExitCode() {
+        served.fullAfter(LongboatGrpc.getRevokeLeaseMethod(), 0);
+
+        assertThat(served.lbclient("lock", "l", "--", "true")).isZero();
+        assertThat(served.err()).contains("the lock could not be released").doesNotContain("nothing was changed");
+    }
+
+    /// An attempt to start this command would end with exit code 10.
+    @Test
+    void lock_thatHasEndedBeforeItsClaimIsAnswered_startsNoCommand() {
+        served.afterTransaction(() -> {
+            served.fullAfter(LongboatGrpc.getRenewLeaseMethod(), 0);
+            await().forever().until(() -> served.store().get("l").isEmpty());
+        });
+
+        assertThat(served.lbclient("lock", "l", "--ttl", "3s", "--", "/no/such/program"))
+                .isEqualTo(5);
+        assertThat(served.err()).contains("the command was not run");
     }
 
     @Test

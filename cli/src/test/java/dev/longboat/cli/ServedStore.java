@@ -19,7 +19,9 @@ import dev.longboat.grpc.SitesDoor;
 import dev.longboat.grpc.StreamControl;
 import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.proto.v1.LongboatGrpc;
+import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import io.grpc.Server;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
@@ -36,6 +38,7 @@ import java.nio.file.Path;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -49,7 +52,8 @@ final class ServedStore {
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final Store store;
     private final Server server;
-    private final AtomicInteger batchesLeft = new AtomicInteger(Integer.MAX_VALUE);
+    private final Map<String, AtomicInteger> callsLeft = new ConcurrentHashMap<>();
+    private final AtomicReference<Runnable> afterTransaction = new AtomicReference<>(() -> {});
     private final AtomicReference<Runnable> beforeTransaction = new AtomicReference<>(() -> {});
     private final AtomicReference<Runnable> beforeDownload = new AtomicReference<>(() -> {});
     private String out = "";
@@ -85,7 +89,17 @@ final class ServedStore {
 
     /// Refuses every sweep after this many batches, as if the disk were full.
     void fullAfterSweepBatches(int count) {
-        batchesLeft.set(count);
+        fullAfter(LongboatGrpc.getSweepMethod(), count);
+    }
+
+    /// Refuses every call of a method after this many, as if the disk were full.
+    void fullAfter(MethodDescriptor<?, ?> method, int count) {
+        callsLeft.put(method.getFullMethodName(), new AtomicInteger(count));
+    }
+
+    /// Runs an action between the commit of the next transaction and its answer.
+    void afterTransaction(Runnable meanwhile) {
+        afterTransaction.set(meanwhile);
     }
 
     /// Runs an action between what the next run of the program reads and the transaction that it
@@ -107,6 +121,7 @@ final class ServedStore {
             String method = call.getMethodDescriptor().getFullMethodName();
             if (method.equals(LongboatGrpc.getTransactMethod().getFullMethodName())) {
                 beforeTransaction.getAndSet(() -> {}).run();
+                return next.startCall(answeringLate(call), headers);
             } else if (method.equals(LongboatGrpc.getGetStreamMethod().getFullMethodName())) {
                 beforeDownload.getAndSet(() -> {}).run();
             }
@@ -114,15 +129,23 @@ final class ServedStore {
         }
     }
 
-    /// Refuses the sweeps that a full disk would refuse.
+    private <A, B> ServerCall<A, B> answeringLate(ServerCall<A, B> call) {
+        return new SimpleForwardingServerCall<>(call) {
+            @Override
+            public void sendMessage(B answer) {
+                afterTransaction.getAndSet(() -> {}).run();
+                super.sendMessage(answer);
+            }
+        };
+    }
+
+    /// Refuses the calls that [#fullAfter] names.
     private final class FullAfterBatches implements ServerInterceptor {
         @Override
         public <A, B> ServerCall.Listener<A> interceptCall(
                 ServerCall<A, B> call, Metadata headers, ServerCallHandler<A, B> next) {
-            boolean sweeps = call.getMethodDescriptor()
-                    .getFullMethodName()
-                    .equals(LongboatGrpc.getSweepMethod().getFullMethodName());
-            if (sweeps && batchesLeft.getAndDecrement() <= 0) {
+            AtomicInteger left = callsLeft.get(call.getMethodDescriptor().getFullMethodName());
+            if (left != null && left.getAndDecrement() <= 0) {
                 Failure full =
                         Failure.of(ErrorReason.DISK_FULL, "the disk is full").notApplied();
                 call.close(full.status(), full.trailers());
