@@ -2,6 +2,7 @@ package dev.longboat.cli;
 
 import dev.longboat.client.Key;
 import dev.longboat.client.KeyRange;
+import dev.longboat.client.LongboatException;
 import dev.longboat.client.Operation;
 import dev.longboat.client.OperationResult;
 import dev.longboat.client.Sweep;
@@ -82,8 +83,12 @@ final class DelVerb implements Verb {
 
     private static void deleteGroup(Call call, List<Key> group, List<Key> deleted) {
         Operation[] deletes = group.stream().map(Operation::delete).toArray(Operation[]::new);
-        List<OperationResult> results =
-                call.client().commit(Transaction.of(deletes)).results();
+        List<OperationResult> results;
+        try {
+            results = call.client().commit(Transaction.of(deletes)).results();
+        } catch (LongboatException e) {
+            throw SweepStoppedException.after(deleted.size(), e);
+        }
         for (int i = 0; i < group.size(); i++) {
             if (results.get(i) instanceof OperationResult.Delete delete && delete.deleted()) {
                 deleted.add(group.get(i));

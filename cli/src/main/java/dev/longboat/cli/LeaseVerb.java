@@ -4,7 +4,9 @@ import dev.longboat.client.Key;
 import dev.longboat.client.Lease;
 import dev.longboat.client.LeasePage;
 import dev.longboat.client.LeaseStatus;
+import dev.longboat.client.LongboatException;
 import java.io.IOException;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -63,9 +65,7 @@ final class LeaseVerb implements Verb {
             case renew ->
                 call.report()
                         .facts(new Facts().milliseconds("ttl_ms", call.client().renew(lease())));
-            case revoke ->
-                call.report()
-                        .facts(new Facts().number("keys_deleted", call.client().revoke(lease())));
+            case revoke -> call.report().facts(new Facts().number("keys_deleted", revoke(call, lease())));
             case show -> show(call, lease());
             case list -> list(call);
         }
@@ -78,6 +78,15 @@ final class LeaseVerb implements Verb {
         }
         Lease lease = call.client().grant(id, LifetimeOptions.time("TIME", subject));
         call.report().facts(facts(lease));
+    }
+
+    private static long revoke(Call call, long id) {
+        AtomicLong ended = new AtomicLong();
+        try {
+            return call.client().revoke(id, ended::set);
+        } catch (LongboatException e) {
+            throw SweepStoppedException.after(ended.get(), e);
+        }
     }
 
     private static Facts facts(Lease lease) {

@@ -41,10 +41,7 @@ final class SweepKeys {
         try {
             return call.client().sweepBatch(sweep, before.next());
         } catch (LongboatException e) {
-            if (sweep.dryRun() || changed == 0) {
-                throw e;
-            }
-            throw new SweepStoppedException(changed, e);
+            throw SweepStoppedException.after(sweep.dryRun() ? 0 : changed, e);
         }
     }
 }

@@ -2,18 +2,24 @@ package dev.longboat.cli;
 
 import dev.longboat.client.LongboatException;
 
-/// A batch of a sweep failed after earlier batches had changed keys.
+/// A batch of a sweep, of a delete or of a revocation failed after earlier ones had changed keys.
 final class SweepStoppedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final long keysChanged;
     private final LongboatException failure;
 
-    /// @param keysChanged the number of keys that the earlier batches changed
-    SweepStoppedException(long keysChanged, LongboatException failure) {
+    private SweepStoppedException(long keysChanged, LongboatException failure) {
         super(failure);
         this.keysChanged = keysChanged;
         this.failure = failure;
+    }
+
+    /// Returns what to throw when a batch has failed.
+    ///
+    /// @param keysChanged the number of keys that the earlier batches changed
+    static RuntimeException after(long keysChanged, LongboatException failure) {
+        return keysChanged == 0 ? failure : new SweepStoppedException(keysChanged, failure);
     }
 
     LongboatException failure() {

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -117,6 +118,18 @@ final class KeyVerbsTest {
                     .forEach(code -> assertThat(code.join()).isZero());
         }
         assertThat(told("get", "n")).isEqualTo("12");
+    }
+
+    @Test
+    void deleteOfManyKeys_thatIsRefusedMidway_saysWhatItHasChanged() {
+        told("set", "k0", "in the first group");
+        told("set", "k128", "in the second group");
+        served.fullAfter(LongboatGrpc.getTransactMethod(), 1);
+        Stream<String> keys = IntStream.rangeClosed(0, 128).mapToObj(i -> "k" + i);
+
+        assertThat(served.lbclient(Stream.concat(Stream.of("del"), keys).toArray(String[]::new)))
+                .isEqualTo(5);
+        assertThat(served.err()).contains("stopped midway: keys changed: 1, the others were not");
     }
 
     @Test

@@ -3,10 +3,16 @@ package dev.longboat.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.api.Key;
+import dev.longboat.api.NewValue;
+import dev.longboat.api.Operation;
+import dev.longboat.api.Transaction;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.proto.v1.LongboatGrpc;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +47,19 @@ final class LeaseVerbsTest {
         told("horizon", now);
         told("ttl", "k", "3d");
         assertThat(told("get", "k")).isEqualTo("value");
+    }
+
+    @Test
+    void revokeThatIsRefusedMidway_saysWhatItHasChanged() {
+        long lease = served.store().grant(Duration.ofHours(1)).id();
+        served.store()
+                .commit(Transaction.of(IntStream.range(0, 1_500)
+                        .mapToObj(i -> new Operation.Put(Key.of("k" + i), NewValue.of(new byte[1]), lease))
+                        .toArray(Operation[]::new)));
+        served.fullAfter(LongboatGrpc.getRevokeLeaseMethod(), 1);
+
+        assertThat(served.lbclient("lease", "revoke", Long.toString(lease))).isEqualTo(5);
+        assertThat(served.err()).contains("stopped midway: keys changed: 1024, the others were not");
     }
 
     /// What another writer has written meanwhile is not lost.

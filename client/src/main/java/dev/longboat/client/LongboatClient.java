@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 
 /// A connection to one server or to a cluster. Its calls block; [#async] makes the same calls with
 /// futures. A call that fails throws a [LongboatException]. Safe for concurrent use: one client
@@ -488,9 +489,17 @@ public final class LongboatClient implements AutoCloseable {
     ///
     /// @return the number of keys that this call has ended
     public long revoke(long id) {
+        return revoke(id, _ -> {});
+    }
+
+    /// Like [#revoke(long)], for a caller who wants to know how far it has come if it fails.
+    ///
+    /// @param ended is told before each further batch how many keys have ended so far
+    public long revoke(long id, LongConsumer ended) {
         LeaseCalls.Revoked revoked = calls.run(LeaseCalls.revoke(id));
         long keys = revoked.keys();
         while (revoked.more()) {
+            ended.accept(keys);
             try {
                 revoked = calls.run(LeaseCalls.revoke(id));
             } catch (LongboatException e) {
