@@ -178,13 +178,18 @@ public final class Upload implements AutoCloseable {
     }
 
     /// Returns a value of the store as one that can be put again, and waits until it is. Nothing
-    /// else may be appended.
+    /// else may be appended. If a long value cannot be read to its end, the upload ends.
     public NewValue copy(Value value) {
         intake.writer().checkMayWait();
         if (value.size() <= gatheredBytesMax) {
             return NewValue.of(value.bytes());
         }
-        value.pieces().forEach(piece -> Threads.join(append(ByteBuffer.wrap(piece))));
+        try {
+            value.pieces().forEach(piece -> Threads.join(append(ByteBuffer.wrap(piece))));
+        } catch (RuntimeException e) {
+            close();
+            throw e;
+        }
         return Threads.join(finish());
     }
 

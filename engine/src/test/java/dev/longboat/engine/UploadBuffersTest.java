@@ -11,6 +11,7 @@ import dev.longboat.api.Key;
 import dev.longboat.api.Operation;
 import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.Transaction;
+import dev.longboat.api.Value;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
@@ -66,6 +67,20 @@ final class UploadBuffersTest {
         try (Upload upload = store.upload()) {
             upload.append(ByteBuffer.allocate(3000)).join();
             assertThatThrownBy(() -> upload.append(freed(3000)).join()).isInstanceOf(IllegalStateException.class);
+
+            assertThatThrownBy(() -> upload.finish().join()).hasCauseInstanceOf(StoreClosedException.class);
+        }
+    }
+
+    @Test
+    void uploadWhoseCopyHasFailed_cannotBeFinished() {
+        try (Upload upload = store.upload()) {
+            Value value;
+            try (Store other = open(new SimDisk(), StoreOptions.tiny())) {
+                other.put(KEY, new byte[50 * BYTES]);
+                value = other.get(KEY).orElseThrow().value();
+            }
+            assertThatThrownBy(() -> upload.copy(value)).isInstanceOf(StoreClosedException.class);
 
             assertThatThrownBy(() -> upload.finish().join()).hasCauseInstanceOf(StoreClosedException.class);
         }
