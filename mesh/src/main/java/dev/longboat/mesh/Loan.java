@@ -1,5 +1,6 @@
 package dev.longboat.mesh;
 
+import dev.longboat.api.KeyRange;
 import dev.longboat.api.Rank;
 import dev.longboat.api.RevisionException;
 import java.util.List;
@@ -70,6 +71,9 @@ final class Loan implements AutoCloseable {
                 .isPresent()) {
             return end(Message.Outcome.SET_BACK);
         }
+        if (outflow.isEmpty() && asksBeyondShare()) {
+            return end(Message.Outcome.GIVEN_UP);
+        }
         try {
             if (outflow.isEmpty()) {
                 outflow = Optional.of(new Outflow(office.site(), source(), share, 0));
@@ -91,6 +95,14 @@ final class Loan implements AutoCloseable {
                             ? Message.Outcome.GIVEN_UP
                             : Message.Outcome.TOO_OLD);
         }
+    }
+
+    /// Keys that are not shared are never sent, but the number of pages would tell where they are.
+    /// An asker that only has an older share in mind learns the present one from the answer.
+    private boolean asksBeyondShare() {
+        List<KeyRange> shared = share.ranges();
+        return want.query() instanceof Message.Compare(List<Digest> digests)
+                && digests.stream().anyMatch(digest -> shared.stream().noneMatch(it -> it.contains(digest.keys())));
     }
 
     private Source source() {

@@ -1,5 +1,7 @@
 package dev.longboat.mesh;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.longboat.api.KeyRange;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.SiteStore;
@@ -9,6 +11,8 @@ import dev.longboat.engine.StorePorts;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,8 +21,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Shows that a loan lets go of its files, at whichever moment its time runs out.
+/// Shows that a loan lets go of its files, at whichever moment its time runs out, and that it tells
+/// nothing of keys that are not shared.
 final class LoanTest implements Clock, Post {
+    private final List<Message> sent = new ArrayList<>();
     private long millis;
 
     @ParameterizedTest
@@ -40,6 +46,26 @@ final class LoanTest implements Clock, Post {
         disk.requireAllClosed();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"private/", "p"})
+    void digestsBeyondTheShare_getTheSamePage_whicheverKeysAreThere(String prefix) {
+        assertThat(answer(prefix, "private/token")).isEqualTo(answer(prefix, "other"));
+    }
+
+    /// Returns the first page of a site that has one key, which it does not share.
+    private Message answer(String prefix, String key) {
+        StorePorts ports = new StorePorts(new SimDisk(), new SimClock(), new SimRandomness(1), false);
+        Message.Query often = new Message.Compare(Collections.nCopies(100, new Digest(KeyRange.prefix(prefix), 0, 0)));
+        Message want = new Message.Want(1, 0, 1, Map.of(), Optional.empty(), often);
+        Share share = new Share(List.of("public/"));
+        try (Store store = Store.open(ports, StoreOptions.tiny());
+                Mesh mesh = new Mesh(SiteStore.begin(store, "bergen"), share, this, this, Sizes.USUAL)) {
+            store.put(key, "");
+            mesh.take(new Letter("oslo", Optional.of("bergen"), new Mark(1, 1), 1, 0, Share.ALL, want));
+        }
+        return sent.getLast();
+    }
+
     /// Each look at the clock takes a millisecond.
     @Override
     public long monotonicNanos() {
@@ -57,5 +83,7 @@ final class LoanTest implements Clock, Post {
     }
 
     @Override
-    public void send(Letter letter) {}
+    public void send(Letter letter) {
+        sent.add(letter.message());
+    }
 }
