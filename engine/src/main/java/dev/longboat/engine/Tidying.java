@@ -10,6 +10,7 @@ import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Order;
 import dev.longboat.api.Rank;
+import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.Sweep;
 import dev.longboat.api.Transaction;
@@ -19,7 +20,9 @@ import dev.longboat.rows.VersionReader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -45,6 +48,8 @@ final class Tidying {
     /// When the first of these began to rest.
     private long restingNanos;
 
+    private final Refusals refusals = new Refusals();
+
     /// The notes that the present round has not come to.
     private KeyRange ahead = SiteKeys.UNTIDY_ANY;
 
@@ -58,19 +63,67 @@ final class Tidying {
     /// @param ordinal that of its last row
     /// @param liveRevision that of its newest version; 0 if it does not exist
     private record Chore(
-            KeyValue note, Optional<Rank> floor, Optional<Reprise> reprise, long ordinal, long liveRevision) {}
+            KeyValue note, Optional<Rank> floor, Optional<Reprise> reprise, long ordinal, long liveRevision) {
+        /// Whether the value of its reprise is copied through the journal.
+        boolean isLong() {
+            return reprise.flatMap(Reprise::value)
+                    .filter(value -> value.size() > Upload.GATHERED_BYTES_MAX)
+                    .isPresent();
+        }
+    }
+
+    /// The notes of keys for whose long reprise there was no room. Each try fills what room there
+    /// is, so the pauses between them double.
+    private static final class Refusals {
+        private static final long PAUSE_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
+        private static final long PAUSE_NANOS_MAX = TimeUnit.MINUTES.toNanos(1);
+
+        private final Map<KeyVersion, ResourceExhaustedException> byNote = new LinkedHashMap<>();
+        private long pauseNanos;
+        private long endNanos;
+
+        void add(KeyVersion note, ResourceExhaustedException why, long nowNanos) {
+            if (byNote.isEmpty()) {
+                pauseNanos = Math.clamp(2 * pauseNanos, PAUSE_NANOS_MIN, PAUSE_NANOS_MAX);
+            }
+            endNanos = nowNanos + pauseNanos;
+            byNote.put(note, why);
+        }
+
+        boolean contains(KeyVersion note) {
+            return byNote.containsKey(note);
+        }
+
+        void endIfDue(long nowNanos) {
+            if (nowNanos - endNanos >= 0) {
+                byNote.clear();
+            }
+        }
+
+        /// Fails as the first of these keys has. If there is none, the next pause is short again.
+        void check() {
+            if (!byNote.isEmpty()) {
+                throw byNote.values().iterator().next();
+            }
+            pauseNanos = 0;
+        }
+    }
 
     Tidying(SiteStore site) {
         this.site = site;
     }
 
     /// Tidies some keys, and returns whether more may wait in this round.
+    ///
+    /// @throws ResourceExhaustedException when there is no room for a reprise, or was none at the
+    ///     last try
     boolean step() {
         long now = site.store().ports.clock().monotonicNanos();
         if (resting.isEmpty() || now - restingNanos >= REST_NANOS) {
             resting.clear();
             restingNanos = now;
         }
+        refusals.endIfDue(now);
         KeyRange notes = ahead;
         begun = notes.equals(SiteKeys.UNTIDY_ANY) ? site.store().revision() : begun;
         ahead = SiteKeys.UNTIDY_ANY;
@@ -90,10 +143,19 @@ final class Tidying {
                         keys.key(),
                         e.getMessage());
                 resting.add(chore.note().version());
+            } catch (ResourceExhaustedException e) {
+                if (!chore.isLong()) {
+                    throw e;
+                }
+                refusals.add(
+                        chore.note().version(), e, site.store().ports.clock().monotonicNanos());
             }
         }
         boolean hasMore = chores.size() == KEYS_MAX;
         ahead = hasMore ? ahead : SiteKeys.UNTIDY_ANY;
+        if (!hasMore) {
+            refusals.check();
+        }
         return hasMore;
     }
 
@@ -108,7 +170,7 @@ final class Tidying {
         try (ScanCursor notes = ScanCursor.known(salvage, reader, parts.values(), range, Order.ASCENDING)) {
             while (chores.size() < KEYS_MAX && notes.next()) {
                 KeyVersion note = notes.current().version();
-                if (note.createRevision() <= begun && !resting.contains(note)) {
+                if (note.createRevision() <= begun && !resting.contains(note) && !refusals.contains(note)) {
                     salvage.attempt(() -> Optional.of(chore(notes.current(), lineage, read)))
                             .ifPresent(chores::add);
                 }

@@ -2,6 +2,7 @@ package dev.longboat.mesh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyCursor;
@@ -19,9 +20,12 @@ import dev.longboat.engine.Snapshot;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.engine.StorePorts;
+import dev.longboat.engine.Upload;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
+import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -79,6 +83,40 @@ final class FullSiteTest implements Post {
             wire.pass(65);
             assertThat(ship.get(A)).isPresent();
             assertThat(mesh.pauses()).isFalse();
+        }
+    }
+
+    @Test
+    void repriseForWhichThereIsNoRoom_isCopiedEverMoreSeldom_andComesWhenThereIs() {
+        SimDisk disk = new SimDisk();
+        StoreOptions options = StoreOptions.tiny().toBuilder().quotaBytes(4 << 20).build();
+        try (Store store = Store.open(new StorePorts(disk, clock, new SimRandomness(1), false), options)) {
+            SiteStore ship = SiteStore.begin(store, "ship");
+            long winner = store.put("a", "winner").revision();
+            Update loser = new Update(A, Update.Kind.PUT, new Rank(1, 0, "oslo", 1), "(oslo)");
+            try (Upload upload = store.upload()) {
+                upload.append(ByteBuffer.allocate(900_000)).join();
+                store.commit(Transaction.of(new Operation.Merge(loser, upload.finish().join(), 0))
+                        .by(SiteStore.authorOf(loser, "oslo")));
+            }
+            store.put(Key.of("own"), new byte[750_000]);
+            store.commit(Transaction.of(new Operation.Erase(A, winner)));
+
+            int copies = 0;
+            int refusals = 0;
+            for (int second = 0; second < 180; second++) {
+                long calls = disk.calls();
+                refusals += catchThrowable(ship::tidy) instanceof ResourceExhaustedException ? 1 : 0;
+                copies += disk.calls() - calls > 100 ? 1 : 0;
+                clock.advance(Duration.ofSeconds(1));
+            }
+            assertThat(copies).isBetween(2, 10);
+            assertThat(refusals).isEqualTo(180);
+
+            store.commit(Transaction.of(new Operation.Purge(KeyRange.only(Key.of("own")))));
+            clock.advance(Duration.ofMinutes(1));
+            var _ = ship.tidy();
+            assertThat(store.get(A)).isPresent();
         }
     }
 
