@@ -148,6 +148,9 @@ final class Link {
     }
 
     void compared(Comparison next) {
+        if (!next.left().equals(comparison().left())) {
+            pause.reset();
+        }
         comparison = Optional.of(next);
     }
 

@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /// Shows that a site without room can still free some, and does not fill its line.
@@ -87,16 +88,49 @@ final class FullSiteTest implements Post {
     }
 
     @Test
+    void comparisonThatHasMoved_isTriedAgainSoon() {
+        try (Wire wire = new Wire()) {
+            Store bergen = wire.open(StoreOptions.tiny());
+            Store ship = wire.open(
+                    StoreOptions.tiny().toBuilder().quotaBytes(6 << 20).build());
+            IntStream.range(100, 165).forEach(i -> bergen.put(Key.of("k" + i), new byte[40_000]));
+            ship.put(Key.of("small"), new byte[700_000]);
+            ship.put(Key.of("large"), new byte[1_600_000]);
+            var _ = wire.start("bergen", bergen);
+            var _ = wire.start("ship", ship);
+            wire.pass(100);
+
+            ship.commit(Transaction.of(new Operation.Purge(KeyRange.only(Key.of("small")))));
+            Key lacking = IntStream.range(100, 165)
+                    .mapToObj(i -> Key.of("k" + i))
+                    .filter(key -> ship.get(key).isEmpty())
+                    .findFirst()
+                    .orElseThrow();
+            for (int left = 65; left > 0 && ship.get(lacking).isEmpty(); left--) {
+                wire.pass(1);
+            }
+            assertThat(ship.get(lacking)).isPresent();
+            assertThat(ship.get("k164")).isEmpty();
+
+            ship.commit(Transaction.of(new Operation.Purge(KeyRange.only(Key.of("large")))));
+            wire.pass(10);
+            assertThat(ship.get("k164")).isPresent();
+        }
+    }
+
+    @Test
     void repriseForWhichThereIsNoRoom_isCopiedEverMoreSeldom_andComesWhenThereIs() {
         SimDisk disk = new SimDisk();
-        StoreOptions options = StoreOptions.tiny().toBuilder().quotaBytes(4 << 20).build();
+        StoreOptions options =
+                StoreOptions.tiny().toBuilder().quotaBytes(4 << 20).build();
         try (Store store = Store.open(new StorePorts(disk, clock, new SimRandomness(1), false), options)) {
             SiteStore ship = SiteStore.begin(store, "ship");
             long winner = store.put("a", "winner").revision();
             Update loser = new Update(A, Update.Kind.PUT, new Rank(1, 0, "oslo", 1), "(oslo)");
             try (Upload upload = store.upload()) {
                 upload.append(ByteBuffer.allocate(900_000)).join();
-                store.commit(Transaction.of(new Operation.Merge(loser, upload.finish().join(), 0))
+                store.commit(Transaction.of(
+                                new Operation.Merge(loser, upload.finish().join(), 0))
                         .by(SiteStore.authorOf(loser, "oslo")));
             }
             store.put(Key.of("own"), new byte[750_000]);
