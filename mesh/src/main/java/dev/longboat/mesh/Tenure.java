@@ -31,6 +31,7 @@ final class Tenure implements AutoCloseable {
     private final Gate gate;
     private final Broker broker;
     private final Mesh mesh;
+    private long nextTrustMillis = Long.MIN_VALUE;
     private long trustedMillis = Long.MIN_VALUE;
     private Optional<String> trouble = Optional.empty();
     private long troubleMillis;
@@ -71,26 +72,33 @@ final class Tenure implements AutoCloseable {
         if (mesh.pauses()) { // The failure counts as going on.
             troubleMillis = millis();
         }
-        renewTrust(Herald.BEAT_MILLIS);
+        if (millis() >= nextTrustMillis) {
+            renewTrust();
+        }
         broker.watch(millis());
         return mesh.step();
     }
 
     void take(byte[] signed) {
-        renewTrust(TRUST_MILLIS);
+        if (trustedMillis <= millis() - TRUST_MILLIS) {
+            renewTrust();
+        }
         gate.admit(signed, millis()).ifPresent(mesh::take);
     }
 
-    /// Reads which sites are trusted, unless that has been done within some milliseconds.
-    private void renewTrust(long ageMax) {
-        if (trustedMillis <= millis() - ageMax) {
-            trustedMillis = millis();
+    /// Reads which sites are trusted. The age of the list counts from the end of this, or a slow
+    /// folder would be read for each letter.
+    private void renewTrust() {
+        nextTrustMillis = millis() + Herald.BEAT_MILLIS;
+        try {
             mesh.forgetRemoved(); // This comes first, so that the gate is shut to all it forgets.
             SiteOptions.Surroundings around = options.surroundings();
             gate.trust(
                     Stream.concat(keyring.introduced().stream(), around.exchange(signet.own()).stream())
                             .toList(),
                     around.acceptsAnybody());
+        } finally {
+            trustedMillis = millis();
         }
     }
 

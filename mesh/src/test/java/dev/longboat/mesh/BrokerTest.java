@@ -145,7 +145,7 @@ final class BrokerTest {
         public List<Introduction> exchange(Introduction own) {
             steps.incrementAndGet();
             var _ = new CompletableFuture<Boolean>()
-                    .completeOnTimeout(true, Herald.BEAT_MILLIS / 2, TimeUnit.MILLISECONDS)
+                    .completeOnTimeout(true, Herald.BEAT_MILLIS, TimeUnit.MILLISECONDS)
                     .join();
             return List.of();
         }
