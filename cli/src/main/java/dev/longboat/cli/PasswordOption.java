@@ -83,7 +83,7 @@ final class PasswordOption {
         call.here().err().print(call.here().words().told(question));
         call.here().err().flush();
         char[] typed = console.readPassword();
-        if (typed == null) {
+        if (typed == null || typed.length == 0) {
             throw new UsageException("no password was typed; nothing was changed");
         }
         String password = new String(typed);

@@ -64,6 +64,9 @@ final class TokenVerb implements Verb {
         if (action != Action.add && (ttl != null || !note.isEmpty())) {
             throw new UsageException("--note and --ttl belong to add");
         }
+        if ("".equals(subject)) {
+            throw new UsageException("missing: %s", action == Action.revoke ? "ID" : "USER");
+        }
         AccessCalls access = call.client().access();
         return switch (action) {
             case add -> add(call, access);

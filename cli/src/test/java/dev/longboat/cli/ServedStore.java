@@ -51,18 +51,19 @@ final class ServedStore {
     private final ExecutorService readers = Executors.newFixedThreadPool(2);
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final Store store;
+    private final Access access;
     private final Server server;
     private final Map<String, AtomicInteger> callsLeft = new ConcurrentHashMap<>();
     private final AtomicReference<Runnable> afterTransaction = new AtomicReference<>(() -> {});
-    private final AtomicReference<Runnable> beforeTransaction = new AtomicReference<>(() -> {});
-    private final AtomicReference<Runnable> beforeDownload = new AtomicReference<>(() -> {});
+    private final Map<String, Runnable> beforeCalls = new ConcurrentHashMap<>();
     private String out = "";
     private String err = "";
 
     ServedStore(Path data, StoreOptions options) throws IOException {
         this.store = Store.open(data, options);
+        this.access = Access.open(store, Clock.system());
         DoorResources resources = new DoorResources(
-                Access.open(store, Clock.system()),
+                access,
                 new DoorStatistics(Clock.system()),
                 new ReaderPool(readers, 100),
                 new ByteBudget(320 << 20),
@@ -105,25 +106,36 @@ final class ServedStore {
     /// Runs an action between what the next run of the program reads and the transaction that it
     /// then sends. The action stands for another writer.
     void beforeTransaction(Runnable meanwhile) {
-        beforeTransaction.set(meanwhile);
+        before(LongboatGrpc.getTransactMethod(), meanwhile);
     }
 
     /// Like [#beforeTransaction], before the next value that is streamed to the program.
     void beforeDownload(Runnable meanwhile) {
-        beforeDownload.set(meanwhile);
+        before(LongboatGrpc.getGetStreamMethod(), meanwhile);
     }
 
-    /// Runs the actions of [#beforeTransaction] and [#beforeDownload] when their calls arrive.
+    /// Like [#beforeTransaction], before the next call of any method.
+    void before(MethodDescriptor<?, ?> method, Runnable meanwhile) {
+        beforeCalls.put(method.getFullMethodName(), meanwhile);
+    }
+
+    /// Returns the users and roles of the store.
+    Access access() {
+        return access;
+    }
+
+    /// Runs the actions of [#before] when their calls arrive.
     private final class Others implements ServerInterceptor {
         @Override
         public <A, B> ServerCall.Listener<A> interceptCall(
                 ServerCall<A, B> call, Metadata headers, ServerCallHandler<A, B> next) {
             String method = call.getMethodDescriptor().getFullMethodName();
+            Runnable meanwhile = beforeCalls.remove(method);
+            if (meanwhile != null) {
+                meanwhile.run();
+            }
             if (method.equals(LongboatGrpc.getTransactMethod().getFullMethodName())) {
-                beforeTransaction.getAndSet(() -> {}).run();
                 return next.startCall(answeringLate(call), headers);
-            } else if (method.equals(LongboatGrpc.getGetStreamMethod().getFullMethodName())) {
-                beforeDownload.getAndSet(() -> {}).run();
             }
             return next.startCall(call, headers);
         }

@@ -62,16 +62,24 @@ public final class AccessCalls {
     /// Makes a user, or changes one. The first user of a server must have the role `root` and a
     /// password.
     ///
-    /// @param password a password of 8 to 1,024 bytes; if it is empty, the present one stays
+    /// @param password a password of 8 to 1,024 bytes; without one, the present one stays
     /// @param roles    the names of all roles that the user has from now on; if this is empty, they
     ///     stay as they are
     /// @return whether the user is new
+    /// @throws IllegalArgumentException if the password is an empty text
     public boolean putUser(String name, Optional<String> password, Optional<List<String>> roles) {
-        PutUserRequest.Builder request = PutUserRequest.newBuilder().setName(name);
-        password.ifPresent(request::setPassword);
+        PutUserRequest.Builder request = PutUserRequest.newBuilder().setName(name).setPassword(wire("password", password));
         roles.ifPresent(names -> request.setSetRoles(true).addAllRoles(names));
         return calls.run(new UnaryCall<>(
                 AccessGrpc.getPutUserMethod(), Effect.WRITE, request.build(), wire -> wire.getCreated()));
+    }
+
+    /// Returns a text as it is sent. The server takes an empty one for none.
+    private static String wire(String what, Optional<String> text) {
+        if (text.filter(String::isEmpty).isPresent()) {
+            throw new IllegalArgumentException("the " + what + " is an empty text");
+        }
+        return text.orElse("");
     }
 
     /// Deletes a user with their tokens. What they have written still names them. Returns false if
@@ -125,12 +133,13 @@ public final class AccessCalls {
     /// @param user the user whose token it is; empty for the caller's own
     /// @param note what the token is for, at most 200 bytes
     /// @param ttl  how long the token is good for; [Duration#ZERO] means for ever
+    /// @throws IllegalArgumentException if the user is an empty text
     public CreatedToken createToken(Optional<String> user, String note, Duration ttl) {
         return calls.run(new UnaryCall<>(
                 AccessGrpc.getCreateTokenMethod(),
                 Effect.WRITE,
                 CreateTokenRequest.newBuilder()
-                        .setUser(user.orElse(""))
+                        .setUser(wire("user", user))
                         .setNote(note)
                         .setTtlMs(ttl.isZero() ? 0 : Lifetime.millis(ttl))
                         .build(),
@@ -161,11 +170,12 @@ public final class AccessCalls {
     /// Returns the tokens of a user, oldest first.
     ///
     /// @param user the user; empty for all whose tokens the caller may see
+    /// @throws IllegalArgumentException if the user is an empty text
     public List<Token> tokens(Optional<String> user) {
         return calls.run(new UnaryCall<>(
                 AccessGrpc.getListTokensMethod(),
                 Effect.READ,
-                ListTokensRequest.newBuilder().setUser(user.orElse("")).build(),
+                ListTokensRequest.newBuilder().setUser(wire("user", user)).build(),
                 wire -> wire.getTokensList().stream().map(AccessWire::token).toList()));
     }
 

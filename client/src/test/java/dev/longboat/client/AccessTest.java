@@ -46,6 +46,19 @@ final class AccessTest {
         }
     }
 
+    /// On the wire, an empty text says that none is given.
+    @Test
+    void emptyPasswordOrUser_isNotTakenForNone() {
+        try (LongboatClient root = root()) {
+            assertThatThrownBy(() -> root.access().putUser("root", Optional.of(""), Optional.empty()))
+                    .isInstanceOf(IllegalArgumentException.class);
+            assertThatThrownBy(() -> root.access().createToken(Optional.of(""), "", Duration.ZERO))
+                    .isInstanceOf(IllegalArgumentException.class);
+            assertThatThrownBy(() -> root.access().tokens(Optional.of("")))
+                    .isInstanceOf(IllegalArgumentException.class);
+        }
+    }
+
     @Test
     void refusedCall_isNotRepeated() {
         try (LongboatClient root = root();
