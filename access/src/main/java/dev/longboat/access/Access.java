@@ -214,6 +214,13 @@ public final class Access implements Reception, AutoCloseable {
     ///
     /// @return whether the user is new
     public boolean putUser(Principal by, String name, Optional<String> password, Optional<List<String>> roles) {
+        return putUser(by, name, password, roles, Optional.empty());
+    }
+
+    /// Like [#putUser(Principal, String, Optional, Optional)], but the change is refused if the
+    /// user is no longer as `seen` says.
+    public boolean putUser(
+            Principal by, String name, Optional<String> password, Optional<List<String>> roles, Optional<User> seen) {
         boolean isOwn = roles.isEmpty() && by.is(name);
         if (isOwn) {
             useOwnChange(by);
@@ -225,6 +232,9 @@ public final class Access implements Reception, AutoCloseable {
         boolean created = change(by, people -> {
             if (isOwn && people.user(name).isEmpty()) {
                 throw RefusedChangeException.notFound("there is no user " + name + " any more");
+            }
+            if (seen.isPresent() && !seen.equals(people.user(name).map(StoredUser::shown))) {
+                throw RefusedChangeException.changed("user", name);
             }
             return PeopleChange.putUser(people, name, hash, roles);
         });
@@ -278,6 +288,12 @@ public final class Access implements Reception, AutoCloseable {
     ///
     /// @return whether the role is new
     public boolean putRole(Principal by, Role role) {
+        return putRole(by, role, Optional.empty());
+    }
+
+    /// Like [#putRole(Principal, Role)], but the change is refused if the role is no longer as
+    /// `seen` says.
+    public boolean putRole(Principal by, Role role, Optional<Role> seen) {
         requireAdmin(by, "change roles");
         checkName("role", role.name());
         for (Grant grant : role.grants()) {
@@ -285,7 +301,12 @@ public final class Access implements Reception, AutoCloseable {
                 throw RefusedChangeException.invalid("a grant needs keys, and the range " + grant.keys() + " has none");
             }
         }
-        boolean created = change(by, people -> PeopleChange.putRole(people, role));
+        boolean created = change(by, people -> {
+            if (seen.isPresent() && !seen.get().equals(people.roles().get(role.name()))) {
+                throw RefusedChangeException.changed("role", role.name());
+            }
+            return PeopleChange.putRole(people, role);
+        });
         List<String> grants = role.grants().stream()
                 .map(grant -> grant.right().verb() + " " + grant.keys())
                 .toList();

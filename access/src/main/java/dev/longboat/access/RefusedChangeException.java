@@ -11,7 +11,10 @@ public final class RefusedChangeException extends RuntimeException {
         INVALID,
 
         /// The request names a user or a role that does not exist.
-        NOT_FOUND
+        NOT_FOUND,
+
+        /// The user or the role is no longer what the caller has seen.
+        CHANGED
     }
 
     private final Reason reason;
@@ -27,6 +30,11 @@ public final class RefusedChangeException extends RuntimeException {
 
     static RefusedChangeException notFound(String message) {
         return new RefusedChangeException(Reason.NOT_FOUND, message);
+    }
+
+    static RefusedChangeException changed(String kind, String name) {
+        return new RefusedChangeException(
+                Reason.CHANGED, "somebody has changed the " + kind + " " + name + " meanwhile: try again");
     }
 
     /// Why the change was refused.

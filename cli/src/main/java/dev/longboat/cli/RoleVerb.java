@@ -133,10 +133,17 @@ final class RoleVerb implements Verb {
         return ExitCode.OK;
     }
 
+    /// Like [#set], for grants that were worked out from those before.
+    private static ExitCode change(Call call, Role before, List<Grant> grants) {
+        call.client().access().changeGrants(before, grants);
+        sayTaken(call, before, without(before.grants(), grants));
+        return ExitCode.OK;
+    }
+
     private static ExitCode grant(Call call, Role role, List<Grant> given) {
         List<Grant> grants = new ArrayList<>(role.grants());
         grants.addAll(without(given, role.grants()));
-        return set(call, role, grants);
+        return change(call, role, grants);
     }
 
     private static ExitCode revoke(Call call, Role role, List<Grant> given) {
@@ -144,7 +151,7 @@ final class RoleVerb implements Verb {
         for (Grant grant : unknown) {
             call.say("the role %s has no grant %s; nothing was changed", role.name(), GrantedKeys.option(grant));
         }
-        return unknown.isEmpty() ? set(call, role, without(role.grants(), given)) : ExitCode.NOT_FOUND;
+        return unknown.isEmpty() ? change(call, role, without(role.grants(), given)) : ExitCode.NOT_FOUND;
     }
 
     private static ExitCode remove(Call call, Role role) {

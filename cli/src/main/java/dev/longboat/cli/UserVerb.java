@@ -177,7 +177,7 @@ final class UserVerb implements Verb {
             call.say("the user %s does not have the role %s", user, role);
             return ExitCode.NOT_FOUND;
         }
-        access.putUser(user, Optional.empty(), Optional.of(List.copyOf(held)));
+        access.changeRoles(found.get(), List.copyOf(held));
         return ExitCode.OK;
     }
 

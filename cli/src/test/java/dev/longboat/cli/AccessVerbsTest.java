@@ -8,8 +8,10 @@ import dev.longboat.access.Grant;
 import dev.longboat.access.Principal;
 import dev.longboat.access.Right;
 import dev.longboat.access.Role;
+import dev.longboat.access.User;
 import dev.longboat.api.KeyRange;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.proto.v1.AccessGrpc;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -48,5 +50,49 @@ final class AccessVerbsTest {
     void tokenForAnEmptyName_isNotOneOfTheCaller() {
         assertThat(served.lbclient("token", "add", "")).isEqualTo(2);
         assertThat(access.tokens(root, Optional.empty())).isEmpty();
+    }
+
+    @Test
+    void grantThatIsTakenMeanwhile_doesNotComeBack() {
+        Grant secrets = new Grant(Right.READ, KeyRange.prefix("secret/"));
+        Role without = new Role("ops", List.of(new Grant(Right.WRITE, KeyRange.prefix("app/"))));
+        for (String action : List.of("grant-permission", "revoke-permission")) {
+            access.putRole(
+                    root, new Role("ops", List.of(secrets, without.grants().getFirst())));
+            served.before(AccessGrpc.getPutRoleMethod(), () -> access.putRole(root, without));
+
+            assertThat(served.lbclient("role", action, "ops", "--write", "prefix:app/"))
+                    .isEqualTo(5);
+            assertThat(served.err()).contains("nothing was changed").doesNotContain("taken from");
+            assertThat(access.roles(root)).contains(without);
+        }
+    }
+
+    @Test
+    void roleThatIsTakenMeanwhile_doesNotComeBack() {
+        giveRoles("ada", "boss", "root");
+        served.before(AccessGrpc.getPutUserMethod(), () -> giveRoles("ada", "boss"));
+
+        assertThat(served.lbclient("user", "revoke-role", "ada", "boss")).isEqualTo(5);
+        assertThat(access.users(root)).contains(new User("ada", List.of("boss"), false));
+    }
+
+    @Test
+    void userWhoIsRemovedMeanwhile_doesNotComeBack() {
+        giveRoles("ada");
+        served.before(AccessGrpc.getPutUserMethod(), () -> access.deleteUser(root, "ada"));
+
+        assertThat(served.lbclient("user", "grant-role", "ada", "boss")).isEqualTo(5);
+        assertThat(access.users(root)).extracting(User::name).doesNotContain("ada");
+    }
+
+    @Test
+    void roleThatNobodyElseChanges_isChanged_whateverItsKeys() {
+        access.putRole(root, new Role("ops", List.of()));
+        for (String keys : List.of("all", "key:k", "prefix:a", "range:a..c", "range:b..", "range:..b", "key:z")) {
+            assertThat(served.lbclient("role", "grant-permission", "ops", "--read", keys))
+                    .describedAs(served.err())
+                    .isZero();
+        }
     }
 }

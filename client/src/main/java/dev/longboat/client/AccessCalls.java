@@ -68,10 +68,24 @@ public final class AccessCalls {
     /// @return whether the user is new
     /// @throws IllegalArgumentException if the password is an empty text
     public boolean putUser(String name, Optional<String> password, Optional<List<String>> roles) {
-        PutUserRequest.Builder request = PutUserRequest.newBuilder().setName(name).setPassword(wire("password", password));
+        PutUserRequest.Builder request =
+                PutUserRequest.newBuilder().setName(name).setPassword(wire("password", password));
         roles.ifPresent(names -> request.setSetRoles(true).addAllRoles(names));
         return calls.run(new UnaryCall<>(
                 AccessGrpc.getPutUserMethod(), Effect.WRITE, request.build(), wire -> wire.getCreated()));
+    }
+
+    /// Gives other roles to a user whom [#users] has shown.
+    ///
+    /// @throws LongboatException.Conflict if the user has been changed or deleted since
+    public void changeRoles(User seen, List<String> roles) {
+        PutUserRequest request = PutUserRequest.newBuilder()
+                .setName(seen.name())
+                .setSetRoles(true)
+                .addAllRoles(roles)
+                .setSeen(AccessWire.user(seen))
+                .build();
+        calls.run(new UnaryCall<>(AccessGrpc.getPutUserMethod(), Effect.WRITE, request, wire -> wire.getCreated()));
     }
 
     /// Returns a text as it is sent. The server takes an empty one for none.
@@ -108,6 +122,17 @@ public final class AccessCalls {
                 Effect.WRITE,
                 PutRoleRequest.newBuilder().setRole(AccessWire.role(role)).build(),
                 wire -> wire.getCreated()));
+    }
+
+    /// Gives other grants to a role that [#roles] has shown.
+    ///
+    /// @throws LongboatException.Conflict if the role has been changed or deleted since
+    public void changeGrants(Role seen, List<Grant> grants) {
+        PutRoleRequest request = PutRoleRequest.newBuilder()
+                .setRole(AccessWire.role(new Role(seen.name(), grants)))
+                .setSeen(AccessWire.role(seen))
+                .build();
+        calls.run(new UnaryCall<>(AccessGrpc.getPutRoleMethod(), Effect.WRITE, request, wire -> wire.getCreated()));
     }
 
     /// Deletes a role. Users who had it lose its grants. Returns false if there was no such role.

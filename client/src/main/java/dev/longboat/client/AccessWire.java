@@ -10,6 +10,14 @@ final class AccessWire {
         return new User(wire.getName(), wire.getRolesList(), wire.getHasPassword());
     }
 
+    static dev.longboat.proto.v1.User user(User user) {
+        return dev.longboat.proto.v1.User.newBuilder()
+                .setName(user.name())
+                .addAllRoles(user.roles())
+                .setHasPassword(user.hasPassword())
+                .build();
+    }
+
     static Role role(dev.longboat.proto.v1.Role wire) {
         return new Role(wire.getName(), grants(wire.getGrantsList()));
     }

@@ -133,7 +133,8 @@ public final class AccessDoor implements BindableService {
                 by,
                 request.getName(),
                 given(request.getPassword()),
-                request.getSetRoles() ? Optional.of(request.getRolesList()) : Optional.empty());
+                request.getSetRoles() ? Optional.of(request.getRolesList()) : Optional.empty(),
+                request.hasSeen() ? Optional.of(AccessMessages.user(request.getSeen())) : Optional.empty());
         return PutUserResponse.newBuilder().setCreated(created).build();
     }
 
@@ -155,9 +156,11 @@ public final class AccessDoor implements BindableService {
     }
 
     private PutRoleResponse putRole(Principal by, PutRoleRequest request) {
-        return PutRoleResponse.newBuilder()
-                .setCreated(access.putRole(by, AccessMessages.role(request.getRole())))
-                .build();
+        boolean created = access.putRole(
+                by,
+                AccessMessages.role(request.getRole()),
+                request.hasSeen() ? Optional.of(AccessMessages.role(request.getSeen())) : Optional.empty());
+        return PutRoleResponse.newBuilder().setCreated(created).build();
     }
 
     private DeleteRoleResponse deleteRole(Principal by, DeleteRoleRequest request) {

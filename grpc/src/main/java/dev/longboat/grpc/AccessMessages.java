@@ -12,9 +12,14 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.proto.v1.ErrorReason;
 import java.util.Optional;
 
-/// Translates users, roles and tokens into messages, and roles back. Immutable; holds no state.
+/// Translates users, roles and tokens into messages, and users and roles back. Immutable; holds no
+/// state.
 final class AccessMessages {
     private AccessMessages() {}
+
+    static User user(dev.longboat.proto.v1.User message) {
+        return new User(message.getName(), message.getRolesList(), message.getHasPassword());
+    }
 
     static Role role(dev.longboat.proto.v1.Role message) {
         return new Role(

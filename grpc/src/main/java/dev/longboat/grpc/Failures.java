@@ -53,6 +53,7 @@ public final class Failures {
                         switch (refused.reason()) {
                             case INVALID -> ErrorReason.ACCESS_INVALID;
                             case NOT_FOUND -> ErrorReason.ACCESS_NOT_FOUND;
+                            case CHANGED -> ErrorReason.CONFLICT;
                         },
                         String.valueOf(refused.getMessage()));
             default -> incident(cause);
