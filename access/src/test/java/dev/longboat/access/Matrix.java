@@ -285,7 +285,7 @@ final class Matrix {
         uses.add(new Use("locally/1", "", somewhere(Right.READ), store -> store.locally(store::snapshot)));
         uses.add(new Use("revision/0", "", somewhere(Right.READ), GuardedStore::revision));
         uses.add(new Use("oldestRevision/0", "", somewhere(Right.READ), GuardedStore::oldestRevision));
-        uses.add(new Use("revisionAt/1", "", somewhere(Right.READ), store -> store.revisionAt(Instant.EPOCH)));
+        uses.add(new Use("revisionAt/1", "", somewhere(Right.READ), store -> store.revisionAt(Instant.MAX)));
         uses.add(new Use("id/0", "", somewhere(Right.READ), GuardedStore::id));
         uses.add(new Use("upload/1", "", somewhere(Right.WRITE), store -> store.upload(CALLER)));
         uses.add(new Use("statistics/0", "", onAll(Right.READ), GuardedStore::statistics));
