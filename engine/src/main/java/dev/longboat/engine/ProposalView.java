@@ -210,13 +210,13 @@ final class ProposalView {
         }
     }
 
-    /// Whether a lease holds a key. One whose row has rotted is skipped, so that the others end.
+    /// Whether a lease holds a key. One whose row has rotted is skipped, so that the others end. So
+    /// is one that another site has brought to the last rank, because it cannot be deleted.
     private boolean holds(Lease lease, Key key) throws IOException {
         try {
-            return UnreadableException.unlessDamaged(() -> state(key))
-                    .live()
-                    .filter(live -> lease.holds(live.version()))
-                    .isPresent();
+            KeyState state = UnreadableException.unlessDamaged(() -> state(key));
+            return state.live().filter(live -> lease.holds(live.version())).isPresent()
+                    && !Reversal.isLastRank(state.last());
         } catch (UnreadableException e) {
             if (!e.isRot()) {
                 throw e; // A disk may take seconds to fail, and all writers would wait for each key.

@@ -175,7 +175,7 @@ final class Reversal {
     }
 
     /// Whether no rank could name a further change. A site could not send it, nor any after it.
-    private static boolean isLastRank(Moment last) {
+    static boolean isLastRank(Moment last) {
         return Math.max(last.ordinal(), last.stamp()) >= Rank.NUMBER_MAX;
     }
 

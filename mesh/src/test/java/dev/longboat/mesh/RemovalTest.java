@@ -224,6 +224,29 @@ final class RemovalTest {
         assertThat(stations).extracting(it -> text(it, A)).containsOnly("nothing");
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, Operation.Revoke.KEYS_MAX + 1})
+    void keysAtTheLastRank_keepNoLeaseFromEnding(int count) {
+        Station bergen = station("bergen", ROOMY);
+        bergen.start();
+        long lease = store(bergen).grant(Duration.ofMinutes(10)).id();
+        NewValue value = NewValue.of(new byte[0]);
+        Key lock = Key.of("unshared/lock");
+        commit(bergen, new Operation.Put(lock, value, lease));
+        for (int i = 0; i < count; i++) {
+            Key key = Key.of("shared/" + i);
+            commit(bergen, new Operation.Put(key, value, lease));
+            Update erase = new Update(key, Update.Kind.ERASE, new Rank(1, Rank.NUMBER_MAX, "ship", 1), "(ship)");
+            store(bergen)
+                    .commit(Transaction.of(new Operation.Merge(erase, value, 0)).by(SiteStore.authorOf(erase, "ship")));
+        }
+
+        store(bergen).revoke(lease);
+
+        assertThat(store(bergen).get(lock)).isEmpty();
+        assertThat(store(bergen).lease(lease)).isEmpty();
+    }
+
     @Test
     void restoredSite_getsNoLeaseBackWhoseKeysHaveEnded() {
         Station bergen = station("bergen", ROOMY.toBuilder().leasesMax(3).build());
