@@ -26,6 +26,9 @@ final class Link {
     /// cluster leads, so the sites then compare again.
     private static final long HOLES_MILLIS = 10 * 60_000;
 
+    /// For how long a site counts as near after this one has had all that it held.
+    private static final long NEAR_MILLIS = 60_000;
+
     private final String name;
     private final Deque<Letter> held = new ArrayDeque<>();
     private final PageLimit pageLimit = new PageLimit();
@@ -44,6 +47,9 @@ final class Link {
 
     /// When the other site last said that it hears this one, or could not have said so yet.
     private long answeredMillis;
+
+    /// Until when the other site counts as near.
+    private long nearMillis = Long.MIN_VALUE;
 
     /// From when on the holes of the mark are worth a comparison.
     private long mendMillis = Long.MIN_VALUE;
@@ -83,6 +89,9 @@ final class Link {
         heardMillis = OptionalLong.of(nowMillis);
         clockAheadMillis = letter.wallMillis() - wallMillis;
         told = Optional.of(told.map(mark -> mark.then(letter.at())).orElse(letter.at()));
+        if (!isBehind()) {
+            nearMillis = nowMillis + NEAR_MILLIS;
+        }
     }
 
     /// Notes that the other site has just said that it hears this one.
@@ -111,8 +120,16 @@ final class Link {
             standing = standing.having(Optional.of(mark));
             pause.reset();
         }
+        if (standing.isWhole()) {
+            nearMillis = nowMillis + NEAR_MILLIS;
+        }
         comparison = Optional.empty();
         movedMillis = nowMillis;
+    }
+
+    /// Whether this site has lately had all that the other one held, and so probably lacks little.
+    boolean isNear(long nowMillis) {
+        return nowMillis < nearMillis;
     }
 
     /// Gives up the mark, so that the sites compare all keys.

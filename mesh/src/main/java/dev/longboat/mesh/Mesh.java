@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 
 /// Keeps a site in step with the others. It has no thread, no socket and no clock of its own, so a
 /// simulation can run it. Confined to the thread `mesh`.
@@ -24,7 +25,9 @@ final class Mesh implements AutoCloseable {
     private final Map<Asker, Loan> loans = new LinkedHashMap<>();
 
     /// A site pulls from one lender at a time, since that one usually has what the others have too.
-    private Optional<Pull> pull = Optional.empty();
+    /// Beside a slow pull it makes a second one, from a site that is near. The news of that site
+    /// leaves out what the slow one has sent, and so would wait for the end of the first pull.
+    private final Map<Link, Pull> pulls = new LinkedHashMap<>();
 
     /// When each site was last pulled from in vain.
     private final Map<String, Long> failedMillis = new HashMap<>();
@@ -46,9 +49,7 @@ final class Mesh implements AutoCloseable {
     /// Takes a letter of a site that is trusted. If this throws, the mesh can still be used.
     void take(Letter letter) {
         Link link = links.of(letter);
-        if (pull.filter(Pull::isOutdated).isPresent()) {
-            endPull(true);
-        }
+        endPulls(Pull::isOutdated, true);
         if (!link.isHeard(office.millis())) {
             herald.beatSoon();
         }
@@ -109,18 +110,22 @@ final class Mesh implements AutoCloseable {
     /// Gives a page to the pull that awaits it. If the pull ends without progress, its lender is
     /// not asked again at once.
     private void takePage(Link link, Mark at, Message.Page page) {
-        if (!isPulling(link) || !pull.orElseThrow().isAnsweredBy(page)) {
+        Pull pull = pulls.get(link);
+        if (pull == null || !pull.isAnsweredBy(page)) {
             link.patience().cameLate();
             return;
         }
-        if (!pull.orElseThrow().awaits(page)) {
+        if (!pull.awaits(page)) {
             return;
+        }
+        if (page.outcome() == Message.Outcome.SET_BACK) { // No pull may renew a mark then (ME3).
+            endPulls(other -> !other.equals(pull), true);
         }
         Standing before = link.standing();
         boolean goesOn = false;
         boolean isUseful = false;
         try {
-            goesOn = pull.orElseThrow().take(at, page);
+            goesOn = pull.take(at, page);
             isUseful = goesOn
                     || !link.standing().has().equals(before.has())
                     || (page.outcome() != Message.Outcome.GIVEN_UP
@@ -133,23 +138,23 @@ final class Mesh implements AutoCloseable {
             throw e;
         } finally {
             if (!goesOn) {
-                endPull(isUseful);
+                endPulls(pull::equals, isUseful);
             }
         }
     }
 
     private boolean isPulling(Link link) {
-        return pull.isPresent() && pull.get().link().equals(link);
+        return pulls.containsKey(link);
     }
 
-    private void endPull(boolean wasUseful) {
-        pull.ifPresent(ended -> {
+    private void endPulls(Predicate<Pull> ends, boolean wasUseful) {
+        for (Pull ended : pulls.values().stream().filter(ends).toList()) {
+            pulls.remove(ended.link());
             if (!wasUseful) {
                 failedMillis.put(ended.link().name(), office.millis());
             }
             ended.close();
-        });
-        pull = Optional.empty();
+        }
     }
 
     /// Merges the news that is held back. One letter may close the gap before another, so this goes
@@ -177,20 +182,30 @@ final class Mesh implements AutoCloseable {
 
     private void pullIfBehind() {
         long now = office.millis();
-        if (pull.filter(it -> !it.givesWay()).isPresent() || !office.post().isOpen()) {
+        List<Pull> staying =
+                pulls.values().stream().filter(it -> !it.givesWay()).toList();
+        if (staying.size() > 1 && !staying.getLast().link().isNear(now)) { // Both may bring the same.
+            endPulls(staying.getLast()::equals, false);
+        }
+        boolean isFree =
+                staying.isEmpty() || (staying.size() == 1 && staying.getFirst().isSlow());
+        if (!isFree || !office.post().isOpen()) {
             return;
         }
         Optional<Link> next = links.all().stream()
                 .filter(link -> link.isBehind() && link.isHeard(now) && !isPulling(link))
+                .filter(link -> staying.isEmpty() || link.isNear(now))
                 .filter(link -> link.has().isEmpty() || now - link.movedMillis() >= GRACE_MILLIS)
                 .filter(link -> failedMillis(link) <= now - Herald.BEAT_MILLIS)
                 .filter(link -> !link.pause().lasts(now))
                 .min(Comparator.comparingLong(this::failedMillis).thenComparingLong(Link::movedMillis));
         if (next.isPresent()) {
-            pull.filter(Pull::isStuck).ifPresent(it -> it.link().patience().ranOut());
-            endPull(false);
+            pulls.values().stream()
+                    .filter(it -> !staying.contains(it) && it.isStuck())
+                    .forEach(it -> it.link().patience().ranOut());
+            endPulls(it -> !staying.contains(it), false);
             failedMillis.put(next.get().name(), now); // This stays if Pull.begin throws.
-            pull = Optional.of(Pull.begin(office, next.get(), nextNumber()));
+            pulls.put(next.get(), Pull.begin(office, next.get(), nextNumber()));
             failedMillis.remove(next.get().name());
         }
     }
@@ -213,9 +228,7 @@ final class Mesh implements AutoCloseable {
         if (now >= nextTickMillis) {
             nextTickMillis = now + Herald.TICK_MILLIS;
             herald.tick();
-            if (pull.isPresent() && !pull.get().repeatIfLost()) {
-                endPull(false);
-            }
+            endPulls(pull -> !pull.repeatIfLost(), false);
             pullIfBehind();
             keepHouse(now);
         }
@@ -249,9 +262,7 @@ final class Mesh implements AutoCloseable {
     /// Forgets the sites that somebody has removed. One more letter would bring such a site back.
     void forgetRemoved() {
         links.dropRemoved();
-        if (pull.filter(it -> !links.all().contains(it.link())).isPresent()) {
-            endPull(true);
-        }
+        endPulls(pull -> !links.all().contains(pull.link()), true);
     }
 
     /// Sends the last news, and saves the links, so that the next start asks for nothing twice.
@@ -290,7 +301,7 @@ final class Mesh implements AutoCloseable {
 
     @Override
     public void close() {
-        endPull(true);
+        endPulls(_ -> true, true);
         loans.values().forEach(Loan::close);
     }
 }

@@ -38,6 +38,7 @@ final class Pull implements AutoCloseable {
     private int bytes;
     private int repeats;
     private long askedMillis;
+    private boolean isSlow;
 
     /// When the last page had been merged, or else when the pull began.
     private long takenMillis;
@@ -127,6 +128,11 @@ final class Pull implements AutoCloseable {
         return hasArrived || (isStuck() && !hasMuchToLose);
     }
 
+    /// Whether the last page has come so slowly that the next one is no longer.
+    boolean isSlow() {
+        return isSlow;
+    }
+
     /// Whether the next page is overdue. The time that this site has spent itself does not count.
     boolean isStuck() {
         long now = office.millis();
@@ -168,7 +174,8 @@ final class Pull implements AutoCloseable {
         }
         boolean hasMore = answer.outcome() == Message.Outcome.MORE;
         if (hasMore) {
-            if (office.millis() - askedMillis < ANSWER_MILLIS / 2) {
+            isSlow = office.millis() - askedMillis >= ANSWER_MILLIS / 2;
+            if (!isSlow) {
                 link.pageLimit().cameQuickly();
                 bytes = Math.min(2 * bytes, office.sizes().pageBytesMax());
             }

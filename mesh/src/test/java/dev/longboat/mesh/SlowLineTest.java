@@ -1,0 +1,115 @@
+package dev.longboat.mesh;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longboat.engine.Store;
+import dev.longboat.engine.StoreOptions;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Shows what a site on a slow line costs the others, and what they cost it.
+final class SlowLineTest {
+    private static final int BYTES_PER_MILLI = 20;
+    private static final int VALUES = 250;
+    private static final int VALUE_BYTES = 10_000;
+
+    /// How long the slow line takes for all values.
+    private static final int BACKLOG_MILLIS = VALUES * VALUE_BYTES / BYTES_PER_MILLI;
+
+    private final World world = new World(1);
+    private final List<Station> stations = new ArrayList<>();
+    private final Air air = new Air(world, stations);
+    private final Station bergen = station("bergen");
+    private final Station oslo = station("oslo");
+    private final Station ship = station("ship");
+
+    /// When the slow line has carried all that waits for it.
+    private long freeMillis;
+
+    /// How many bytes of pages it has been given.
+    private long carriedBytes;
+
+    private Station station(String name) {
+        StoreOptions options = StoreOptions.tiny().toBuilder()
+                .memoryBytes(16 << 20)
+                .segmentBytes(8 << 20)
+                .frameBytesMax(2 << 20)
+                .memtableRowsMax(10_000)
+                .build();
+        stations.add(new Station(name, world, air, new Station.Habits(options, Sizes.USUAL)));
+        return stations.getLast();
+    }
+
+    private static Store store(Station station) {
+        return station.site().orElseThrow().store();
+    }
+
+    @AfterEach
+    void stop() {
+        stations.forEach(Station::cutPower);
+    }
+
+    /// Cuts the ship off while a site writes much. Afterwards some letters are slow.
+    private void comeBack(Station writer, int awayMillis, BiPredicate<Letter, Station> isSlow) {
+        stations.forEach(Station::start);
+        world.pass(3000);
+        air.cut(ship);
+        IntStream.range(0, VALUES).forEach(i -> store(writer).put("k" + i, "x".repeat(VALUE_BYTES)));
+        world.pass(awayMillis);
+        IdentityHashMap<Letter, Long> dueMillis = new IdentityHashMap<>();
+        air.sieve((letter, receiver) -> {
+            if (!isSlow.test(letter, receiver)) {
+                return true;
+            }
+            world.after(dueMillis.computeIfAbsent(letter, this::carry) - world.millis(), () -> receiver.take(letter));
+            return false;
+        });
+        air.mend();
+    }
+
+    private long carry(Letter letter) {
+        long bytes =
+                letter.message() instanceof Message.Page page ? page.parcel().size() : 0;
+        carriedBytes += bytes;
+        freeMillis = Math.max(freeMillis, world.millis()) + bytes / BYTES_PER_MILLI;
+        return freeMillis;
+    }
+
+    private static boolean hasAll(Station station) {
+        return store(station).get("k" + (VALUES - 1)).isPresent();
+    }
+
+    @Test
+    void backlogOfASlowSite_keepsNoOtherTwoApart() {
+        comeBack(ship, 120_000, (letter, _) -> letter.from().equals("ship"));
+
+        for (int round = 0; round < 10; round++) {
+            world.pass(8000);
+            store(bergen).put("price " + round, "");
+            world.pass(2000);
+            assertThat(store(oslo).get("price " + round)).isPresent();
+        }
+
+        assertThat(hasAll(oslo)).isFalse();
+        world.pass(2 * BACKLOG_MILLIS);
+        assertThat(stations).allMatch(SlowLineTest::hasAll);
+        assertThat(carriedBytes).isLessThan(2 * VALUES * VALUE_BYTES * 11 / 10);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1000, 120_000})
+    void backlogForASlowSite_doesNotKeepComingFromTwoAtOnce(int awayMillis) {
+        comeBack(bergen, awayMillis, (_, receiver) -> receiver.equals(ship));
+
+        world.pass(BACKLOG_MILLIS * 3 / 2);
+
+        assertThat(hasAll(ship)).isTrue();
+    }
+}
