@@ -17,7 +17,8 @@ final class GrantedKeys {
 
     private GrantedKeys() {}
 
-    /// Returns the keys that a word selects.
+    /// Returns the keys that a word selects. Only `all` selects every key, so that a script whose
+    /// variable is not set does not grant them all.
     ///
     /// @param place the option with the word
     static KeyRange of(Call call, String place, String word) {
@@ -27,11 +28,11 @@ final class GrantedKeys {
         if (word.startsWith(KEY) && word.length() > KEY.length()) {
             return KeyRange.only(call.key(word.substring(KEY.length())));
         }
-        if (word.startsWith(PREFIX)) {
+        if (word.startsWith(PREFIX) && word.length() > PREFIX.length()) {
             return new KeyRange.Prefix(call.key(word.substring(PREFIX.length())));
         }
         int to = word.indexOf(TO, RANGE.length());
-        if (word.startsWith(RANGE) && to >= 0) {
+        if (word.startsWith(RANGE) && to >= 0 && !word.equals(RANGE + TO)) {
             return new KeyRange.Between(
                     call.key(word.substring(RANGE.length(), to)), call.key(word.substring(to + TO.length())));
         }

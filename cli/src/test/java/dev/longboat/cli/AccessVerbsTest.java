@@ -53,6 +53,14 @@ final class AccessVerbsTest {
     }
 
     @Test
+    void grantWithAnEmptyPrefixOrRange_isNotOneOnAllKeys() {
+        for (String keys : List.of("prefix:", "range:..")) {
+            assertThat(served.lbclient("role", "set", "tenant", "--admin", keys)).isEqualTo(2);
+        }
+        assertThat(access.roles(root)).extracting(Role::name).doesNotContain("tenant");
+    }
+
+    @Test
     void grantThatIsTakenMeanwhile_doesNotComeBack() {
         Grant secrets = new Grant(Right.READ, KeyRange.prefix("secret/"));
         Role without = new Role("ops", List.of(new Grant(Right.WRITE, KeyRange.prefix("app/"))));
