@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /// Users, roles and tokens of a store, in memory and in its keyspace `ACCESS`. Doors ask it for the
@@ -214,13 +215,17 @@ public final class Access implements Reception, AutoCloseable {
     ///
     /// @return whether the user is new
     public boolean putUser(Principal by, String name, Optional<String> password, Optional<List<String>> roles) {
-        return putUser(by, name, password, roles, Optional.empty());
+        return putUser(by, name, password, roles, _ -> true);
     }
 
-    /// Like [#putUser(Principal, String, Optional, Optional)], but the change is refused if the
-    /// user is no longer as `seen` says.
+    /// Like [#putUser(Principal, String, Optional, Optional)], but the change is refused unless
+    /// the present user, or their absence, is what the caller expects.
     public boolean putUser(
-            Principal by, String name, Optional<String> password, Optional<List<String>> roles, Optional<User> seen) {
+            Principal by,
+            String name,
+            Optional<String> password,
+            Optional<List<String>> roles,
+            Predicate<Optional<User>> expected) {
         boolean isOwn = roles.isEmpty() && by.is(name);
         if (isOwn) {
             useOwnChange(by);
@@ -233,7 +238,7 @@ public final class Access implements Reception, AutoCloseable {
             if (isOwn && people.user(name).isEmpty()) {
                 throw RefusedChangeException.notFound("there is no user " + name + " any more");
             }
-            if (seen.isPresent() && !seen.equals(people.user(name).map(StoredUser::shown))) {
+            if (!expected.test(people.user(name).map(StoredUser::shown))) {
                 throw RefusedChangeException.changed("user", name);
             }
             return PeopleChange.putUser(people, name, hash, roles);
@@ -288,12 +293,12 @@ public final class Access implements Reception, AutoCloseable {
     ///
     /// @return whether the role is new
     public boolean putRole(Principal by, Role role) {
-        return putRole(by, role, Optional.empty());
+        return putRole(by, role, _ -> true);
     }
 
-    /// Like [#putRole(Principal, Role)], but the change is refused if the role is no longer as
-    /// `seen` says.
-    public boolean putRole(Principal by, Role role, Optional<Role> seen) {
+    /// Like [#putRole(Principal, Role)], but the change is refused unless the present role, or its
+    /// absence, is what the caller expects.
+    public boolean putRole(Principal by, Role role, Predicate<Optional<Role>> expected) {
         requireAdmin(by, "change roles");
         checkName("role", role.name());
         for (Grant grant : role.grants()) {
@@ -302,7 +307,7 @@ public final class Access implements Reception, AutoCloseable {
             }
         }
         boolean created = change(by, people -> {
-            if (seen.isPresent() && !seen.get().equals(people.roles().get(role.name()))) {
+            if (!expected.test(Optional.ofNullable(people.roles().get(role.name())))) {
                 throw RefusedChangeException.changed("role", role.name());
             }
             return PeopleChange.putRole(people, role);

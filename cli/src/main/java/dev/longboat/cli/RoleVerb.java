@@ -96,7 +96,7 @@ final class RoleVerb implements Verb {
         }
         Role role = found.orElse(new Role(name, List.of()));
         return switch (action) {
-            case add -> found.isEmpty() ? set(call, role, given) : exists(call, role);
+            case add -> found.isEmpty() ? add(call, new Role(name, given)) : exists(call, role);
             case set -> set(call, role, given);
             case grant_permission -> grant(call, role, given);
             case revoke_permission -> revoke(call, role, given);
@@ -125,6 +125,11 @@ final class RoleVerb implements Verb {
             case add -> {}
         }
         return grants;
+    }
+
+    private static ExitCode add(Call call, Role role) {
+        call.client().access().addRole(role);
+        return ExitCode.OK;
     }
 
     private static ExitCode set(Call call, Role before, List<Grant> grants) {

@@ -132,7 +132,7 @@ final class UserVerb implements Verb {
             return ExitCode.EXHAUSTED;
         }
         Optional<String> chosen = noPassword ? Optional.empty() : Optional.of(password.chosen(call, user));
-        access.putUser(user, chosen, Optional.of(names(roles == null ? "" : roles)));
+        access.addUser(user, chosen, names(roles == null ? "" : roles));
         if (caller.user().isEmpty() && !noPassword) {
             call.say("from now on, this server asks who you are: lbclient login %s", user);
         }
@@ -146,7 +146,9 @@ final class UserVerb implements Verb {
             throw new UsageException(
                     "set changes what you name: --roles, --new-password, --password-file or --end-certificates");
         }
-        if (!exists(access, access.whoAmI(), user)) {
+        boolean isCaller = access.whoAmI().user().equals(user); // Callers may be unable to list users.
+        Optional<User> found = isCaller ? Optional.empty() : find(access, user);
+        if (!isCaller && found.isEmpty()) {
             return missing(call, user);
         }
         if (endCertificates) {
@@ -155,10 +157,13 @@ final class UserVerb implements Verb {
         if (!changesUser) {
             return ExitCode.OK;
         }
-        access.putUser(
-                user,
-                changesPassword ? Optional.of(password.chosen(call, user)) : Optional.empty(),
-                Optional.ofNullable(roles).map(UserVerb::names));
+        Optional<String> chosen = changesPassword ? Optional.of(password.chosen(call, user)) : Optional.empty();
+        Optional<List<String>> named = Optional.ofNullable(roles).map(UserVerb::names);
+        if (isCaller) {
+            access.putUser(user, chosen, named);
+        } else {
+            access.changeUser(found.orElseThrow(), chosen, named);
+        }
         return ExitCode.OK;
     }
 
@@ -177,7 +182,7 @@ final class UserVerb implements Verb {
             call.say("the user %s does not have the role %s", user, role);
             return ExitCode.NOT_FOUND;
         }
-        access.changeRoles(found.get(), List.copyOf(held));
+        access.changeUser(found.get(), Optional.empty(), Optional.of(List.copyOf(held)));
         return ExitCode.OK;
     }
 

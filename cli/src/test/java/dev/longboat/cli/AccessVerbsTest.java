@@ -13,6 +13,7 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.proto.v1.AccessGrpc;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -55,7 +56,8 @@ final class AccessVerbsTest {
     @Test
     void grantWithAnEmptyPrefixOrRange_isNotOneOnAllKeys() {
         for (String keys : List.of("prefix:", "range:..")) {
-            assertThat(served.lbclient("role", "set", "tenant", "--admin", keys)).isEqualTo(2);
+            assertThat(served.lbclient("role", "set", "tenant", "--admin", keys))
+                    .isEqualTo(2);
         }
         assertThat(access.roles(root)).extracting(Role::name).doesNotContain("tenant");
     }
@@ -92,6 +94,35 @@ final class AccessVerbsTest {
 
         assertThat(served.lbclient("user", "grant-role", "ada", "boss")).isEqualTo(5);
         assertThat(access.users(root)).extracting(User::name).doesNotContain("ada");
+    }
+
+    @Test
+    void userWhoIsRemovedBeforeTheNewPassword_doesNotComeBack(@TempDir Path directory) throws IOException {
+        Path password = Files.writeString(directory.resolve("password"), "battery staple");
+        giveRoles("ada");
+        served.before(AccessGrpc.getPutUserMethod(), () -> access.deleteUser(root, "ada"));
+
+        assertThat(served.lbclient("user", "set", "ada", "--roles", "boss", "--password-file", password.toString()))
+                .isEqualTo(5);
+        assertThat(access.users(root)).extracting(User::name).doesNotContain("ada");
+    }
+
+    @Test
+    void userWhoIsAddedMeanwhile_isNotReplaced() {
+        served.before(AccessGrpc.getPutUserMethod(), () -> giveRoles("ada"));
+
+        assertThat(served.lbclient("user", "add", "ada", "--roles", "boss", "--no-password"))
+                .isEqualTo(5);
+        assertThat(access.users(root)).contains(new User("ada", List.of(), false));
+    }
+
+    @Test
+    void roleThatIsAddedMeanwhile_isNotReplaced() {
+        Role first = new Role("ops", List.of());
+        served.before(AccessGrpc.getPutRoleMethod(), () -> access.putRole(root, first));
+
+        assertThat(served.lbclient("role", "add", "ops", "--admin", "all")).isEqualTo(5);
+        assertThat(access.roles(root)).contains(first);
     }
 
     @Test

@@ -68,24 +68,34 @@ public final class AccessCalls {
     /// @return whether the user is new
     /// @throws IllegalArgumentException if the password is an empty text
     public boolean putUser(String name, Optional<String> password, Optional<List<String>> roles) {
+        return put(request(name, password, roles));
+    }
+
+    /// Like [#putUser], but only makes a new user.
+    ///
+    /// @throws LongboatException.Conflict if there is such a user already
+    public void addUser(String name, Optional<String> password, List<String> roles) {
+        put(request(name, password, Optional.of(roles)).setOnlyNew(true));
+    }
+
+    /// Like [#putUser], but only changes a user whom [#users] has shown.
+    ///
+    /// @throws LongboatException.Conflict if the user has got other roles or been deleted since
+    public void changeUser(User seen, Optional<String> password, Optional<List<String>> roles) {
+        put(request(seen.name(), password, roles).setSeen(AccessWire.user(seen)));
+    }
+
+    private static PutUserRequest.Builder request(
+            String name, Optional<String> password, Optional<List<String>> roles) {
         PutUserRequest.Builder request =
                 PutUserRequest.newBuilder().setName(name).setPassword(wire("password", password));
         roles.ifPresent(names -> request.setSetRoles(true).addAllRoles(names));
-        return calls.run(new UnaryCall<>(
-                AccessGrpc.getPutUserMethod(), Effect.WRITE, request.build(), wire -> wire.getCreated()));
+        return request;
     }
 
-    /// Gives other roles to a user whom [#users] has shown.
-    ///
-    /// @throws LongboatException.Conflict if the user has been changed or deleted since
-    public void changeRoles(User seen, List<String> roles) {
-        PutUserRequest request = PutUserRequest.newBuilder()
-                .setName(seen.name())
-                .setSetRoles(true)
-                .addAllRoles(roles)
-                .setSeen(AccessWire.user(seen))
-                .build();
-        calls.run(new UnaryCall<>(AccessGrpc.getPutUserMethod(), Effect.WRITE, request, wire -> wire.getCreated()));
+    private boolean put(PutUserRequest.Builder request) {
+        return calls.run(new UnaryCall<>(
+                AccessGrpc.getPutUserMethod(), Effect.WRITE, request.build(), wire -> wire.getCreated()));
     }
 
     /// Returns a text as it is sent. The server takes an empty one for none.
@@ -122,6 +132,17 @@ public final class AccessCalls {
                 Effect.WRITE,
                 PutRoleRequest.newBuilder().setRole(AccessWire.role(role)).build(),
                 wire -> wire.getCreated()));
+    }
+
+    /// Like [#putRole], but only makes a new role.
+    ///
+    /// @throws LongboatException.Conflict if there is such a role already
+    public void addRole(Role role) {
+        PutRoleRequest request = PutRoleRequest.newBuilder()
+                .setRole(AccessWire.role(role))
+                .setOnlyNew(true)
+                .build();
+        calls.run(new UnaryCall<>(AccessGrpc.getPutRoleMethod(), Effect.WRITE, request, wire -> wire.getCreated()));
     }
 
     /// Gives other grants to a role that [#roles] has shown.

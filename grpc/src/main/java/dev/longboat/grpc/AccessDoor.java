@@ -38,6 +38,7 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerServiceDefinition;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 
 /// Implements the service `longboat.v1.Access`. Everything that may take long runs on the reader
 /// pool, so its handlers never block. [Access] decides what the caller may do. Safe for concurrent
@@ -134,7 +135,9 @@ public final class AccessDoor implements BindableService {
                 request.getName(),
                 given(request.getPassword()),
                 request.getSetRoles() ? Optional.of(request.getRolesList()) : Optional.empty(),
-                request.hasSeen() ? Optional.of(AccessMessages.user(request.getSeen())) : Optional.empty());
+                expected(
+                        request.getOnlyNew(),
+                        request.hasSeen() ? Optional.of(AccessMessages.user(request.getSeen())) : Optional.empty()));
         return PutUserResponse.newBuilder().setCreated(created).build();
     }
 
@@ -159,8 +162,15 @@ public final class AccessDoor implements BindableService {
         boolean created = access.putRole(
                 by,
                 AccessMessages.role(request.getRole()),
-                request.hasSeen() ? Optional.of(AccessMessages.role(request.getSeen())) : Optional.empty());
+                expected(
+                        request.getOnlyNew(),
+                        request.hasSeen() ? Optional.of(AccessMessages.role(request.getSeen())) : Optional.empty()));
         return PutRoleResponse.newBuilder().setCreated(created).build();
+    }
+
+    /// Returns the condition that a request sets for the present user or role.
+    private static <T> Predicate<Optional<T>> expected(boolean onlyNew, Optional<T> seen) {
+        return present -> (!onlyNew || present.isEmpty()) && (seen.isEmpty() || seen.equals(present));
     }
 
     private DeleteRoleResponse deleteRole(Principal by, DeleteRoleRequest request) {
