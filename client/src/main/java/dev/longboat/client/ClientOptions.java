@@ -42,6 +42,9 @@ public record ClientOptions(
     private static final int KIB = 1024;
     private static final int MIB = 1024 * KIB;
 
+    /// Much longer times cannot be counted in nanoseconds.
+    private static final Duration TIME_MAX = Duration.ofDays(36_500);
+
     /// The default options: 10 s for a call, 30 s for a silent stream, five attempts with waits
     /// from 50 ms to 2 s, a window of 4 MiB, chunks for values above 1 MiB, no token,
     /// plaintext, and the newest reads, which are spread if there are several endpoints.
@@ -59,12 +62,12 @@ public record ClientOptions(
             Spreading.WITH_SEVERAL_ENDPOINTS);
 
     /// Checks that every duration is positive, every number is within its limits, and the token has
-    /// only characters that tokens have.
+    /// only characters that tokens have. A duration above a hundred years is cut to that.
     public ClientOptions {
-        positive("deadline", deadline);
-        positive("idleDeadline", idleDeadline);
-        positive("retryDelayFirst", retryDelayFirst);
-        positive("retryDelayMax", retryDelayMax);
+        deadline = usable("deadline", deadline);
+        idleDeadline = usable("idleDeadline", idleDeadline);
+        retryDelayFirst = usable("retryDelayFirst", retryDelayFirst);
+        retryDelayMax = usable("retryDelayMax", retryDelayMax);
         within("retryAttemptsMax", retryAttemptsMax, 1, 100);
         within("windowBytes", windowBytes, 64 * KIB, 8 * MIB);
         within("streamThresholdBytes", streamThresholdBytes, 0, 4 * MIB);
@@ -277,10 +280,11 @@ public record ClientOptions(
                 + spreading + "]";
     }
 
-    private static void positive(String name, Duration duration) {
+    private static Duration usable(String name, Duration duration) {
         if (duration.isNegative() || duration.isZero()) {
             throw new IllegalArgumentException(name + " must be positive, not " + duration);
         }
+        return duration.compareTo(TIME_MAX) > 0 ? TIME_MAX : duration;
     }
 
     private static void within(String name, long value, long min, long max) {

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -23,6 +24,18 @@ final class RetryTest {
     void close() {
         client.close();
         server.close();
+    }
+
+    @Test
+    void call_withEndlessTimes_isAnswered() {
+        Duration endless = ChronoUnit.FOREVER.getDuration();
+        ClientOptions options =
+                Faults.quick().deadline(endless).idleDeadline(endless).retryDelays(Duration.ofMillis(1), endless);
+        try (LongboatClient patient = LongboatClient.connect(server.endpoint(), options)) {
+            server.order(new Fault.Refuse(Faults.overloaded()));
+            patient.put("a", "one");
+            assertThat(patient.count(RangeQuery.prefix(""))).isEqualTo(1);
+        }
     }
 
     @Test
