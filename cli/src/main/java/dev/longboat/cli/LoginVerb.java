@@ -112,9 +112,10 @@ final class LoginVerb implements Verb {
                 .context()
                 .or(() -> contexts.of(servers, name).map(LoginContext::name))
                 .orElse(name + "@" + servers);
-        contexts.put(new LoginContext(context, servers, options.tls().authorities(), name, login));
-        contexts.use(context);
-        contexts.save();
+        Contexts now = Contexts.of(call.here().env()); // Others may have changed them meanwhile.
+        now.put(new LoginContext(context, servers, options.tls().authorities(), name, login));
+        now.use(context);
+        now.save();
         call.report()
                 .facts(new Facts()
                         .text("context", context)

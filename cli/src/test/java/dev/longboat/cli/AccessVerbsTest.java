@@ -1,6 +1,7 @@
 package dev.longboat.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.longboat.access.Access;
 import dev.longboat.access.CertifiedUser;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -123,6 +125,23 @@ final class AccessVerbsTest {
 
         assertThat(served.lbclient("role", "add", "ops", "--admin", "all")).isEqualTo(5);
         assertThat(access.roles(root)).contains(first);
+    }
+
+    @Test
+    void contextThatIsRemovedDuringALogin_doesNotComeBack(@TempDir Path home) throws IOException {
+        Map<String, String> env = Map.of("HOME", home.toString());
+        String password =
+                Files.writeString(home.resolve("password"), "correct horse").toString();
+        assertThat(served.lbclient(env, "login", "root", "--password-file", password, "--context", "old"))
+                .isZero();
+        served.before(
+                AccessGrpc.getLoginMethod(),
+                () -> assertThatCode(() -> Files.delete(home.resolve(".config/longboat/contexts.yaml")))
+                        .doesNotThrowAnyException());
+
+        assertThat(served.lbclient(env, "login", "root", "--password-file", password, "--context", "new"))
+                .isZero();
+        assertThat(Contexts.of(env).all()).extracting(LoginContext::name).containsExactly("new");
     }
 
     @Test

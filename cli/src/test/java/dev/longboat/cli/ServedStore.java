@@ -36,6 +36,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.ZoneOffset;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -175,6 +176,13 @@ final class ServedStore {
     ///
     /// @return the exit code
     int lbclient(String... arguments) {
+        return lbclient(Map.of(), arguments);
+    }
+
+    /// Like [#lbclient(String...)], with further variables of the environment.
+    int lbclient(Map<String, String> variables, String... arguments) {
+        Map<String, String> env = new HashMap<>(variables);
+        env.putAll(Map.of("LB_ENDPOINT", "127.0.0.1:" + server.getPort(), "LB_OUTPUT", "raw"));
         ByteArrayOutputStream data = new ByteArrayOutputStream();
         ByteArrayOutputStream talk = new ByteArrayOutputStream();
         int code = LbClient.run(
@@ -183,7 +191,7 @@ final class ServedStore {
                         new ByteArrayInputStream(new byte[0]),
                         data,
                         new PrintStream(talk, true, StandardCharsets.UTF_8),
-                        Map.of("LB_ENDPOINT", "127.0.0.1:" + server.getPort(), "LB_OUTPUT", "raw"),
+                        env,
                         false,
                         false,
                         false,
