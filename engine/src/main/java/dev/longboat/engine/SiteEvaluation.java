@@ -90,7 +90,7 @@ final class SiteEvaluation {
             note(keys.contested(update.rank().ordinal()));
         }
         catchUpWith(merge.key(), update.rank(), last);
-        keep(keys.beside(update.kind(), update.rank()), merge.value());
+        keepBeside(merge);
         keep(keys.untidy(), NOTHING);
         return true;
     }
@@ -215,11 +215,19 @@ final class SiteEvaluation {
         if (merge.update().kind() == Update.Kind.PUT && mayHaveRival(key, rank.ordinal())) {
             note(keys.contested(rank.ordinal()));
         }
-        keep(keys.beside(merge.update().kind(), rank), merge.value());
+        keepBeside(merge);
         if (mayWin) {
             keep(keys.untidy(), NOTHING);
         }
         return true;
+    }
+
+    /// A delete gets no value, whatever has come with it, because that would be read as its author.
+    private void keepBeside(Operation.Merge merge) throws IOException {
+        Update update = merge.update();
+        keep(
+                new SiteKeys(merge.key()).beside(update.kind(), update.rank()),
+                update.kind() == Update.Kind.PUT ? merge.value() : NOTHING);
     }
 
     /// [Conflicts] finds out whether the rival is still there.

@@ -1,0 +1,60 @@
+package dev.longboat.mesh;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.NewValue;
+import dev.longboat.api.Operation;
+import dev.longboat.api.Rank;
+import dev.longboat.api.Transaction;
+import dev.longboat.api.Update;
+import dev.longboat.engine.Held;
+import dev.longboat.engine.SiteStore;
+import dev.longboat.engine.Store;
+import dev.longboat.engine.StoreOptions;
+import dev.longboat.engine.StorePorts;
+import dev.longboat.testkit.SimClock;
+import dev.longboat.testkit.SimDisk;
+import dev.longboat.testkit.SimRandomness;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/// Shows that what a faulty site sends does not keep another one from serving the rest.
+final class FaultySiteTest {
+    private static final Key A = Key.of("a");
+
+    private final Store store =
+            Store.open(new StorePorts(new SimDisk(), new SimClock(), new SimRandomness(1), false), StoreOptions.tiny());
+
+    @AfterEach
+    void close() {
+        store.close();
+    }
+
+    private void merge(Update.Kind kind, long ordinal, long stampMs, String value) {
+        Update update = new Update(A, kind, new Rank(ordinal, stampMs, "ship", 1), "(ship)");
+        Operation merge = new Operation.Merge(update, NewValue.of(value.getBytes(StandardCharsets.UTF_8)), 0);
+        store.commit(Transaction.of(merge).by(SiteStore.authorOf(update, "ship")));
+    }
+
+    private static List<Update> updates(SiteStore site) {
+        return Sights.updates(site, KeyRange.all()).stream().map(Held::update).toList();
+    }
+
+    @Test
+    void deleteWithAValue_isPassedOnWithoutIt() {
+        SiteStore site = SiteStore.begin(store, "bergen");
+        store.put("a", "1");
+        store.put("a", "2");
+
+        merge(Update.Kind.DELETE, 1, 1, "as long as the ship likes");
+
+        assertThat(updates(site))
+                .filteredOn(it -> it.kind() == Update.Kind.DELETE)
+                .extracting(Update::author)
+                .containsExactly("(ship)");
+    }
+}
