@@ -133,10 +133,11 @@ final class Lineage {
         return epochAt(revision).number() != 0;
     }
 
-    /// Returns the rank of a change that this site has made.
+    /// Returns the rank of a change that this site has made. After a faulty site has used the last
+    /// stamp of a key, a removal or a merged row has one that is too high for a rank.
     Rank ownRank(Moment at) throws IOException {
         Epoch epoch = epochAt(at.revision());
-        return new Rank(at.ordinal(), at.stamp(), epoch.site(), epoch.number());
+        return new Rank(at.ordinal(), Math.min(at.stamp(), Rank.NUMBER_MAX), epoch.site(), epoch.number());
     }
 
     /// Returns the update that a row stands for, be it a row of a program's key or one beside it.

@@ -19,6 +19,8 @@ import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -56,5 +58,31 @@ final class FaultySiteTest {
                 .filteredOn(it -> it.kind() == Update.Kind.DELETE)
                 .extracting(Update::author)
                 .containsExactly("(ship)");
+    }
+
+    @Test
+    void removalsBeyondTheLastStamp_keepNoKeysFromBeingCompared() {
+        IntStream.range(0, 4).forEach(_ -> store.put("a", ""));
+        store.commit(Transaction.of(new Operation.Erase(A, store.revision())));
+        SiteStore site = SiteStore.begin(store, "bergen");
+        store.put("b", "");
+
+        merge(Update.Kind.TRIM, 1, Rank.NUMBER_MAX, "");
+        merge(Update.Kind.TRIM, 2, Rank.NUMBER_MAX, "");
+
+        assertThat(updates(site)).extracting(Update::key).contains(A, Key.of("b"));
+    }
+
+    @Test
+    void putWithALease_isMergedAfterTheLastStamp() {
+        var _ = SiteStore.begin(store, "bergen");
+        merge(Update.Kind.ERASE, 1, Rank.NUMBER_MAX, "");
+        Optional<Operation.Grant> lease = Optional.of(new Operation.Grant(7, 5000));
+        Update put = new Update(A, Update.Kind.PUT, new Rank(2, 1, "oslo", 1), "(oslo)", lease);
+
+        store.commit(Transaction.of(new Operation.Merge(put, NewValue.of(new byte[0]), 0))
+                .by(SiteStore.authorOf(put, "oslo")));
+
+        assertThat(store.get(A)).isPresent();
     }
 }
