@@ -61,7 +61,7 @@ final class LetterCodec {
                     mark(in.required("at")),
                     number(in, "number"),
                     in.required("time").longValue(),
-                    share(in),
+                    new Share(Share.check(prefixes(in))),
                     message(in));
         } catch (JacksonException | InvalidRequestException | ArithmeticException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
@@ -199,7 +199,7 @@ final class LetterCodec {
     static Standing standing(byte[] bytes) {
         JsonNode in = JSON.readTree(bytes);
         return new Standing(
-                share(in),
+                new Share(prefixes(in)),
                 mark(in, "has"),
                 mark(in, "received"),
                 number(in, "since"),
@@ -217,8 +217,8 @@ final class LetterCodec {
         out.writeEndArray();
     }
 
-    private static Share share(JsonNode in) {
-        return new Share(list(in, "share", JsonNode::stringValue));
+    private static List<String> prefixes(JsonNode in) {
+        return list(in, "share", JsonNode::stringValue);
     }
 
     private static void write(JsonGenerator out, String name, Map<String, Mark> marks) {

@@ -10,6 +10,9 @@ import java.util.stream.Stream;
 ///
 /// @param prefixes in order, and none begins with another; the empty one stands for all keys
 public record Share(List<String> prefixes) {
+    /// How long the prefixes of a site may be, with commas between them. Every letter has them.
+    public static final int CHARS_MAX = 4096;
+
     public static final Share ALL = new Share(List.of(""));
     static final Share NONE = new Share(List.of());
 
@@ -20,6 +23,16 @@ public record Share(List<String> prefixes) {
                 .distinct()
                 .sorted()
                 .toList();
+    }
+
+    /// Returns prefixes if one site may share them.
+    ///
+    /// @throws IllegalArgumentException when they are too long
+    static List<String> check(List<String> prefixes) {
+        if (String.join(",", prefixes).length() > CHARS_MAX) {
+            throw new IllegalArgumentException("the prefixes of a site have at most " + CHARS_MAX + " characters");
+        }
+        return prefixes;
     }
 
     /// Returns the keys that both share.

@@ -7,9 +7,10 @@ import java.util.List;
 ///
 /// @param surroundings what the site asks its program from time to time
 public record SiteOptions(String name, Share share, BrokerOptions broker, Surroundings surroundings) {
-    /// @throws IllegalArgumentException when no site may have this name
+    /// @throws IllegalArgumentException when no site may have this name or this share
     public SiteOptions {
         Rank.checkSite(name);
+        Share.check(share.prefixes());
     }
 
     /// The program around a site. The thread `mesh` calls it.

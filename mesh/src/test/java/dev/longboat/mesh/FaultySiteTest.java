@@ -1,6 +1,7 @@
 package dev.longboat.mesh;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
@@ -19,6 +20,7 @@ import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -84,5 +86,19 @@ final class FaultySiteTest {
                 .by(SiteStore.authorOf(put, "oslo")));
 
         assertThat(store.get(A)).isPresent();
+    }
+
+    @Test
+    void letterWithALongerShareThanASiteMayHave_isNotRead() {
+        Share longest = new Share(List.of("a".repeat(2047), "b".repeat(2048)));
+        Share longer = new Share(List.of("a".repeat(2048), "b".repeat(2048)));
+
+        assertThat(LetterCodec.decode(news(longest)).share()).isEqualTo(longest);
+        assertThatThrownBy(() -> LetterCodec.decode(news(longer))).hasMessageContaining("4096 characters");
+    }
+
+    private static byte[] news(Share share) {
+        Message news = new Message.News(0, Message.Parcel.EMPTY, Map.of(), List.of());
+        return LetterCodec.encode(new Letter("ship", Optional.empty(), new Mark(1, 1), 1, 0, share, news));
     }
 }

@@ -20,9 +20,6 @@ import java.util.stream.Stream;
 /// @param isInsecure whether a broker of another machine may be used without TLS
 /// @param fault is told what is wrong with a setting
 record SiteReading(Map<Setting, Given> given, boolean isInsecure, BiConsumer<Setting, String> fault) {
-    /// Every letter has the prefixes.
-    private static final int SHARE_CHARS_MAX = 4096;
-
     private static final int PORT_MAX = 65_535;
     private static final List<Setting> OF_TLS = List.of(Setting.MQTT_CA, Setting.MQTT_CERT, Setting.MQTT_KEY);
 
@@ -69,9 +66,9 @@ record SiteReading(Map<Setting, Given> given, boolean isInsecure, BiConsumer<Set
     private static Share share(String text) {
         List<String> prefixes =
                 Arrays.stream(text.split(",", -1)).map(String::strip).toList();
-        if (prefixes.contains("") || text.length() > SHARE_CHARS_MAX) {
+        if (prefixes.contains("") || text.length() > Share.CHARS_MAX) {
             throw new IllegalArgumentException(
-                    "no prefix may be empty, and all together have at most " + SHARE_CHARS_MAX + " characters");
+                    "no prefix may be empty, and all together have at most " + Share.CHARS_MAX + " characters");
         }
         if (prefixes.stream().anyMatch(prefix -> prefix.matches(".*[*#]"))) {
             throw new IllegalArgumentException("a prefix is the beginning of keys, so leave out the * or # at its end");
