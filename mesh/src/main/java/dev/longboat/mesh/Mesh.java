@@ -19,6 +19,9 @@ final class Mesh implements AutoCloseable {
     /// How long a site waits for late news before it pulls.
     private static final long GRACE_MILLIS = 250;
 
+    /// How many epochs of one site may have a loan. Each holds a page, and only one is the present.
+    private static final int LOANS_OF_A_SITE_MAX = 4;
+
     private final Office office;
     private final Links links;
     private final Herald herald;
@@ -87,7 +90,7 @@ final class Mesh implements AutoCloseable {
         }
     }
 
-    /// An old want ends no loan, because anybody who can publish can repeat it.
+    /// An old want does not replace a loan, because anybody who can publish can repeat it.
     private void lend(Link link, long epoch, Message.Want want) {
         Asker asker = new Asker(link.name(), epoch);
         if (loans.containsKey(asker) && loans.get(asker).isAfter(want)) {
@@ -104,6 +107,12 @@ final class Mesh implements AutoCloseable {
         } catch (RuntimeException e) {
             loan.close();
             throw e;
+        }
+        List<Asker> epochs = loans.keySet().stream()
+                .filter(it -> it.name().equals(link.name()))
+                .toList();
+        if (epochs.size() > LOANS_OF_A_SITE_MAX) { // The first has not asked for the longest time.
+            Optional.ofNullable(loans.remove(epochs.getFirst())).ifPresent(Loan::close);
         }
     }
 

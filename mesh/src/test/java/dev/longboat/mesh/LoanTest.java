@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -64,6 +65,27 @@ final class LoanTest implements Clock, Post {
             mesh.take(new Letter("oslo", Optional.of("bergen"), new Mark(1, 1), 1, 0, Share.ALL, want));
         }
         return sent.getLast();
+    }
+
+    @Test
+    void siteThatAsksInManyEpochs_keepsOnlyItsLatestLoans() {
+        StorePorts ports = new StorePorts(new SimDisk(), new SimClock(), new SimRandomness(1), false);
+        try (Store store = Store.open(ports, StoreOptions.tiny());
+                Mesh mesh = new Mesh(SiteStore.begin(store, "bergen"), Share.ALL, this, this, Sizes.USUAL)) {
+            IntStream.range(0, 10).forEach(i -> store.put("k" + i, ""));
+            ask(mesh, "oslo", 1, 0);
+            IntStream.rangeClosed(1, 20).forEach(epoch -> ask(mesh, "ship", epoch, 0));
+
+            assertThat(ask(mesh, "oslo", 1, 1)).isEqualTo(Message.Outcome.MORE);
+            assertThat(ask(mesh, "ship", 19, 1)).isEqualTo(Message.Outcome.MORE);
+            assertThat(ask(mesh, "ship", 1, 1)).isEqualTo(Message.Outcome.GIVEN_UP);
+        }
+    }
+
+    private Message.Outcome ask(Mesh mesh, String from, long epoch, int page) {
+        Message want = new Message.Want(1, page, 1, Map.of(), Optional.empty(), new Message.Follow(0));
+        mesh.take(new Letter(from, Optional.of("bergen"), new Mark(epoch, 1), 1, 0, Share.ALL, want));
+        return ((Message.Page) sent.getLast()).outcome();
     }
 
     /// Each look at the clock takes a millisecond.
