@@ -55,7 +55,7 @@ final class IncrVerb implements Verb {
             Optional<KeyVersion> written = SwapResult.of(call.client()
                     .commit(Transaction.when(unchanged(counter, seen))
                             .then(Operation.put(counter, Value.of(Long.toString(sum)))
-                                    .living(lifetime(seen)))));
+                                    .living(lifetime(call, seen)))));
             if (written.isPresent()) {
                 say(call, sum, written.get());
                 return ExitCode.OK;
@@ -70,9 +70,10 @@ final class IncrVerb implements Verb {
                 : Condition.on(counter).revision(Is.EQUAL, seen.get().version().revision());
     }
 
-    private static Lifetime lifetime(Optional<KeyValue> seen) {
-        long lease = seen.isEmpty() ? 0 : seen.get().version().lease();
-        return lease == 0 ? Lifetime.UNLIMITED : Lifetime.ofLease(lease);
+    private static Lifetime lifetime(Call call, Optional<KeyValue> seen) {
+        return seen.flatMap(pair -> KeyLease.of(call, pair.version()))
+                .map(held -> Lifetime.ofLease(held.lease().id()))
+                .orElse(Lifetime.UNLIMITED);
     }
 
     /// Writes only the number for people and pipes, and also the revision for other formats.

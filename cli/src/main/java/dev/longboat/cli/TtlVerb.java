@@ -8,7 +8,6 @@ import dev.longboat.client.KeyValue;
 import dev.longboat.client.KeyVersion;
 import dev.longboat.client.LeaseStatus;
 import dev.longboat.client.Lifetime;
-import dev.longboat.client.LongboatException;
 import dev.longboat.client.Operation;
 import dev.longboat.client.OperationResult;
 import dev.longboat.client.Transaction;
@@ -69,8 +68,14 @@ final class TtlVerb implements Verb {
     }
 
     private static ExitCode show(Call call, KeyVersion now) throws IOException {
+        Optional<LeaseStatus> lease = KeyLease.of(call, now);
+        if (lease.isEmpty() && now.lease() != 0) { // The key may have ended meanwhile.
+            Optional<KeyVersion> again = call.client().version(now.key(), View.NEWEST);
+            if (!again.equals(Optional.of(now))) {
+                return again.isEmpty() ? call.notFound(now.key()) : show(call, again.get());
+            }
+        }
         Facts facts = new Facts();
-        Optional<LeaseStatus> lease = now.lease() == 0 ? Optional.empty() : find(call, now.lease());
         if (lease.isPresent()) {
             facts.milliseconds("remaining_ms", lease.get().remaining())
                     .milliseconds("ttl_ms", lease.get().lease().ttl())
@@ -80,19 +85,6 @@ final class TtlVerb implements Verb {
         }
         call.report().facts(facts);
         return ExitCode.OK;
-    }
-
-    /// Returns the state of a lease, or empty if it has ended. A version can name a lease that has
-    /// ended if an erase has made an old version the newest again.
-    private static Optional<LeaseStatus> find(Call call, long lease) {
-        try {
-            return Optional.of(call.client().lease(lease));
-        } catch (LongboatException e) {
-            if (e.reason().equals("LEASE_NOT_FOUND")) {
-                return Optional.empty();
-            }
-            throw e;
-        }
     }
 
     private static ExitCode change(Call call, KeyVersion now, Lifetime lifetime) throws IOException {

@@ -43,7 +43,7 @@
 /// - The past: HistoryVerb, DiffVerb, TimelineVerb, RevertVerb, UndoVerb, LargeChanges, PastTime,
 ///   ViewOptions, Views.
 /// - Forgetting: PurgeVerb, TrimVerb, HorizonVerb, SweepKeys, SweepStoppedException.
-/// - Leases: LeaseVerb, TtlVerb, LockVerb, LifetimeOptions, Program.
+/// - Leases: LeaseVerb, TtlVerb, LockVerb, KeyLease, LifetimeOptions, Program.
 /// - Operating a server: PingVerb, StatVerb, StatFields, SlowVerb, TopVerb, TopPage, ScrubVerb,
 ///   BackupVerb, BackupReceiver, RestoreVerb, VerifyVerb.
 /// - Operating a cluster: ClusterVerb, ClusterPage.

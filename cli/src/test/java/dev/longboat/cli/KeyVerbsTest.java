@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.longboat.api.Key;
+import dev.longboat.api.Operation;
+import dev.longboat.api.Transaction;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.proto.v1.LongboatGrpc;
 import java.io.IOException;
@@ -107,6 +109,44 @@ final class KeyVerbsTest {
         told("set", "n", "" + Long.MAX_VALUE);
         assertThat(served.lbclient("incr", "n")).isEqualTo(4);
         assertThat(told("get", "n")).isEqualTo("" + Long.MAX_VALUE);
+    }
+
+    /// Makes a key whose newest version names the lease 7, which has ended.
+    private void outliveLease(String key) {
+        told("lease", "grant", "1h", "--id", "7");
+        told("set", key, "40", "--lease", "7");
+        long later = served.store().put(key, "50").revision();
+        told("lease", "revoke", "7");
+        served.store().commit(Transaction.of(new Operation.Erase(Key.of(key), later)));
+    }
+
+    @Test
+    void incr_ofAKeyThatHasOutlivedItsLease_counts() {
+        outliveLease("n");
+
+        assertThat(told("incr", "n")).isEqualTo("41\n");
+    }
+
+    @Test
+    void laterLeaseWithTheSameId_isNotTakenForThatOfTheKey() {
+        outliveLease("n");
+        told("lease", "grant", "1h", "--id", "7");
+
+        String shown = told("ttl", "n");
+        told("incr", "n");
+        told("lease", "revoke", "7");
+
+        assertThat(told("get", "n")).isEqualTo("41");
+        assertThat(shown).contains("unlimited");
+    }
+
+    @Test
+    void ttl_ofAKeyThatEndsMeanwhile_isNotUnlimited() {
+        told("lease", "grant", "1h", "--id", "7");
+        told("set", "session", "Ada", "--lease", "7");
+        served.before(LongboatGrpc.getGetLeaseMethod(), () -> served.store().revoke(7));
+
+        assertThat(served.lbclient("ttl", "session")).describedAs(served.out()).isEqualTo(3);
     }
 
     @Test
