@@ -62,16 +62,19 @@ final class LargeSet implements ClientResponseObserver<SetStreamRequest, SetResp
                 begun = true;
                 stream.onNext(head());
             } else if (sentBytes < value.size()) {
-                int end = Math.min(value.size(), sentBytes + CHUNK_BYTES);
-                stream.onNext(SetStreamRequest.newBuilder()
-                        .setChunk(value.substring(sentBytes, end))
-                        .build());
-                sentBytes = end;
+                ByteString chunk = chunk(value, sentBytes);
+                stream.onNext(SetStreamRequest.newBuilder().setChunk(chunk).build());
+                sentBytes += chunk.size();
             } else {
                 committing = true;
                 stream.onCompleted();
             }
         }
+    }
+
+    /// Returns the chunk of a value that begins at an offset.
+    static ByteString chunk(ByteString value, int offset) {
+        return value.substring(offset, offset + Math.min(value.size() - offset, CHUNK_BYTES));
     }
 
     private SetStreamRequest head() {

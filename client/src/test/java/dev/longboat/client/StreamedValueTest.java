@@ -3,6 +3,7 @@ package dev.longboat.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.FilterInputStream;
@@ -13,6 +14,7 @@ import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
@@ -56,6 +58,16 @@ final class StreamedValueTest {
         assertThat(sink.toByteArray()).isEqualTo(film);
         assertThat(read).isEqualTo(written);
         assertThat(down).isSorted().endsWith((long) film.length);
+    }
+
+    @Test
+    void valueOfNearlyTwoGiB_hasALastChunk() {
+        int bytes = Integer.MAX_VALUE - 8;
+        ByteString zeros = ByteString.copyFrom(new byte[MIB]);
+        ByteString longest =
+                ByteString.copyFrom(Collections.nCopies(bytes / MIB, zeros)).concat(zeros.substring(0, bytes % MIB));
+
+        assertThat(LargeSet.chunk(longest, bytes - 5).size()).isEqualTo(5);
     }
 
     @Test
