@@ -268,7 +268,8 @@ public final class StoreOptions {
         }
 
         /// The largest size of an entry, and so of what one transaction may change. At least two
-        /// extents, at most 64 MiB, and no more than fits into a segment.
+        /// extents, at most 64 MiB, and no more than fits into a segment. A key that does not fit
+        /// into an entry cannot be deleted, not even by its lease.
         public Builder frameBytesMax(int bytes) {
             frameBytesMax = bytes;
             return this;
