@@ -106,7 +106,8 @@ final class LockVerb implements Verb {
             return ExitCode.EXHAUSTED;
         }
         Program program = Program.start(
-                call.here(), command, Map.of("LONGBOAT_REVISION", Long.toString(held.revision())), Redirect.INHERIT);
+                call.here(), command, Map.of("LONGBOAT_REVISION", Long.toString(held.revision())), input(call));
+        program.feed(_ -> {}); // Ends the pipe, if there is one.
         var lost = lease.lost().thenRun(program::end);
         ExitStatus ended = program.await();
         if (lease.lost().isDone()) {
@@ -115,6 +116,11 @@ final class LockVerb implements Verb {
             return ExitCode.EXHAUSTED;
         }
         return ended;
+    }
+
+    /// The standard input of a shell that runs a script has the next lines, so it is not passed on.
+    private static Redirect input(Call call) {
+        return call.inShell() && !call.here().inIsTerminal() ? Redirect.PIPE : Redirect.INHERIT;
     }
 
     /// Releases the lock. If that fails, the exit code must still say how the command has ended.

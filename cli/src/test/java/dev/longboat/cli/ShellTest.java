@@ -78,6 +78,24 @@ final class ShellTest {
         assertThat(out.toString(StandardCharsets.UTF_8)).endsWith("red\n");
     }
 
+    /// It would read the lines behind those that the shell has buffered, and cut one in two.
+    @Test
+    void commandOfALock_doesNotShareTheInputOfAScript() {
+        String script = "lock l -- sh -c 'test ! /dev/stdin -ef /proc/$PPID/fd/0 && cat'\n";
+        Surroundings here = new Surroundings(
+                new ByteArrayInputStream(script.getBytes(StandardCharsets.UTF_8)),
+                out,
+                new PrintStream(err, true, StandardCharsets.UTF_8),
+                Map.of("LB_ENDPOINT", server.endpoint()),
+                false,
+                false,
+                false,
+                ZoneOffset.UTC,
+                Words.ENGLISH);
+
+        assertThat(LbClient.run(List.of("shell"), here)).as("%s", err).isZero();
+    }
+
     @Test
     void controlC_endsTheCallAndNotTheShell() throws IOException {
         interruptFirst = true;
