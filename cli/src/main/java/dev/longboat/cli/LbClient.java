@@ -9,7 +9,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -101,6 +103,7 @@ public final class LbClient {
             HelpVerb.class);
 
     private static final String CLASS_OF_VERB = "Verb";
+    private static final Set<String> HELP_OPTIONS = Set.of("-h", "--help", "-V", "--version");
 
     @Mixin
     private GlobalOptions options = new GlobalOptions();
@@ -200,6 +203,7 @@ public final class LbClient {
             last = last.subcommand();
         }
         CommandLine line = last.commandSpec().commandLine();
+        requireWholeWord(parsed, last);
         if (last.isUsageHelpRequested()) {
             return help(line);
         }
@@ -227,6 +231,23 @@ public final class LbClient {
             return usage(new ParameterException(line, String.valueOf(e.getMessage()), e), List.of());
         } catch (IOException | LongboatException | SweepStoppedException | StoreException | ContextException e) {
             return failed(e).number();
+        }
+    }
+
+    /// Refuses a word such as `-hello`. The parser finds `-h` in it and then forgives the rest, so
+    /// a run that has done nothing would end as a success.
+    private static void requireWholeWord(ParseResult parsed, ParseResult last) {
+        boolean isAsked =
+                Stream.of(parsed, last).anyMatch(part -> part.isUsageHelpRequested() || part.isVersionHelpRequested());
+        List<String> words = parsed.originalArgs().stream()
+                .takeWhile(word -> !word.equals("--"))
+                .toList();
+        if (isAsked && words.stream().noneMatch(HELP_OPTIONS::contains)) {
+            List<String> wrong =
+                    words.stream().filter(word -> word.matches("(?s)-e*[hV].*")).toList();
+            if (!wrong.isEmpty()) {
+                throw new UnmatchedArgumentException(last.commandSpec().commandLine(), wrong);
+            }
         }
     }
 

@@ -186,6 +186,21 @@ final class KeyVerbsTest {
     }
 
     @Test
+    void wordThatOnlyBeginsLikeTheOptionForHelp_isNoSuccess() {
+        assertThat(served.lbclient("set", "k", "-hello")).isEqualTo(2);
+        assertThat(served.err()).contains("unknown option -hello");
+        assertThat(served.lbclient("set", "k", "-Very")).isEqualTo(2);
+        assertThat(served.lbclient("del", "-eh5")).isEqualTo(2);
+        assertThat(served.lbclient("exists", "-hx")).isEqualTo(2);
+        assertThat(served.lbclient("exists", "-hx", "--", "-h")).isEqualTo(2);
+        assertThat(served.out()).isEmpty();
+
+        assertThat(told("set", "-h")).contains("Usage:");
+        told("set", "k", "--", "-hello");
+        assertThat(told("get", "k")).isEqualTo("-hello");
+    }
+
+    @Test
     void lock_thatCannotBeReleased_stillHandsOnTheExitCode() {
         served.fullAfter(LongboatGrpc.getRevokeLeaseMethod(), 0);
 
