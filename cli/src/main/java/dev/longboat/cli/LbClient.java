@@ -204,6 +204,7 @@ public final class LbClient {
         }
         CommandLine line = last.commandSpec().commandLine();
         requireWholeWord(parsed, last);
+        requireDashes(parsed.originalArgs(), last.commandSpec());
         if (last.isUsageHelpRequested()) {
             return help(line);
         }
@@ -248,6 +249,17 @@ public final class LbClient {
             if (!wrong.isEmpty()) {
                 throw new UnmatchedArgumentException(last.commandSpec().commandLine(), wrong);
             }
+        }
+    }
+
+    /// Refuses a user's command unless all of it follows `--`. Otherwise the options of this
+    /// program would be taken out of it, or a second key would be run as a command.
+    private static void requireDashes(List<String> words, CommandSpec spec) {
+        List<String> command = spec.userObject() instanceof Verb verb ? verb.command() : List.of();
+        int following = words.contains("--") ? words.size() - words.indexOf("--") - 1 : 0;
+        if (command.size() > following) {
+            UsageException wrong = new UsageException("a command must follow --: '%s'", command.getFirst());
+            throw new ParameterException(spec.commandLine(), String.valueOf(wrong.getMessage()), wrong);
         }
     }
 

@@ -60,6 +60,11 @@ final class LockVerb implements Verb {
     private boolean noWait;
 
     @Override
+    public List<String> command() {
+        return command;
+    }
+
+    @Override
     public ExitStatus run(Call call) throws IOException {
         Key lock = call.key(name);
         Duration time = LifetimeOptions.time("--ttl", ttl);

@@ -1,6 +1,7 @@
 package dev.longboat.cli;
 
 import java.io.IOException;
+import java.util.List;
 
 /// One command of the program. Confined to the main thread.
 interface Verb {
@@ -12,6 +13,11 @@ interface Verb {
     /// Returns the server to which the verb talks, and who the user is there.
     default Target target(GlobalOptions options) {
         return options.target();
+    }
+
+    /// Returns the user's command that the verb runs, with its arguments; empty if there is none.
+    default List<String> command() {
+        return List.of();
     }
 
     /// Returns whether the default format is raw if the output is not a terminal.

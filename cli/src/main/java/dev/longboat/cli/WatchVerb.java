@@ -18,10 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// Implements `lbclient watch`. Confined to the main thread.
 @Command(
@@ -43,9 +41,6 @@ import picocli.CommandLine.Spec;
             "  lbclient watch --prefix conf/ -- ./reload.sh      (for each change)"
         })
 final class WatchVerb implements Verb {
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
     @Mixin
     private KeyChoice keys = new KeyChoice();
 
@@ -79,7 +74,7 @@ final class WatchVerb implements Verb {
         if (count < 0) {
             throw new UsageException("--count: a number of changes is never negative: %d", count);
         }
-        List<String> reaction = reaction();
+        List<String> reaction = command();
         WatchQuery query = WatchQuery.of(keys.keys(call)).from(fromRevision);
         query = previous ? query.withPrevious() : query;
         query = keysOnly ? query.withoutValues() : query;
@@ -110,15 +105,10 @@ final class WatchVerb implements Verb {
         return ExitCode.OK;
     }
 
-    /// Returns the command to run for each change. A command must follow `--`, so that a second key
-    /// is not taken for one.
-    private List<String> reaction() {
-        List<String> words = keys.command(command);
-        if (!words.isEmpty()
-                && !spec.commandLine().getParseResult().originalArgs().contains("--")) {
-            throw new UsageException("one argument too many: '%s'", words.getFirst());
-        }
-        return words;
+    @Override
+    public List<String> command() {
+        command = keys.command(command);
+        return command;
     }
 
     /// Runs the command for a change, and says why if that ends the watch.

@@ -200,6 +200,25 @@ final class KeyVerbsTest {
         assertThat(told("get", "k")).isEqualTo("-hello");
     }
 
+    /// The options of the program would be taken out of it.
+    @Test
+    void commandThatDoesNotFollowTheDashes_isNotRun() {
+        String made = file + ".made";
+        told("set", "k", "v");
+
+        assertThat(served.lbclient("lock", "l", "touch", "--timeout", "5", made))
+                .isEqualTo(2);
+        assertThat(served.err()).contains("a command must follow --: 'touch'");
+        assertThat(served.lbclient("lock", "l", "touch", "-e", "--", made)).isEqualTo(2);
+        assertThat(served.lbclient("lock", "l", "touch", "-h", made)).isEqualTo(2);
+        assertThat(served.lbclient("watch", "k", "touch", "--from-rev", "1", "--count", "1", "--", made))
+                .isEqualTo(2);
+        assertThat(Path.of(made)).doesNotExist();
+
+        told("lock", "--", "-l", "touch", "--", made);
+        assertThat(Path.of(made)).exists();
+    }
+
     @Test
     void lock_thatCannotBeReleased_stillHandsOnTheExitCode() {
         served.fullAfter(LongboatGrpc.getRevokeLeaseMethod(), 0);
