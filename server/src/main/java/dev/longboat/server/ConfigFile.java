@@ -55,11 +55,24 @@ final class ConfigFile {
             while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
                 readSetting(parser, name, given, faults);
             }
+            if (hasMore(parser)) {
+                faults.add(place(name, parser) + ": a second document begins here; remove the --- before it");
+            }
         } catch (JacksonException e) {
             int line = e.getLocation() == null ? 0 : e.getLocation().getLineNr();
             faults.add(name + ":" + line + ": this is not YAML: " + firstLine(e.getOriginalMessage()));
         }
         return given;
+    }
+
+    /// Moves past empty documents, and returns whether another one follows.
+    private static boolean hasMore(JsonParser parser) {
+        for (JsonToken next = parser.nextToken(); next != null; next = parser.nextToken()) {
+            if (!next.isScalarValue() || (isValue(next) && !parser.getString().isEmpty())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static void readSetting(JsonParser parser, String name, Map<Setting, Given> given, List<String> faults) {

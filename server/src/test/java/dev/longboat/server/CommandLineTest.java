@@ -118,6 +118,16 @@ final class CommandLineTest {
         assertThat(told()).contains("the configuration file /nowhere/lb.yaml cannot be read: there is no such file");
     }
 
+    @Test
+    void settingsInASecondDocument_areNotPassedOver() throws IOException {
+        Path two = file("port: 0\n---\n---\nsecure: true\n");
+        assertThat(run(Map.of(), "config", "print", "--config", two.toString())).isEqualTo(ExitCode.USAGE);
+        assertThat(told()).contains(":4: a second document begins here");
+
+        Path one = file("---\nport: 0\n---\n");
+        assertThat(run(Map.of(), "config", "print", "--config", one.toString())).isEqualTo(ExitCode.STOPPED);
+    }
+
     /// Tests invariant V1.
     @Test
     void everyWrongValue_isToldWithItsSource() throws IOException {
