@@ -1,6 +1,7 @@
 package dev.longboat.mesh;
 
-import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,12 +19,27 @@ final class Fragments {
             Pattern.compile("(.*/from/[^/]+/(?:all|to/[^/]+))/(\\d{1,6})-of-(\\d{1,6})");
     private static final int LETTER_BYTES_MAX = 4 << 20;
     private static final int BEGUN_MAX = 256;
-    private static final int BEGUN_BYTES_MAX = 8 * LETTER_BYTES_MAX;
+    private static final int BEGUN_BYTES_MAX = 4 * LETTER_BYTES_MAX;
+
+    /// What a fragment takes in the heap besides its bytes.
+    private static final int OVERHEAD_BYTES = 32;
 
     /// The letters that lack fragments, by their topics, the least recent first.
     private final SequencedMap<String, Begun> begun = new LinkedHashMap<>();
 
-    private record Begun(ByteArrayOutputStream bytes, int count) {}
+    /// The fragments of a letter so far. They stay apart, as a growing buffer would take up to four
+    /// times their length.
+    private record Begun(List<byte[]> parts, int length) {
+        int heapBytes(String topic) {
+            return length + OVERHEAD_BYTES * parts.size() + Character.BYTES * topic.length();
+        }
+
+        byte[] joined() {
+            ByteBuffer letter = ByteBuffer.allocate(length);
+            parts.forEach(letter::put);
+            return letter.array();
+        }
+    }
 
     /// A message for the broker.
     record Publication(String topic, byte[] payload) {}
@@ -46,20 +62,26 @@ final class Fragments {
             return Optional.of(message.payload());
         }
         int number = Integer.parseInt(fragment.group(2));
-        Begun before = begun.remove(fragment.group(1));
-        Begun letter = number == 1 || before == null ? new Begun(new ByteArrayOutputStream(), 0) : before;
-        if (number != letter.count() + 1 || letter.bytes().size() + message.payload().length > LETTER_BYTES_MAX) {
+        Begun kept = begun.remove(fragment.group(1));
+        Begun before = number == 1 || kept == null ? new Begun(new ArrayList<>(), 0) : kept;
+        Begun letter = new Begun(before.parts(), before.length() + message.payload().length);
+        if (number != letter.parts().size() + 1 || letter.length() > LETTER_BYTES_MAX) {
             return Optional.empty();
         }
-        letter.bytes().writeBytes(message.payload());
+        letter.parts().add(message.payload());
         if (number == Integer.parseInt(fragment.group(3))) {
-            return Optional.of(letter.bytes().toByteArray());
+            return Optional.of(letter.joined());
         }
-        begun.putLast(fragment.group(1), new Begun(letter.bytes(), number));
-        while (begun.size() > BEGUN_MAX
-                || begun.values().stream().mapToInt(it -> it.bytes().size()).sum() > BEGUN_BYTES_MAX) {
+        begun.putLast(fragment.group(1), letter);
+        while (begun.size() > BEGUN_MAX || heapBytes() > BEGUN_BYTES_MAX) {
             begun.pollFirstEntry();
         }
         return Optional.empty();
+    }
+
+    private int heapBytes() {
+        return begun.entrySet().stream()
+                .mapToInt(it -> it.getValue().heapBytes(it.getKey()))
+                .sum();
     }
 }

@@ -2,12 +2,14 @@ package dev.longboat.mesh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
 import dev.longboat.api.Key;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Rank;
 import dev.longboat.api.Update;
 import dev.longboat.testkit.Samples;
 import dev.longboat.testkit.Seeds;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -15,6 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Shows ME5, and that letters are the JSON which `docs/mesh.md` describes.
 final class GateTest {
@@ -173,5 +177,36 @@ final class GateTest {
                                         .get(part)))
                         .flatMap(it -> fragments.take(it).stream()))
                 .hasSize(50);
+    }
+
+    /// A buffer that doubles would take four times their length in a heap with small regions.
+    @Test
+    void fragmentsOfAnUnfinishedLetter_areNotCopied() {
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        List<Fragments.Publication> cut = Fragments.cut("longboat/from/x/all", new byte[4 << 20], 256 << 10);
+        Fragments fragments = new Fragments();
+        var _ = fragments.take(cut.getFirst());
+
+        long before = threads.getCurrentThreadAllocatedBytes();
+        cut.subList(1, cut.size() - 1).forEach(fragments::take);
+
+        assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(1 << 20);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 70, 1, 262144", "60000, 200, 1, 0", "1, 1, 600000, 0"})
+    void unfinishedLetters_pushOutTheOldest_byAllThatTheyTake(int nameChars, int letters, int parts, int bytes) {
+        List<Fragments.Publication> oldest = Fragments.cut("longboat/from/bergen/all", new byte[2], 1);
+        Fragments fragments = new Fragments();
+        var _ = fragments.take(oldest.getFirst());
+
+        for (int letter = 0; letter < letters; letter++) {
+            String topic = "longboat/from/" + "x".repeat(nameChars) + letter + "/all/";
+            for (int part = 1; part <= parts; part++) {
+                var _ = fragments.take(new Fragments.Publication(topic + part + "-of-999999", new byte[bytes]));
+            }
+        }
+
+        assertThat(fragments.take(oldest.getLast())).isEmpty();
     }
 }
