@@ -42,6 +42,7 @@ final class Link {
     private Optional<Mark> told = Optional.empty();
 
     private OptionalLong heardMillis = OptionalLong.empty();
+    private long heldBytes;
     private long movedMillis;
     private long clockAheadMillis;
 
@@ -185,22 +186,34 @@ final class Link {
 
     void hold(Letter news) {
         held.addLast(news);
-        while (held.size() > HELD_MAX
-                || (held.size() > 1
-                        && held.stream().mapToLong(it -> parcel(it).size()).sum() > HELD_BYTES_MAX)) {
-            held.removeFirst();
+        heldBytes += parcel(news).size();
+        while (held.size() > HELD_MAX || (held.size() > 1 && heldBytes > HELD_BYTES_MAX)) {
+            dropOldestNews();
         }
+    }
+
+    long heldBytes() {
+        return heldBytes;
+    }
+
+    void dropOldestNews() {
+        drop(held.getFirst());
+    }
+
+    private void drop(Letter news) {
+        held.remove(news);
+        heldBytes -= parcel(news).size();
     }
 
     /// Takes out a letter of news that follows the mark without a gap, and whose parcel passes a
     /// test. Letters that bring nothing new are dropped.
     Optional<Letter> takeNews(Predicate<Message.Parcel> isCovered) {
-        held.removeIf(it -> has(it, parcel(it).through()));
+        held.stream().filter(it -> has(it, parcel(it).through())).toList().forEach(this::drop);
         Optional<Letter> next = held.stream()
                 .filter(this::follows)
                 .filter(it -> isCovered.test(parcel(it)))
                 .findFirst();
-        next.ifPresent(held::remove);
+        next.ifPresent(this::drop);
         return next;
     }
 

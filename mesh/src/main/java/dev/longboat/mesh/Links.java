@@ -14,6 +14,8 @@ import dev.longboat.engine.SiteStore;
 import dev.longboat.engine.Snapshot;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +28,9 @@ import java.util.TreeMap;
 /// `mesh`.
 final class Links {
     private static final String PREFIX = "m/link/";
+
+    /// How many bytes of news all links together may hold back.
+    private static final long HELD_BYTES_MAX = 16 << 20;
 
     private final SiteStore site;
     private final Share share;
@@ -78,6 +83,15 @@ final class Links {
             restart(link, common);
         }
         return link;
+    }
+
+    /// Holds news back until it can be merged. If all links together hold too much, those with the
+    /// most drop their oldest letters, whose updates are then pulled.
+    void hold(Link sender, Letter news) {
+        sender.hold(news);
+        while (all().stream().mapToLong(Link::heldBytes).sum() > HELD_BYTES_MAX) {
+            Collections.max(all(), Comparator.comparingLong(Link::heldBytes)).dropOldestNews();
+        }
     }
 
     /// Forgets the sites whose links somebody has deleted from the store.

@@ -63,7 +63,7 @@ final class Mesh implements AutoCloseable {
                 if (news.hears().contains(office.site().name())) {
                     link.answered(office.millis());
                 }
-                link.hold(letter);
+                links.hold(link, letter);
             }
             case Message.Want want -> {
                 acknowledge(link, want.has());

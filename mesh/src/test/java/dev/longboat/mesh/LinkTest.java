@@ -2,13 +2,17 @@ package dev.longboat.mesh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longboat.api.Key;
+import dev.longboat.api.Rank;
 import dev.longboat.api.Retention;
+import dev.longboat.api.Update;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
@@ -68,6 +72,43 @@ final class LinkTest {
 
         assertThat(store(oslo).get("z")).isPresent();
         assertThat(store(ship).get("z")).isPresent();
+    }
+
+    @Test
+    void newsOfManySites_isHeldBackWithinOneLimit_atTheCostOfThoseWithTheMost() {
+        bergen.start();
+        Links links = new Links(bergen.site().orElseThrow(), Share.ALL, () -> {});
+        Letter brief = news("ship", 1, new byte[1]);
+        links.hold(links.of(brief), brief);
+        byte[] value = new byte[100_000];
+
+        for (int shop = 0; shop < 64; shop++) {
+            for (int after = 1; after <= 40; after++) {
+                Letter news = news("shop" + shop, after, value);
+                links.hold(links.of(news), news);
+            }
+        }
+
+        assertThat(takeAll(links.of(brief))).isPositive();
+        assertThat(links.all().stream().mapToLong(LinkTest::takeAll).sum()).isBetween(15L << 20, 16L << 20);
+    }
+
+    private static Letter news(String from, long after, byte[] value) {
+        Update put = new Update(Key.of("k"), Update.Kind.PUT, new Rank(after, 1, from, 1), "");
+        List<Item> items = List.of(new Item(put, after + 1, value, 0, value.length));
+        Message.Parcel parcel = new Message.Parcel(items, after + 1, Map.of(), false);
+        Message news = new Message.News(after, parcel, Map.of(), List.of());
+        return new Letter(from, Optional.empty(), new Mark(1, after + 1), after, 0, Share.ALL, news);
+    }
+
+    /// Returns how many bytes of news a link has held.
+    private static long takeAll(Link link) {
+        long bytes = 0;
+        for (int revision = 1; revision <= 40; revision++) {
+            link.advance(new Mark(1, revision), 0);
+            bytes += link.takeNews(_ -> true).map(it -> Link.parcel(it).size()).orElse(0L);
+        }
+        return bytes;
     }
 
     private static boolean asksForLaterKeys(Letter letter, String lender) {
