@@ -25,6 +25,10 @@ import java.util.function.Predicate;
 public final class UpdateFeed {
     private static final int REVISIONS_MAX = 4096;
     private static final int ROWS_MAX = 1 << 16;
+
+    /// Up to so many feeds each search with all the memory of a pass. More feeds share theirs.
+    private static final int FULL_PASSES_MAX = 8;
+
     private static final KeyRange KEYS =
             KeyRange.ofStored(new byte[] {Keyspace.DATA.id()}, new byte[] {(byte) (Keyspace.SITES.id() + 1)});
 
@@ -48,6 +52,9 @@ public final class UpdateFeed {
     /// Whether the feed has come to the revisions of a site, whose removals are noted in ranks.
     private boolean isOfSite;
 
+    /// How many feeds are in use, with this one.
+    private int feeds = 1;
+
     /// The search through revisions that are too old for the change feed.
     private Optional<CatchUp> pass = Optional.empty();
 
@@ -66,6 +73,11 @@ public final class UpdateFeed {
         this.parts = parts;
         this.feed = parts.state().feed();
         this.searched = after;
+    }
+
+    /// Says how many feeds are in use now, with this one. They share the memory of later searches.
+    public void oneOf(int count) {
+        feeds = count;
     }
 
     /// Returns the next updates. The batch may be empty although it does not reach the newest
@@ -104,8 +116,9 @@ public final class UpdateFeed {
             searched = found.isEmpty() ? searched : found.getLast().revision();
             return;
         }
-        CatchUp older = pass.orElseGet(
-                () -> new CatchUp(follower, searched + 1, Math.min(read.revision(), first - 1), feed.passBytes()));
+        long bytes = feed.passBytes() * FULL_PASSES_MAX / Math.max(feeds, FULL_PASSES_MAX);
+        CatchUp older =
+                pass.orElseGet(() -> new CatchUp(follower, searched + 1, Math.min(read.revision(), first - 1), bytes));
         pass = Optional.empty();
         if (older.step(new Salvage(read.set(), parts.damaged()), ROWS_MAX)) {
             found.addAll(older.next(Integer.MAX_VALUE));

@@ -123,6 +123,27 @@ final class SendingCostTest {
         return store.statistics().blockHits() + store.statistics().blockMisses();
     }
 
+    @Test
+    void feedsOfOldRevisions_shareTheirMemory_ifTheyAreMany() {
+        StorePorts ports = new StorePorts(new SimDisk(), new SimClock(), new SimRandomness(1), false);
+        try (Store store =
+                Store.open(ports, StoreOptions.builder().memoryBytes(8 << 20).build())) {
+            SiteStore site = SiteStore.begin(store, "bergen");
+            IntStream.range(0, 400).forEach(i -> store.put("k".repeat(1000) + i, ""));
+
+            int alone = foundAtOnce(site, 1);
+
+            assertThat(foundAtOnce(site, 8)).isEqualTo(alone);
+            assertThat(foundAtOnce(site, 80)).isBetween(1, alone / 9);
+        }
+    }
+
+    private static int foundAtOnce(SiteStore site, int feeds) {
+        UpdateFeed feed = site.follow(site.begun());
+        feed.oneOf(feeds);
+        return feed.next(Integer.MAX_VALUE, _ -> false).updates().size();
+    }
+
     private static void follow(SiteStore site) {
         UpdateFeed feed = site.follow(site.begun());
         UpdateFeed.Batch batch;

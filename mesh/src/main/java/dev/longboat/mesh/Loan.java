@@ -44,12 +44,18 @@ final class Loan implements AutoCloseable {
         return office.millis() - askedMillis > IDLE_MILLIS_MAX;
     }
 
+    /// Whether more pages are to come.
+    boolean isUnderWay() {
+        return last.filter(page -> page.outcome() == Message.Outcome.MORE).isPresent();
+    }
+
+    /// @param others how many other loans are under way
     /// @throws StoreException when updates cannot be read; the asker is told nothing then
-    void answer(Message.Want next) {
+    void answer(Message.Want next, int others) {
         int sent = last.map(Message.Page::page).orElse(-1);
         if (next.page() > sent) {
             want = next;
-            last = Optional.of(next.page() == sent + 1 ? nextPage() : end(Message.Outcome.GIVEN_UP));
+            last = Optional.of(next.page() == sent + 1 ? nextPage(others) : end(Message.Outcome.GIVEN_UP));
         }
         last.filter(page -> page.page() == next.page()).ifPresent(this::send);
         askedMillis = office.millis(); // The time that the page has taken is not the asker's.
@@ -65,7 +71,7 @@ final class Loan implements AutoCloseable {
         }
     }
 
-    private Message.Page nextPage() {
+    private Message.Page nextPage(int others) {
         if (want.received()
                 .filter(mark -> !office.site().hasPassed(mark.epoch(), mark.revision()))
                 .isPresent()) {
@@ -79,6 +85,7 @@ final class Loan implements AutoCloseable {
                 outflow = Optional.of(new Outflow(office.site(), source(), share, 0));
             }
             Outflow open = outflow.orElseThrow();
+            open.oneOf(others + 1);
             Message.Parcel parcel =
                     open.take(Math.clamp(want.bytes(), 1, office.sizes().pageBytesMax()));
             return new Message.Page(

@@ -102,7 +102,10 @@ final class Mesh implements AutoCloseable {
             loan = new Loan(office, nextNumber(), link.name(), link.standing().share(), want);
         }
         try {
-            loan.answer(want);
+            loan.answer(
+                    want,
+                    Math.toIntExact(
+                            loans.values().stream().filter(Loan::isUnderWay).count()));
             loans.put(asker, loan);
         } catch (RuntimeException e) {
             loan.close();

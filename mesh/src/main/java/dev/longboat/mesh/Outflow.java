@@ -46,6 +46,11 @@ final class Outflow implements AutoCloseable {
         this.overhangBytesMax = overhangBytesMax;
     }
 
+    /// See [Source#oneOf].
+    void oneOf(int count) {
+        source.oneOf(count);
+    }
+
     /// Returns the next parcel.
     ///
     /// @throws RevisionException when what comes next has been forgotten or removed meanwhile

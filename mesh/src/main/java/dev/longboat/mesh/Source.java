@@ -17,6 +17,9 @@ sealed interface Source extends AutoCloseable {
     /// @param omitted is given the sites whose updates are left out
     List<Held> next(Map<String, Mark> omitted);
 
+    /// Says how many sources are in use now, with this one, so that they can share memory.
+    default void oneOf(int count) {}
+
     /// The revision whose mark the receiver has when it has merged all that has been returned.
     long through();
 
@@ -55,6 +58,11 @@ sealed interface Source extends AutoCloseable {
                 return needed.isPresent();
             });
             return last.updates();
+        }
+
+        @Override
+        public void oneOf(int count) {
+            feed.oneOf(count);
         }
 
         @Override
