@@ -11,7 +11,7 @@ enum SiteBug implements Runnable {
     // Who wins
     LAST_TO_COME_WINS(Mutation.dropped("engine.SiteEvaluation", "isAbove", "Moment.stamp")),
     STAMP_OF_THE_ROW_COUNTS(Mutation.dropped("engine.SiteEvaluation", "append", "SiteEvaluation.keep")),
-    LOSER_IS_THROWN_AWAY(Mutation.dropped("engine.SiteEvaluation", "mergeLate", "SiteEvaluation.keep")),
+    LOSER_IS_THROWN_AWAY(Mutation.dropped("engine.SiteEvaluation", "mergeLate", "SiteEvaluation.keepBeside")),
     CONFLICT_IS_NOT_NOTED(Mutation.dropped("engine.SiteEvaluation", "append", "SiteEvaluation.note")),
     READ_BY_VERSION_SEES_ONLY_ROWS(Mutation.dropped("engine.Lineage", "hasAnyBeside", "Lineage.isSite")),
     LOSER_STAYS_THE_NEWEST(Mutation.dropped("mesh.Mesh", "keepHouse", "SiteStore.tidy")),
