@@ -14,6 +14,7 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.dataformat.yaml.YAMLFactory;
+import tools.jackson.dataformat.yaml.YAMLParser;
 
 /// The configuration file: YAML with one level of settings and their values.
 ///
@@ -79,7 +80,7 @@ final class ConfigFile {
         String key = parser.currentName();
         String place = place(name, parser);
         Setting setting = Setting.ofKey(key).orElse(null);
-        Optional<String> value = value(parser, setting != null && setting.isList());
+        Optional<String> value = value(parser, setting != null && setting.isList(), name, faults);
         if (value.isEmpty()) {
             faults.add(place + ": " + key + " needs one value");
             return;
@@ -92,10 +93,10 @@ final class ConfigFile {
     }
 
     /// Returns a value, or the values of a list joined by commas; empty when it is neither.
-    private static Optional<String> value(JsonParser parser, boolean mayBeList) {
+    private static Optional<String> value(JsonParser parser, boolean mayBeList, String name, List<String> faults) {
         JsonToken first = parser.nextToken();
         if (isValue(first)) {
-            return Optional.of(parser.getString());
+            return Optional.of(text(parser, name, faults));
         }
         if (first != JsonToken.START_ARRAY || !mayBeList) {
             parser.skipChildren();
@@ -105,10 +106,19 @@ final class ConfigFile {
         boolean good = true;
         for (JsonToken next = parser.nextToken(); next != JsonToken.END_ARRAY; next = parser.nextToken()) {
             good &= isValue(next);
-            values.add(good ? parser.getString() : "");
+            values.add(good ? text(parser, name, faults) : "");
             parser.skipChildren();
         }
         return good && !values.isEmpty() ? Optional.of(String.join(",", values)) : Optional.empty();
+    }
+
+    /// Returns the text of a value. An alias is a fault, because the parser gives its name and not
+    /// what it stands for.
+    private static String text(JsonParser parser, String name, List<String> faults) {
+        if (parser instanceof YAMLParser yaml && yaml.isCurrentAlias()) {
+            faults.add(place(name, parser) + ": *" + parser.getString() + " is an alias; write the value itself");
+        }
+        return parser.getString();
     }
 
     private static boolean isValue(@Nullable JsonToken token) {

@@ -128,6 +128,15 @@ final class CommandLineTest {
         assertThat(run(Map.of(), "config", "print", "--config", one.toString())).isEqualTo(ExitCode.STOPPED);
     }
 
+    @Test
+    void aliasInTheFile_isNotTakenForItsName() throws IOException {
+        Path file = file("retention: &kept all\ndata: *kept\nlisten: [&localhost 127.0.0.1, *localhost]\n");
+
+        assertThat(run(Map.of(), "config", "print", "--config", file.toString()))
+                .isEqualTo(ExitCode.USAGE);
+        assertThat(told()).contains(":2: *kept is an alias", ":3: *localhost is an alias");
+    }
+
     /// Tests invariant V1.
     @Test
     void everyWrongValue_isToldWithItsSource() throws IOException {
