@@ -50,7 +50,7 @@ final class GlobalOptions {
             scope = ScopeType.INHERIT,
             description = "The server, and who you are there: longboat://[USER@]HOST[:PORT]. For a cluster, name its"
                     + " nodes with commas between them. Environment: LONGBOAT_URL;"
-                    + " LONGBOAT_CA, LONGBOAT_CERT and LONGBOAT_KEY name PEM files for TLS.")
+                    + " LONGBOAT_CA, LONGBOAT_CERT and LONGBOAT_CERT_KEY name PEM files for TLS.")
     private @Nullable String url;
 
     @Option(
@@ -290,12 +290,12 @@ final class GlobalOptions {
     ClientOptions clientOptions(Target target) throws IOException {
         ClientOptions options = target.known(clientOptions());
         String certificate = env("LONGBOAT_CERT");
-        String key = env("LONGBOAT_KEY");
+        String key = env("LONGBOAT_CERT_KEY");
         if (certificate == null && key == null) {
             return options;
         }
         if (certificate == null || key == null) {
-            throw new UsageException("LONGBOAT_CERT and LONGBOAT_KEY belong together: a certificate and its key");
+            throw new UsageException("LONGBOAT_CERT and LONGBOAT_CERT_KEY belong together: a certificate and its key");
         }
         KeyedCertificate _ = KeyedCertificate.read(Path.of(certificate), Path.of(key));
         return options.withCertificate(Path.of(certificate), Path.of(key));

@@ -13,9 +13,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -302,6 +304,20 @@ final class KeyVerbsTest {
         assertThat(served.err()).contains("failed at revision 2");
         assertThat(served.lbclient("watch", "c/a", "c/b")).isEqualTo(2);
         assertThat(served.lbclient("watch", "--prefix", "c/", "c/b")).isEqualTo(2);
+    }
+
+    @Test
+    void variablesOfAWatch_meanNothingToAClientInItsCommand() throws IOException {
+        told("set", "job", "one");
+        told("watch", "job", "--from-rev", "1", "--count", "1", "--", "sh", "-c", "env | grep ^LONGBOAT_ >" + file);
+        Map<String, String> variables = Files.readAllLines(file).stream()
+                .map(line -> line.split("=", 2))
+                .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
+
+        assertThat(variables).containsEntry("LONGBOAT_KEY", "job");
+        assertThat(served.lbclient(variables, "del", "job"))
+                .describedAs(served.err())
+                .isZero();
     }
 
     @Test
