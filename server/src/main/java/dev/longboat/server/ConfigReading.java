@@ -47,11 +47,14 @@ final class ConfigReading {
     /// @param file the configuration file that the command line names; empty for none
     /// @param misread what is wrong with the command line, to be told with all other faults
     static Settings settings(
-            Map<Setting, Given> options, Map<String, String> environment, String file, List<String> misread) {
+            Map<Setting, Given> options, Map<String, String> environment, Optional<String> file, List<String> misread) {
         List<String> faults = new ArrayList<>(misread);
         List<String> warnings = new ArrayList<>();
         Map<Setting, Given> variables = Environment.read(environment, faults, warnings);
-        String path = file.isEmpty() ? environment.getOrDefault(Environment.CONFIG_VARIABLE, "") : file;
+        if (file.filter(String::isEmpty).isPresent()) {
+            faults.add(ServerCommand.CONFIG_OPTION + ": the name of the file is empty");
+        }
+        String path = file.orElse(environment.getOrDefault(Environment.CONFIG_VARIABLE, ""));
         Map<Setting, Given> all = new EnumMap<>(Setting.class);
         if (!path.isEmpty()) {
             all.putAll(ConfigFile.read(Path.of(path), faults));

@@ -4,6 +4,7 @@ import java.io.PrintStream;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -127,10 +128,12 @@ public final class LbServer {
                 : value.toString();
     }
 
-    private static String configFile(ParseResult parsed) {
-        String file = "";
+    private static Optional<String> configFile(ParseResult parsed) {
+        Optional<String> file = Optional.empty();
         for (ParseResult level = parsed; ; level = level.subcommand()) {
-            file = level.matchedOptionValue(ServerCommand.CONFIG_OPTION, file);
+            if (level.hasMatchedOption(ServerCommand.CONFIG_OPTION)) {
+                file = Optional.of(level.matchedOptionValue(ServerCommand.CONFIG_OPTION, ""));
+            }
             if (!level.hasSubcommand()) {
                 return file;
             }

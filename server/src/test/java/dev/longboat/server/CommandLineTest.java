@@ -137,6 +137,12 @@ final class CommandLineTest {
         assertThat(told()).contains(":2: *kept is an alias", ":3: *localhost is an alias");
     }
 
+    @Test
+    void emptyNameOfTheFile_isRefused() {
+        assertThat(run(Map.of(), "config", "print", "--config", "")).isEqualTo(ExitCode.USAGE);
+        assertThat(told()).contains("--config: the name of the file is empty");
+    }
+
     /// Tests invariant V1.
     @Test
     void everyWrongValue_isToldWithItsSource() throws IOException {
