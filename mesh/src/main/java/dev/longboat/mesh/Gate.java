@@ -29,7 +29,8 @@ final class Gate {
     private Set<Introduction> trusted = Set.of();
     private boolean isOpen;
 
-    private record Seen(Stranger stranger, long millis) {}
+    /// @param lacking the signer of its last letter, if that needed an introduction and had none
+    private record Seen(Stranger stranger, long millis, Optional<Introduction> lacking) {}
 
     /// The letters of an epoch that have one topic. A broker keeps these in their order.
     private record Series(String from, long epoch, Optional<String> to) {}
@@ -60,7 +61,7 @@ final class Gate {
                     .filter(it -> it.to().orElse(own.site()).equals(own.site()))
                     .filter(this::advances);
         } catch (IllegalArgumentException e) {
-            report(signer.map(Introduction::site).orElse(""), String.valueOf(e.getMessage()), nowMillis);
+            report(signer, String.valueOf(e.getMessage()), nowMillis);
             return Optional.empty();
         }
     }
@@ -96,11 +97,15 @@ final class Gate {
                     "the site {0} is accepted without an introduction, because the broker is on this machine",
                     signer.site());
         }
-        strangers.remove(signer.site());
+        Seen seen = strangers.get(signer.site());
+        if (seen != null && seen.lacking().equals(Optional.of(signer))) {
+            strangers.remove(signer.site());
+        }
         return letter;
     }
 
-    private void report(String name, String why, long nowMillis) {
+    private void report(Optional<Introduction> signer, String why, long nowMillis) {
+        String name = signer.map(Introduction::site).orElse("");
         Seen before = strangers.get(name);
         if (before == null && strangers(nowMillis).size() == UNKNOWN_MAX) {
             return;
@@ -110,7 +115,8 @@ final class Gate {
             LOGGER.log(System.Logger.Level.WARNING, "a stranger on the topic is ignored: \"{0}\": {1}", name, line);
         }
         long letters = before == null ? 1 : before.stranger().letters() + 1;
-        strangers.put(name, new Seen(new Stranger(name, line, letters), nowMillis));
+        Optional<Introduction> lacking = signer.filter(it -> !trusted.contains(it) && !isOpen);
+        strangers.put(name, new Seen(new Stranger(name, line, letters), nowMillis, lacking));
     }
 
     /// Returns the strangers of the last minute.

@@ -111,6 +111,22 @@ final class GateTest {
         assertThat(gate.strangers(0)).isEmpty();
     }
 
+    /// A stranger that is reported anew is also logged anew.
+    @Test
+    void strangerInTheNameOfASite_staysReportedWhileThatSiteWrites() {
+        gate.trust(List.of(BERGEN.own()), false);
+        byte[] signed = BERGEN.sign(news("bergen"));
+        byte[] changed = signed.clone();
+        changed[signed.length / 2] ^= 1;
+
+        for (byte[] forged : List.of(signet("bergen", 3).sign(news("bergen")), changed)) {
+            assertThat(gate.admit(forged, 0)).isEmpty();
+            var _ = gate.admit(signed, 0);
+        }
+
+        assertThat(gate.strangers(0)).containsExactly(new Stranger("bergen", "its signature is wrong", 2));
+    }
+
     @Test
     void letter_withAnyByteChangedOrCutOff_isIgnored() {
         gate.trust(List.of(BERGEN.own()), false);
