@@ -19,6 +19,7 @@ import dev.longboat.testkit.Installed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,7 +29,7 @@ final class SitesTest {
 
     @Test
     void loser_isShownAndBroughtBack(@TempDir Path directory) throws IOException {
-        fill(directory.resolve("data"));
+        fill(directory.resolve("data"), stampMs -> stampMs - 5000);
         String broker = "--mqtt=mqtt://localhost:" + Ports.free();
         try (Workplace workplace = Workplace.on(directory.resolve("data"), "--site=bergen", broker);
                 LongboatClient client = workplace.server().client()) {
@@ -76,12 +77,26 @@ final class SitesTest {
         }
     }
 
-    /// Writes a key, and merges a version of the site oslo that loses against it.
-    private static void fill(Path data) {
+    @Test
+    void stampThatIsNoDate_isShown(@TempDir Path directory) throws IOException {
+        fill(directory.resolve("data"), _ -> Rank.NUMBER_MAX);
+        String broker = "--mqtt=mqtt://localhost:" + Ports.free();
+        try (Workplace workplace = Workplace.on(directory.resolve("data"), "--site=bergen", broker)) {
+            workplace.page().open("cluster");
+
+            workplace.page().sees(".conflicts tr", "11 crowns eva (oslo)");
+        }
+    }
+
+    /// Writes a key, and merges a version of the site oslo that is in conflict with it.
+    ///
+    /// @param stampOfOslo is given the stamp of the first version
+    private static void fill(Path data, LongUnaryOperator stampOfOslo) {
         try (Store store = Store.open(data, StoreOptions.tiny())) {
             var _ = SiteStore.begin(store, "bergen");
             long stampMs = store.put(PRICE, "12 crowns".getBytes(UTF_8)).stampMs();
-            Update update = new Update(PRICE, Update.Kind.PUT, new Rank(1, stampMs - 5000, "oslo", 1), "eva (oslo)");
+            Rank rank = new Rank(1, stampOfOslo.applyAsLong(stampMs), "oslo", 1);
+            Update update = new Update(PRICE, Update.Kind.PUT, rank, "eva (oslo)");
             store.commit(Transaction.of(new Operation.Merge(update, NewValue.of("11 crowns".getBytes(UTF_8)), 0))
                     .by(SiteStore.authorOf(update, "oslo")));
         }

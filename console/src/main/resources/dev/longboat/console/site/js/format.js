@@ -46,9 +46,12 @@ export function millisecondsParts(value) {
 
 export const milliseconds = (value) => millisecondsParts(value).join('\u00a0');
 
-const daysAgo = (time) => Math.round((new Date().setHours(0, 0, 0, 0) - new Date(time).setHours(0, 0, 0, 0)) / day);
+/** A faulty site can send a later stamp than any date has. */
+const dateOf = (time) => new Date(Math.min(time, 8.64e15));
 
-export const timeOfDay = (time, exact = true) => (exact ? exactClock : clock).format(time);
+const daysAgo = (time) => Math.round((new Date().setHours(0, 0, 0, 0) - dateOf(time).setHours(0, 0, 0, 0)) / day);
+
+export const timeOfDay = (time, exact = true) => (exact ? exactClock : clock).format(dateOf(time));
 
 /** "today", "yesterday", a day of the last week, or a date. */
 export function dayOf(time) {
@@ -79,4 +82,4 @@ export function since(time) {
   return relative.format(Math.round(seconds), 'second');
 }
 
-export const utc = (time) => new Date(time).toISOString().replace(/\.\d+Z/, 'Z');
+export const utc = (time) => dateOf(time).toISOString().replace(/\.\d+Z/, 'Z');
