@@ -1,5 +1,6 @@
 package dev.longboat.engine;
 
+import dev.longboat.api.Key;
 import dev.longboat.journal.Pointer;
 import dev.longboat.manifest.Applied;
 import dev.longboat.rows.Change;
@@ -33,8 +34,8 @@ import java.util.stream.Stream;
 /// revision at which it began, because some rows of those revisions may still be missing.
 final class Memtable {
     /// How many bytes of heap a row takes besides its key and payload: for the row itself, the
-    /// heads of its arrays, and the nodes of the skip list.
-    static final int ROW_OVERHEAD_BYTES = 144;
+    /// heads of its arrays, and the nodes of the skip list and the hash table.
+    static final int ROW_OVERHEAD_BYTES = 192;
 
     /// How many bytes a row takes in a table besides its key and payload.
     static final int TABLE_ROW_OVERHEAD_BYTES = 16;
@@ -47,7 +48,7 @@ final class Memtable {
     private static final int MARKS_ENOUGH = 64;
 
     private volatile Place place =
-            new Place.Heap(new ConcurrentSkipListSet<>(), new ConcurrentSkipListSet<>(), new LatestRows());
+            new Place.Heap(new ConcurrentSkipListSet<>(), new ConcurrentSkipListSet<>(), new ConcurrentHashMap<>());
     private final AtomicLong bytes = new AtomicLong();
     private final AtomicLong count = new AtomicLong();
     private final AtomicInteger holders = new AtomicInteger();
@@ -70,10 +71,11 @@ final class Memtable {
         /// The rows are on the heap.
         ///
         /// @param marked some of them, which stand for all where there are too many to count
-        record Heap(NavigableSet<Row> rows, NavigableSet<Row> marked, LatestRows latest) implements Place {
+        /// @param newest the newest row of each key, so that most reads need no search
+        record Heap(NavigableSet<Row> rows, NavigableSet<Row> marked, Map<Key, Row> newest) implements Place {
             private Optional<Change> find(byte[] storedKey, long revision) {
-                Row row = latest.of(storedKey);
-                if (row == null || row.revision() > revision) {
+                Row row = newest.get(Key.ofStored(storedKey));
+                if (row != null && row.revision() > revision) {
                     row = rows.ceiling(Row.probe(storedKey, revision));
                 }
                 return row != null && Arrays.equals(row.key(), storedKey)
@@ -163,7 +165,7 @@ final class Memtable {
     /// Adds a row, which must not be older than any other of its key. Must not be called after the
     /// memtable has been sealed.
     void add(byte[] storedKey, Change change) {
-        if (!(place instanceof Place.Heap(NavigableSet<Row> rows, NavigableSet<Row> marked, LatestRows latest))) {
+        if (!(place instanceof Place.Heap(NavigableSet<Row> rows, NavigableSet<Row> marked, Map<Key, Row> newest))) {
             throw new IllegalStateException("the memtable has been flushed");
         }
         if (change instanceof Change.Removal) {
@@ -173,7 +175,7 @@ final class Memtable {
         byte[] payload = RowCodec.encode(change);
         Row row = new Row(storedKey, at.revision(), at.ordinal(), at.stamp(), payload);
         if (rows.add(row)) {
-            latest.add(row);
+            newest.put(Key.ofStored(storedKey), row);
             bytes.addAndGet((long) storedKey.length + payload.length + ROW_OVERHEAD_BYTES);
             if (count.incrementAndGet() % MARKED_EACH == 0) {
                 marked.add(row);

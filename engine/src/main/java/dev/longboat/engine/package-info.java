@@ -68,7 +68,7 @@
 /// - Reading: ScanCursor, FetchingCursor, KnownKeys, HistoryCursor, Leap, ValueReader,
 ///   ValueStream, TimeIndex, LargeChanges, ActivityReader, RangeFigures, HistorySample, RowPlaces,
 ///   RevisionScan, StoredValue, Cancellation.
-/// - Memtables and tables: Memtable, LatestRows, MemtableCursor, MemtableLimit, MemoryBudget,
+/// - Memtables and tables: Memtable, MemtableCursor, MemtableLimit, MemoryBudget,
 ///   TableSet, SortedRun, RunCursor, LiveTable, ReleasedTables, TableFiles, TableOutput,
 ///   TablePreload, Compressor.
 /// - Upkeep: Background, BackgroundDriver, InlineBackground, WorkerDriver, Pace, Flush,

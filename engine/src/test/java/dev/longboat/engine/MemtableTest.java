@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/// Finds rows whether or not they are among the [LatestRows]. `Aa` and `BB` have the same hash.
+/// Finds rows whether or not they are the newest of their keys. `Aa` and `BB` have the same hash.
 final class MemtableTest {
     private final Memtable memtable = new Memtable(new SegmentPins().pin());
 
