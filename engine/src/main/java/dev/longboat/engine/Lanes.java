@@ -115,7 +115,11 @@ final class Lanes {
 
     /// How much [Room] all waiting proposals take.
     long bytes() {
-        return all.stream().mapToLong(Lane::bytes).sum();
+        long bytes = 0;
+        for (Lane lane : all) {
+            bytes += lane.bytes();
+        }
+        return bytes;
     }
 
     /// Returns the slow lane with work whose pause ends first, or an empty one if neither has any.

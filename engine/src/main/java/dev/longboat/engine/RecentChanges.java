@@ -1,7 +1,5 @@
 package dev.longboat.engine;
 
-import java.util.Arrays;
-
 /// Remembers which keys the newest revisions changed, for as many revisions as fit into a budget.
 /// It holds neither what happened to the keys nor their values. These are read from the store.
 ///
@@ -73,9 +71,10 @@ final class RecentChanges {
     }
 
     private static long bytes(byte[][] storedKeys) {
-        return REVISION_OVERHEAD_BYTES
-                + Arrays.stream(storedKeys)
-                        .mapToLong(key -> KEY_OVERHEAD_BYTES + key.length)
-                        .sum();
+        long bytes = REVISION_OVERHEAD_BYTES;
+        for (byte[] key : storedKeys) {
+            bytes += KEY_OVERHEAD_BYTES + key.length;
+        }
+        return bytes;
     }
 }

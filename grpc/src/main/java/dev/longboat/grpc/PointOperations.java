@@ -89,10 +89,9 @@ final class PointOperations {
     /// Answers a write that is done, with the previous value if it was asked for and there is room
     /// for it.
     private void answer(Responder responder, Optional<KeyValue> previous, Function<List<Reply>, Reply> reply) {
-        Runnable answer = () -> responder.done(reply.apply(previous.stream()
-                .map(pair ->
-                        Replies.pair(pair, false, Math.min(responder.account().room(), Limits.INLINE_BYTES_MAX)))
-                .toList()));
+        Runnable answer = () -> responder.done(reply.apply(previous.map(pair -> List.of(
+                        Replies.pair(pair, false, Math.min(responder.account().room(), Limits.INLINE_BYTES_MAX))))
+                .orElse(List.of())));
         if (previous.isEmpty() || previous.get().value().isLoaded()) {
             answer.run();
         } else {

@@ -1,12 +1,14 @@
 package dev.longboat.grpc;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.MessageLite;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.longboat.api.Key;
 import dev.longboat.api.Value;
 import dev.longboat.proto.v1.GetResponse;
 import dev.longboat.proto.v1.KeyValue;
 import dev.longboat.proto.v1.KeyVersion;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -69,10 +71,10 @@ final class Replies {
 
     /// Makes a message from these fields and from other messages, which go into the field with this
     /// number.
-    static Reply with(com.google.protobuf.MessageLite fields, int field, List<Reply> messages) {
-        return Reply.of(java.util.stream.Stream.<Reply.Part>concat(
-                        java.util.stream.Stream.of(new Reply.Fields(fields)),
-                        messages.stream().map(message -> new Reply.Nested(field, message)))
-                .toList());
+    static Reply with(MessageLite fields, int field, List<Reply> messages) {
+        List<Reply.Part> parts = new ArrayList<>();
+        parts.add(new Reply.Fields(fields));
+        messages.forEach(message -> parts.add(new Reply.Nested(field, message)));
+        return Reply.of(parts);
     }
 }
