@@ -18,6 +18,7 @@ import java.util.Optional;
 /// key = length u16 · bytes        rank = ordinal u64 · stamp u64 · site · 0 · epoch u64
 ///
 /// S                               the present epoch: "site epoch"
+/// D                               the epochs that began before this row are disowned
 /// R · ~revision u64               every epoch, newest first: "site epoch"
 /// k · key · v · rank · kind u8    a put or a delete that is kept beside the rows; its value
 /// k · key · e · rank · kind u8    a version that was erased
@@ -33,6 +34,7 @@ import java.util.Optional;
 /// @param key the key of a program
 record SiteKeys(Key key) {
     static final Key SELF = Key.of(Keyspace.SITES, "S");
+    static final Key DISOWNED = Key.of(Keyspace.SITES, "D");
     static final KeyRange EPOCHS = KeyRange.prefix(Keyspace.SITES, "R");
     static final KeyRange BESIDE_ANY = KeyRange.prefix(Keyspace.SITES, "k");
     static final KeyRange CONTESTED_ANY = KeyRange.prefix(Keyspace.SITES, "c");

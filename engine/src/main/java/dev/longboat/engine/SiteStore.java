@@ -106,6 +106,12 @@ public final class SiteStore {
         }
     }
 
+    /// Returns the operation after which no revision of the epochs so far counts as passed. It is
+    /// for a store that has been set back within an epoch. A new epoch must follow.
+    public Operation disowning() {
+        return new Operation.Put(SiteKeys.DISOWNED, NewValue.of(new byte[0]));
+    }
+
     /// Whether the store still has all that it had at a revision of some epoch. If not, it has been
     /// set back since. May block on disk.
     public boolean hasPassed(long epochNumber, long revision) {
@@ -120,7 +126,10 @@ public final class SiteStore {
         }
         try (Snapshot now = store.snapshot();
                 KeyCursor epochs = now.keys(SiteKeys.EPOCHS, Order.ASCENDING)) {
-            while (epochs.next()) {
+            long disowned = now.get(SiteKeys.DISOWNED)
+                    .map(it -> it.version().revision())
+                    .orElse(0L);
+            while (epochs.next() && epochs.current().version().revision() > disowned) {
                 if (Lineage.Epoch.of(epochs.current()).number() == epochNumber) {
                     return revision <= end;
                 }

@@ -93,11 +93,11 @@ final class Herald {
     /// removal comes only with a later letter, so its mark is not whole ([Standing#isWhole]).
     private void send(List<Item> items, long through) {
         Message.Parcel parcel = new Message.Parcel(items, through, new TreeMap<>(omitted), false);
+        Links links = office.links();
         office.send(
                 Optional.empty(),
                 outflow.isDrained() ? through : office.site().store().revision(),
-                new Message.News(
-                        told, parcel, office.links().marks(), office.links().heard(office.millis())));
+                new Message.News(told, parcel, links.marks(), links.heard(office.millis()), links.rallies()));
         omitted.clear();
         told = through;
         nextBeatMillis = office.millis() + BEAT_MILLIS;

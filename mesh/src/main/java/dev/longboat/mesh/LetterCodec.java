@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.util.ByteArrayBuilder;
@@ -72,7 +73,11 @@ final class LetterCodec {
         return switch (in.required("type").stringValue()) {
             case "news" ->
                 new Message.News(
-                        number(in, "after"), parcel(in), marks(in, "has"), list(in, "hears", JsonNode::stringValue));
+                        number(in, "after"),
+                        parcel(in),
+                        marks(in, "has"),
+                        list(in, "hears", JsonNode::stringValue),
+                        rallies(in));
             case "want" ->
                 new Message.Want(
                         number(in, "pull"),
@@ -98,7 +103,15 @@ final class LetterCodec {
         out.writeStringProperty("type", "news").writeNumberProperty("after", news.after());
         write(out, "has", news.has());
         writeWords(out, "hears", news.hears());
+        out.writeObjectPropertyStart("rallies");
+        news.rallies().forEach(out::writeNumberProperty);
+        out.writeEndObject();
         write(out, news.parcel());
+    }
+
+    private static Map<String, Long> rallies(JsonNode in) {
+        JsonNode counts = in.path("rallies");
+        return counts.propertyNames().stream().collect(Collectors.toMap(site -> site, site -> number(counts, site)));
     }
 
     private static void write(JsonGenerator out, Message.Want want) {
@@ -193,6 +206,8 @@ final class LetterCodec {
             out.writeNumberProperty("since", standing.since());
             out.writeNumberProperty("acknowledged", standing.acknowledged());
             writeHoles(out, standing.hasHoles());
+            out.writeNumberProperty("rally", standing.rally().count());
+            out.writeBooleanProperty("at_rest", standing.rally().isAtRest());
         });
     }
 
@@ -204,7 +219,10 @@ final class LetterCodec {
                 mark(in, "received"),
                 number(in, "since"),
                 number(in, "acknowledged"),
-                in.has("holes"));
+                in.has("holes"),
+                new Rally(
+                        in.path("rally").longValue(0),
+                        in.path("at_rest").booleanValue(false) ? Rally.Phase.AT_REST : Rally.Phase.INTERRUPTED));
     }
 
     private static void write(JsonGenerator out, Share share) {

@@ -110,6 +110,19 @@ final class Link {
         standing = standing.acknowledging(revision);
     }
 
+    Rally rally() {
+        return standing.rally();
+    }
+
+    void rallied(long heard) {
+        standing = standing.rallying(rally().answering(heard));
+    }
+
+    /// Notes that the rally stands still, because one of the sites is silent.
+    void rest() {
+        standing = standing.rallying(rally().resting());
+    }
+
     /// Notes that updates are about to be merged which the other site had at a mark.
     void receive(Mark mark) {
         standing = standing.receiving(mark);
@@ -156,7 +169,7 @@ final class Link {
     ///
     /// @param revision the present one of this site
     void restart(Share common, long revision) {
-        standing = Standing.first(common, revision);
+        standing = Standing.first(common, revision).rallying(rally());
         comparison = Optional.empty();
     }
 
@@ -288,6 +301,7 @@ final class Link {
     boolean needsSaving() {
         Optional<Mark> before = saved.flatMap(Standing::has);
         return saved.isEmpty()
+                || saved.get().rally().isAtRest() != rally().isAtRest()
                 || before.isPresent() != has().isPresent()
                 || (before.isPresent()
                         && has().orElseThrow().revision() - before.get().revision() > UNSAVED_REVISIONS_MAX);

@@ -37,15 +37,6 @@ final class Links {
     private final Runnable restarted;
     private final SortedMap<String, Link> byName = new TreeMap<>();
 
-    /// Another start of the site has taken over, as when another node of its cluster leads.
-    static final class SupersededException extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
-        SupersededException() {
-            super("another start of this site has taken over");
-        }
-    }
-
     /// @param restarted is run when a link begins anew
     Links(SiteStore site, Share share, Runnable restarted) {
         this.restarted = restarted;
@@ -109,6 +100,26 @@ final class Links {
         restart(link, link.standing().share());
         all().forEach(Link::doubt);
         save();
+    }
+
+    /// Notes in the store that this site has itself been set back within an epoch. No mark of it
+    /// can be trusted then, nor one that rests on such a mark. So it disowns its epochs and gives up
+    /// its links, and all sites compare (ME3). These links must not be used afterwards.
+    void disown() {
+        List<Operation> operations = new ArrayList<>(List.of(site.disowning()));
+        long revision = site.store().revision();
+        for (Link link : all()) {
+            operations.add(saving(
+                    link, Standing.first(link.standing().share(), revision).rallying(Rally.OPEN)));
+        }
+        commit(operations, "");
+    }
+
+    /// Returns the count of each [Rally]. Sites that are not heard need theirs most.
+    Map<String, Long> rallies() {
+        Map<String, Long> counts = new TreeMap<>();
+        all().forEach(link -> counts.put(link.name(), link.rally().count()));
+        return counts;
     }
 
     /// The marks that this site has of the sites that it has heard in this epoch. A saved mark of
@@ -180,12 +191,17 @@ final class Links {
         }
         List<Operation> operations = new ArrayList<>(transaction.then());
         changed.forEach((link, standing) -> operations.add(saving(link, standing)));
-        Transaction guarded = new Transaction(List.of(site.isRunning()), operations, List.of());
-        if (!operations.isEmpty()
-                && !site.store().commit(guarded.by(transaction.author())).succeeded()) {
-            throw new SupersededException();
+        if (!operations.isEmpty()) {
+            commit(operations, transaction.author());
         }
         changed.forEach(Link::saved);
+    }
+
+    private void commit(List<Operation> operations, String author) {
+        Transaction guarded = new Transaction(List.of(site.isRunning()), operations, List.of());
+        if (!site.store().commit(guarded.by(author)).succeeded()) {
+            throw EpochEndedException.superseded();
+        }
     }
 
     /// A link that somebody has deleted is not written again, so that [#dropRemoved] sees it.

@@ -50,6 +50,8 @@ final class Mesh implements AutoCloseable {
     }
 
     /// Takes a letter of a site that is trusted. If this throws, the mesh can still be used.
+    ///
+    /// @throws EpochEndedException after which it cannot
     void take(Letter letter) {
         Link link = links.of(letter);
         endPulls(Pull::isOutdated, true);
@@ -59,6 +61,7 @@ final class Mesh implements AutoCloseable {
         link.heard(letter, office.millis(), office.clock().wallMillis());
         switch (letter.message()) {
             case Message.News news -> {
+                rally(link, news);
                 acknowledge(link, news.has());
                 if (news.hears().contains(office.site().name())) {
                     link.answered(office.millis());
@@ -83,11 +86,34 @@ final class Mesh implements AutoCloseable {
         loans.clear();
     }
 
+    /// A site that this one has never met may know an earlier life of it, as with another directory.
+    /// Its mark then shows that, and it will be told when it pulls.
+    private void rally(Link link, Message.News news) {
+        long heard = news.rallies().getOrDefault(office.site().name(), 0L);
+        if (link.rally().isRefutedBy(heard) && !(link.rally().equals(Rally.FIRST) && hasForeignMark(news))) {
+            throw disown(link);
+        }
+        link.rallied(heard);
+    }
+
+    private boolean hasForeignMark(Message.News news) {
+        Mark mine = news.has().get(office.site().name());
+        return mine != null && !office.site().hasPassed(mine.epoch(), 0);
+    }
+
     private void acknowledge(Link link, Map<String, Mark> has) {
         Mark mine = has.get(office.site().name());
         if (mine != null && mine.epoch() == office.site().epoch()) {
+            if (mine.revision() > office.site().store().revision()) {
+                throw disown(link);
+            }
             link.acknowledged(mine.revision());
         }
+    }
+
+    private EpochEndedException disown(Link witness) {
+        links.disown();
+        return EpochEndedException.setBack(witness.name());
     }
 
     /// An old want does not replace a loan, because anybody who can publish can repeat it.
@@ -254,11 +280,12 @@ final class Mesh implements AutoCloseable {
         if (now >= nextTidyMillis) {
             nextTidyMillis = now + Herald.BEAT_MILLIS;
             if (office.site().hasEnded()) { // These links do not vouch for what has come since.
-                throw new Links.SupersededException();
+                throw EpochEndedException.superseded();
             }
             links.all().stream()
                     .filter(link -> link.needsMending(now) && !isPulling(link))
                     .forEach(Link::doubt);
+            links.all().stream().filter(link -> !link.isHeard(now)).forEach(Link::rest);
             try {
                 if (links.all().stream().anyMatch(Link::needsSaving)) {
                     links.save();
@@ -280,6 +307,7 @@ final class Mesh implements AutoCloseable {
     /// Sends the last news, and saves the links, so that the next start asks for nothing twice.
     void finish() {
         herald.tick();
+        links.all().forEach(Link::rest);
         links.save();
     }
 

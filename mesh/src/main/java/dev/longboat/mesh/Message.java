@@ -26,7 +26,9 @@ sealed interface Message {
     ///
     /// @param has the marks that the sender has
     /// @param hears the sites whose letters it has taken in the last seconds
-    record News(long after, Parcel parcel, Map<String, Mark> has, List<String> hears) implements Message {}
+    /// @param rallies the count of its [Rally] with each site that it knows
+    record News(long after, Parcel parcel, Map<String, Mark> has, List<String> hears, Map<String, Long> rallies)
+            implements Message {}
 
     /// Asks for a page of updates.
     ///

@@ -136,7 +136,9 @@ public final class SiteDriver implements AutoCloseable {
             if (isClosing && options.surroundings().speaks()) {
                 tenure.finish();
             }
-        } catch (Links.SupersededException | StoreException e) {
+        } catch (EpochEndedException e) {
+            LOGGER.log(System.Logger.Level.INFO, "the epoch of the site has ended: {0}", e.getMessage());
+        } catch (StoreException e) {
             LOGGER.log(System.Logger.Level.INFO, "this process no longer speaks for the site: {0}", e.getMessage());
         }
     }
@@ -153,7 +155,7 @@ public final class SiteDriver implements AutoCloseable {
                 tenure.take(letter.get());
                 letter = clock.monotonicNanos() - endNanos < 0 ? await(0) : Optional.empty();
             }
-        } catch (Links.SupersededException | StoreClosedException e) {
+        } catch (EpochEndedException | StoreClosedException e) {
             throw e;
         } catch (RuntimeException e) {
             tenure.failed(e);

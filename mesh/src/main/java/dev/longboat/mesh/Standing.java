@@ -12,26 +12,36 @@ import java.util.Optional;
 /// @param acknowledged the latest revision of this site whose mark the other one has confirmed
 /// @param hasHoles whether either site has passed by damage since they last began to compare
 record Standing(
-        Share share, Optional<Mark> has, Optional<Mark> received, long since, long acknowledged, boolean hasHoles) {
+        Share share,
+        Optional<Mark> has,
+        Optional<Mark> received,
+        long since,
+        long acknowledged,
+        boolean hasHoles,
+        Rally rally) {
     static Standing first(Share share, long revision) {
-        return new Standing(share, Optional.empty(), Optional.empty(), revision, 0, false);
+        return new Standing(share, Optional.empty(), Optional.empty(), revision, 0, false, Rally.FIRST);
     }
 
     Standing having(Optional<Mark> mark) {
-        return new Standing(share, mark, received, since, acknowledged, hasHoles);
+        return new Standing(share, mark, received, since, acknowledged, hasHoles, rally);
     }
 
     Standing receiving(Mark mark) {
         Mark latest = received.map(old -> old.then(mark)).orElse(mark);
-        return new Standing(share, has, Optional.of(latest), since, acknowledged, hasHoles);
+        return new Standing(share, has, Optional.of(latest), since, acknowledged, hasHoles, rally);
     }
 
     Standing acknowledging(long revision) {
-        return new Standing(share, has, received, since, Math.max(acknowledged, revision), hasHoles);
+        return new Standing(share, has, received, since, Math.max(acknowledged, revision), hasHoles, rally);
     }
 
     Standing withHoles(boolean holes) {
-        return new Standing(share, has, received, since, acknowledged, holes);
+        return new Standing(share, has, received, since, acknowledged, holes, rally);
+    }
+
+    Standing rallying(Rally next) {
+        return new Standing(share, has, received, since, acknowledged, hasHoles, next);
     }
 
     /// Whether the mark stands for all that the other site held then. In the middle of a pull it

@@ -5,8 +5,9 @@
 /// [Gate] checks. The [Herald] tells all sites what this one writes. What a site has missed, a
 /// [Pull] fetches from a [Loan] at another site, the *lender*. Herald and loan read a [Source]
 /// through an [Outflow]; at the receiver, a [Merger] commits the updates. A [Link] has the [Mark]
-/// that says how much of another site is here. Without a mark, sites compare [Digest]s. Who wins is
-/// the business of `SiteStore` in the room `engine`.
+/// that says how much of another site is here. Without a mark, sites compare [Digest]s. A
+/// [Rally] shows a site that it has been set back while it ran. Who wins is the business of
+/// `SiteStore` in the room `engine`.
 ///
 /// **Files.** None. The [Links] and the [Keyring] are keys of the store.
 ///
@@ -21,8 +22,8 @@
 ///   versions of a key arrive in their order. A mark from the middle of a pull may lack what has
 ///   been removed since, and one with holes lacks what was damaged. No third site leaves out
 ///   anything for these.
-/// - ME3. What a site loses by going back to a backup, it gets back from whoever has it, and so do
-///   all other sites.
+/// - ME3. What a site loses by going back to a backup or a snapshot, it gets back from whoever has
+///   it, and so do all other sites.
 /// - ME4. A mark is never durable before the updates that it stands for.
 /// - ME5. Only letters that a trusted site has signed are read, and none twice in one tenure.
 @NullMarked

@@ -38,20 +38,12 @@ final class Air {
         this.delayMillis = samples.oneOf(1, 10, 40);
     }
 
-    Post postOf(Station sender) {
-        return new Post() {
-            @Override
-            public boolean isOpen() {
-                return !cut.contains(sender);
-            }
+    boolean reaches(Station station) {
+        return !cut.contains(station);
+    }
 
-            @Override
-            public void send(Letter letter) {
-                if (isOpen()) {
-                    publish(encodes ? LetterCodec.decode(LetterCodec.encode(letter)) : letter);
-                }
-            }
-        };
+    void send(Letter letter) {
+        publish(encodes ? LetterCodec.decode(LetterCodec.encode(letter)) : letter);
     }
 
     private void publish(Letter letter) {

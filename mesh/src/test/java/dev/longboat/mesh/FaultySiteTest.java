@@ -98,7 +98,7 @@ final class FaultySiteTest {
     }
 
     private static byte[] news(Share share) {
-        Message news = new Message.News(0, Message.Parcel.EMPTY, Map.of(), List.of());
+        Message news = new Message.News(0, Message.Parcel.EMPTY, Map.of(), List.of(), Map.of());
         return LetterCodec.encode(new Letter("ship", Optional.empty(), new Mark(1, 1), 1, 0, share, news));
     }
 }

@@ -51,7 +51,7 @@ final class FullSiteTest implements Post {
         StoreOptions full = StoreOptions.tiny().toBuilder().quotaBytes(1).build();
         try (Store store = Store.open(ports, full);
                 Mesh mesh = new Mesh(SiteStore.begin(store, "ship"), Share.ALL, this, clock, Sizes.USUAL)) {
-            Message news = new Message.News(0, Message.Parcel.EMPTY, Map.of(), List.of());
+            Message news = new Message.News(0, Message.Parcel.EMPTY, Map.of(), List.of(), Map.of());
             mesh.take(new Letter("bergen", Optional.empty(), new Mark(1, 1), 1, 0, Share.ALL, news));
             store.commit(Transaction.of(new Operation.Purge(KeyRange.only(A))));
             assertThat(keepsAnyLoser(store)).isTrue();

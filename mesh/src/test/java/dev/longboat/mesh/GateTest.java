@@ -41,7 +41,8 @@ final class GateTest {
         String from = put.rank().site();
         Message.Parcel parcel =
                 new Message.Parcel(List.of(new Item(put, 12, value, 0, value.length)), 12, Map.of(), false);
-        Message news = new Message.News(11, parcel, Map.of("oslo", new Mark(5, 40)), List.of("oslo"));
+        Message news =
+                new Message.News(11, parcel, Map.of("oslo", new Mark(5, 40)), List.of("oslo"), Map.of("oslo", 6L));
         return LetterCodec.encode(
                 new Letter(from, Optional.empty(), new Mark(7, 12), 3, 1767225600050L, Share.ALL, news));
     }
@@ -60,7 +61,8 @@ final class GateTest {
                 .matches("\\{\"signer\":\"bergen:.{43}\",.*,\"signature\":\".{86}\"}")
                 .contains("""
                         "from":"bergen","format":1,"at":{"epoch":7,"revision":12},"number":3,"time":1767225600050,"share":[""],\
-                        "type":"news","after":11,"has":{"oslo":{"epoch":5,"revision":40}},"hears":["oslo"],"through":12,"omitted":{},\
+                        "type":"news","after":11,"has":{"oslo":{"epoch":5,"revision":40}},"hears":["oslo"],\
+                        "rallies":{"oslo":6},"through":12,"omitted":{},\
                         "updates":[{"op":"put","key":"greeting","value":"hello","ordinal":2,"stamp":1767225600000,\
                         "site":"bergen","epoch":7,"author":"ada (bergen)","revision":12}]""");
     }

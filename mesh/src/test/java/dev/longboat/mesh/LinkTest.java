@@ -97,7 +97,7 @@ final class LinkTest {
         Update put = new Update(Key.of("k"), Update.Kind.PUT, new Rank(after, 1, from, 1), "");
         List<Item> items = List.of(new Item(put, after + 1, value, 0, value.length));
         Message.Parcel parcel = new Message.Parcel(items, after + 1, Map.of(), false);
-        Message news = new Message.News(after, parcel, Map.of(), List.of());
+        Message news = new Message.News(after, parcel, Map.of(), List.of(), Map.of());
         return new Letter(from, Optional.empty(), new Mark(1, after + 1), after, 0, Share.ALL, news);
     }
 

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 final class Simulation {
     private static final int EPISODES = 5;
     private static final int HEALING_MILLIS_MAX = 10_000;
+    private static final long MEETING_MILLIS = 5000;
     private static final long LOOK_MILLIS = 500;
 
     /// After so many looks without a change, every site has tidied.
@@ -93,13 +94,82 @@ final class Simulation {
         }
     }
 
+    /// Runs a simulation in which a site is resumed from a snapshot with its memory. The snapshot is
+    /// the same site of a second simulation, which has had the same seed and has stopped there.
+    static World.Story runWithSnapshot(long seed) {
+        Simulation frozen = new Simulation(seed);
+        Simulation simulation = new Simulation(seed);
+        try {
+            frozen.liveUntilSnapshot();
+            simulation.liveUntilSnapshot();
+            simulation.liveAndResume(simulation.world.anyOf(frozen.stations));
+            return simulation.world.story();
+        } finally {
+            Stream.concat(frozen.stations.stream(), simulation.stations.stream())
+                    .forEach(Station::cutPower);
+        }
+    }
+
     private void live() {
+        addFirstSites();
+        episodes(EPISODES);
+        heal();
+    }
+
+    /// No clock jumps here. Stamps would stand still, and both lives of the site would give the same
+    /// rank to different versions, which nobody can tell apart.
+    private void liveUntilSnapshot() {
+        blows.replaceAll(blow -> blow == Blow.CLOCK_JUMP ? Blow.CUT : blow);
+        addFirstSites();
+        episodes(1);
+        meet();
+    }
+
+    /// The site often writes so much without a line that no revision shows what it has lost.
+    private void liveAndResume(Station snapshot) {
+        meet();
+        episodes(2);
+        for (Station lost : List.copyOf(stations)) {
+            if (lost.name().equals(snapshot.name())) {
+                ledger.lost(lost.name());
+                lost.retire();
+                world.pass(LOOK_MILLIS);
+                stations.set(stations.indexOf(lost), snapshot);
+                if (!samples.oneIn(4)) {
+                    air.cut(snapshot);
+                }
+                snapshot.resumeIn(world, air);
+                for (int left = samples.oneOf(0, 10, 40); left > 0; left--) {
+                    use(snapshot);
+                }
+                world.pass(MEETING_MILLIS);
+            }
+        }
+        episodes(2);
+        heal();
+    }
+
+    /// Lets all sites hear each other for long enough that their rallies move.
+    private void meet() {
+        air.mend();
+        stations.forEach(Station::spare);
+        stations.forEach(Station::start);
+        world.pass(MEETING_MILLIS);
+    }
+
+    private void addFirstSites() {
         for (int left = samples.oneOf(2, 3, 3); left > 0; left--) {
             addSite();
         }
-        for (int i = 0; i < EPISODES; i++) {
+    }
+
+    private void episodes(int count) {
+        for (int i = 0; i < count; i++) {
             episode();
         }
+    }
+
+    private void heal() {
         air.mend();
         stations.forEach(Station::spare);
         if (blows.contains(Blow.OTHER_SHARE)) {
@@ -133,16 +203,17 @@ final class Simulation {
             air.mend();
         }
         for (int left = 2 + samples.below(8); left > 0; left--) {
-            world.after(samples.below(millis), () -> {
-                Station station = world.anyOf(stations);
-                station.site().ifPresent(site -> station.attempt(() -> clerk.use(site)));
-            });
+            world.after(samples.below(millis), () -> use(world.anyOf(stations)));
         }
         if (blows.contains(Blow.RESTORE)) {
             world.after(samples.below(millis), () -> world.anyOf(stations).backUp());
         }
         world.after(samples.below(millis), () -> strike(world.anyOf(stations)));
         world.pass(millis);
+    }
+
+    private void use(Station station) {
+        station.site().ifPresent(site -> station.attempt(() -> clerk.use(site)));
     }
 
     private void strike(Station victim) {

@@ -22,12 +22,12 @@ import java.util.function.ToIntBiFunction;
 
 /// A simulated site: a real store and mesh on a simulated disk, with clocks of its own. Confined to
 /// the test's thread.
-final class Station implements Clock {
+final class Station implements Clock, Post {
     private final String name;
-    private final World world;
-    private final Air air;
+    private World world;
+    private Air air;
     private final Habits habits;
-    private final Randomness randomness;
+    private Randomness randomness;
     private SimDisk disk = new SimDisk();
     private Optional<SimDisk> backup = Optional.empty();
     private Optional<Running> running = Optional.empty();
@@ -71,7 +71,7 @@ final class Station implements Clock {
 
     /// Uses the store before it becomes a site.
     void alone(Consumer<Store> use) {
-        try (Store store = Store.open(new StorePorts(disk, this, randomness, false), habits.store())) {
+        try (Store store = Store.open(new StorePorts(disk, this, () -> randomness.nextLong(), false), habits.store())) {
             use.accept(store);
         }
     }
@@ -79,12 +79,24 @@ final class Station implements Clock {
     void start() {
         if (running.isEmpty() && !isRetired) {
             world.note("starts", name);
-            SiteStore site =
-                    SiteStore.begin(Store.open(new StorePorts(disk, this, randomness, false), habits.store()), name);
-            Running now = new Running(site, new Mesh(site, share, air.postOf(this), this, habits.sizes()));
-            running = Optional.of(now);
-            step(now);
+            beginEpoch(Store.open(new StorePorts(disk, this, () -> randomness.nextLong(), false), habits.store()));
         }
+    }
+
+    private void beginEpoch(Store store) {
+        SiteStore site = SiteStore.begin(store, name);
+        Running now = new Running(site, new Mesh(site, share, this, this, habits.sizes()));
+        running = Optional.of(now);
+        step(now);
+    }
+
+    /// Goes on in a world that has left this site behind, as a machine does that is resumed from a
+    /// snapshot with its memory. Only its chance is new.
+    void resumeIn(World later, Air laterAir) {
+        world = later;
+        air = laterAir;
+        randomness = new SimRandomness(world.samples().below(Integer.MAX_VALUE));
+        running.ifPresent(this::step);
     }
 
     private void step(Running then) {
@@ -103,6 +115,11 @@ final class Station implements Clock {
     boolean attempt(Runnable work) {
         try {
             work.run();
+        } catch (EpochEndedException _) {
+            world.note("epochs that are disowned", name);
+            Running ended = running.orElseThrow();
+            ended.mesh().close();
+            return attempt(() -> beginEpoch(ended.site().store()));
         } catch (RuntimeException | SimulatedCrash e) {
             if (!disk.crashed()) {
                 throw new AssertionError("at " + world.millis() + " ms: " + name + " has failed: " + e, e);
@@ -182,6 +199,18 @@ final class Station implements Clock {
 
     void jumpWall(long millis) {
         wallOffsetMillis += millis;
+    }
+
+    @Override
+    public boolean isOpen() {
+        return air.reaches(this);
+    }
+
+    @Override
+    public void send(Letter letter) {
+        if (isOpen()) {
+            air.send(letter);
+        }
     }
 
     @Override

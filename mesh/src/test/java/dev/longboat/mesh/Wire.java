@@ -78,7 +78,7 @@ final class Wire implements Post, AutoCloseable {
     private void work(Speaker speaker, Consumer<Mesh> work) {
         try {
             work.accept(speaker.mesh());
-        } catch (Links.SupersededException _) {
+        } catch (EpochEndedException _) {
             speaker.mesh().close();
             var _ = start(speaker.name(), speaker.store());
         } catch (StoreException | CompletionException _) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.longboat.access.Access;
 import dev.longboat.access.CertifiedUser;
 import dev.longboat.api.Key;
+import dev.longboat.api.Keyspace;
 import dev.longboat.certs.Authority;
 import dev.longboat.certs.Certificates;
 import dev.longboat.engine.StoreRestore;
@@ -241,6 +242,27 @@ final class MosquittoTest {
         assertThatThrownBy(() ->
                         bergen.change(SiteChange.newBuilder().setRemove("oslo").build()))
                 .hasMessageContaining("north.site");
+    }
+
+    /// Bergen has then forgotten its rally with Oslo, as it would after a snapshot.
+    @Test
+    void siteThatOthersRememberBetterThanItself_goesOnInANewEpoch() throws Exception {
+        startBroker("");
+        RunningServer bergen = site("bergen", Map.of());
+        RunningServer oslo = site("oslo", Map.of());
+        bergen.store().put("before", "");
+        awaitKey(oslo, "before");
+
+        await(() -> {
+            bergen.site()
+                    .orElseThrow()
+                    .change(SiteChange.newBuilder().setRemove("oslo").build());
+            return bergen.store().get(Key.of(Keyspace.SITES, "D")).isPresent();
+        });
+        bergen.store().put("after", "");
+
+        awaitKey(oslo, "after");
+        await(() -> status(bergen).getVerdict().equals("In step with oslo."));
     }
 
     @Test

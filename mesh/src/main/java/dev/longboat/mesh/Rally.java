@@ -1,0 +1,43 @@
+package dev.longboat.mesh;
+
+import dev.longboat.api.Rank;
+
+/// A count that two sites pass back and forth with their news, each adding one to what it has
+/// heard. Neither can move it alone. So a site that hears more than one above its own count has
+/// forgotten a part of its life, however much it has written since.
+///
+/// That is how a site learns that its machine has been resumed from a snapshot with its memory. It
+/// has not been started then, so it uses the revisions of its epoch a second time. Immutable.
+record Rally(long count, Phase phase) {
+    static final Rally FIRST = new Rally(0, Phase.AT_REST);
+
+    /// A rally that goes on at whatever count is heard next.
+    static final Rally OPEN = new Rally(0, Phase.INTERRUPTED);
+
+    /// Says whether the count is the highest that this site has sent.
+    enum Phase {
+        /// It is, and it moves. The store may have an older one.
+        UNDER_WAY,
+        /// It is, and the other site is silent. So the count is still true after a start.
+        AT_REST,
+        /// It was saved while it moved, and a start has come since.
+        INTERRUPTED
+    }
+
+    /// Whether the other site has had a count from this one that this one has not sent.
+    boolean isRefutedBy(long heard) {
+        return phase != Phase.INTERRUPTED && heard > count + 1;
+    }
+
+    Rally answering(long heard) {
+        return new Rally(Math.clamp(heard + 1, count, Rank.NUMBER_MAX), Phase.UNDER_WAY);
+    }
+
+    Rally resting() {
+        return phase == Phase.UNDER_WAY ? new Rally(count, Phase.AT_REST) : this;
+    }
+
+    boolean isAtRest() {
+        return phase == Phase.AT_REST;
+    }
+}

@@ -1,0 +1,121 @@
+package dev.longboat.mesh;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longboat.engine.Store;
+import dev.longboat.engine.StoreOptions;
+import dev.longboat.testkit.Seeds;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Resumes a site from a snapshot with its memory (ME3), in examples and among the other faults of
+/// the [Simulation]. `make sim TEST=sites-snapshot COUNT=10000` runs that at length.
+final class SnapshotTest {
+    /// Both have had the same life so far. The first stands still, and is the snapshot.
+    private final Fleet frozen = new Fleet();
+
+    private final Fleet fleet = new Fleet();
+
+    /// Two sites that have met.
+    private static final class Fleet {
+        final World world = new World(1);
+        final List<Station> stations = new ArrayList<>();
+        final Air air = new Air(world, stations);
+
+        Fleet() {
+            for (String name : List.of("bergen", "oslo")) {
+                stations.add(new Station(name, world, air, new Station.Habits(StoreOptions.tiny(), Sizes.USUAL)));
+                stations.getLast().start();
+            }
+            world.pass(5000);
+        }
+    }
+
+    private static Store store(Station station) {
+        return station.site().orElseThrow().store();
+    }
+
+    private static void write(Station station, String prefix, int count) {
+        IntStream.range(0, count).forEach(i -> store(station).put(prefix + i, ""));
+    }
+
+    /// Sets Bergen back to the snapshot, without a line.
+    private Station resumeBergen() {
+        Station bergen = frozen.stations.getFirst();
+        fleet.stations.set(0, bergen).retire();
+        fleet.air.cut(bergen);
+        bergen.resumeIn(fleet.world, fleet.air);
+        return bergen;
+    }
+
+    private void assertHealedWith(String... keys) {
+        fleet.air.mend();
+        fleet.world.pass(10_000);
+        for (Station station : fleet.stations) {
+            assertThat(keys).allMatch(key -> store(station).get(key).isPresent(), "is at " + station.name());
+        }
+    }
+
+    @AfterEach
+    void stop() {
+        frozen.stations.forEach(Station::cutPower);
+        fleet.stations.forEach(Station::cutPower);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void siteThatHasWrittenMoreThanItLost_getsItBack_evenIfAllLoseTheirPowerFirst(boolean powerFails) {
+        write(fleet.stations.getFirst(), "lost", 5);
+        fleet.world.pass(5000);
+
+        write(resumeBergen(), "new", 50);
+        fleet.world.pass(60_000);
+        if (powerFails) {
+            fleet.stations.forEach(Station::cutPower);
+            fleet.stations.forEach(Station::start);
+        }
+
+        assertHealedWith("lost0", "lost4", "new0", "new49");
+    }
+
+    @Test
+    void lifeThatWasTooShortForTheRally_showsInTheMark() {
+        fleet.air.deafen(fleet.stations.getFirst());
+        write(fleet.stations.getFirst(), "lost", 20);
+        fleet.world.pass(200);
+
+        write(resumeBergen(), "new", 1);
+
+        assertHealedWith("lost0", "lost19", "new0");
+    }
+
+    @Test
+    void cutLinesAndPowerCuts_areNoSetBack() {
+        for (int round = 0; round < 40; round++) {
+            Station victim = fleet.world.anyOf(fleet.stations);
+            write(victim, "k", 3);
+            if (round % 2 == 0) {
+                fleet.air.cut(victim);
+            }
+            fleet.world.pass(fleet.world.samples().below(8000));
+            if (round % 3 == 0) {
+                victim.cutPower();
+                victim.start();
+            }
+            fleet.air.mend();
+            fleet.world.pass(3000);
+        }
+
+        assertThat(fleet.world.story().tally()).doesNotContainKey("epochs that are disowned");
+    }
+
+    @Test
+    void siteThatIsResumed_amongOtherFaults_becomesEqualToTheOthers() {
+        Seeds.of(SnapshotTest.class).runOnThreads(60, Simulation::runWithSnapshot);
+    }
+}
