@@ -114,8 +114,15 @@ final class Link {
         return standing.rally();
     }
 
-    void rallied(long heard) {
-        standing = standing.rallying(rally().answering(heard));
+    void rallied(long heard, boolean isFresh) {
+        standing = standing.rallying(rally().answering(heard, isFresh));
+    }
+
+    /// Returns the count to be sent. It moves only once the store knows that it does, or a crash
+    /// would look like a set-back.
+    long rallyCount() {
+        Rally stored = saved.map(Standing::rally).orElse(Rally.FIRST);
+        return stored.isAtRest() ? stored.count() : rally().count();
     }
 
     /// Notes that the rally stands still, because one of the sites is silent.

@@ -110,7 +110,9 @@ final class Links {
         long revision = site.store().revision();
         for (Link link : all()) {
             operations.add(saving(
-                    link, Standing.first(link.standing().share(), revision).rallying(Rally.OPEN)));
+                    link,
+                    Standing.first(link.standing().share(), revision)
+                            .rallying(link.rally().interrupted())));
         }
         commit(operations, "");
     }
@@ -118,7 +120,7 @@ final class Links {
     /// Returns the count of each [Rally]. Sites that are not heard need theirs most.
     Map<String, Long> rallies() {
         Map<String, Long> counts = new TreeMap<>();
-        all().forEach(link -> counts.put(link.name(), link.rally().count()));
+        all().forEach(link -> counts.put(link.name(), link.rallyCount()));
         return counts;
     }
 

@@ -3,7 +3,7 @@ package dev.longboat.mesh;
 /// A moment in the life of a site. Whoever *has* a mark of a site has merged all that the site held
 /// then, be it its own or that of others. Immutable.
 ///
-/// @param epoch the number that the site drew when it started
+/// @param epoch the number that the site drew when it started, or found that it had been set back
 record Mark(long epoch, long revision) {
     /// Whether a site that has this mark certainly has the other one too.
     boolean covers(Mark other) {

@@ -16,6 +16,8 @@ import java.util.function.Predicate;
 /// Keeps a site in step with the others. It has no thread, no socket and no clock of its own, so a
 /// simulation can run it. Confined to the thread `mesh`.
 final class Mesh implements AutoCloseable {
+    private static final System.Logger LOGGER = System.getLogger("dev.longboat.mesh");
+
     /// How long a site waits for late news before it pulls.
     private static final long GRACE_MILLIS = 250;
 
@@ -86,24 +88,29 @@ final class Mesh implements AutoCloseable {
         loans.clear();
     }
 
-    /// A site that this one has never met may know an earlier life of it, as with another directory.
-    /// Its mark then shows that, and it will be told when it pulls.
+    /// Answers the count of another site.
+    ///
+    /// @throws EpochEndedException when the count shows that this site has been set back
     private void rally(Link link, Message.News news) {
         long heard = news.rallies().getOrDefault(office.site().name(), 0L);
-        if (link.rally().isRefutedBy(heard) && !(link.rally().equals(Rally.FIRST) && hasForeignMark(news))) {
+        Optional<Mark> mine = Optional.ofNullable(news.has().get(office.site().name()));
+        if (link.rally().isRefutedBy(heard) && !knowsAnEarlierStore(link, mine)) {
             throw disown(link);
         }
-        link.rallied(heard);
+        link.rallied(heard, mine.filter(this::isOfThisEpoch).isPresent());
     }
 
-    private boolean hasForeignMark(Message.News news) {
-        Mark mine = news.has().get(office.site().name());
-        return mine != null && !office.site().hasPassed(mine.epoch(), 0);
+    /// Whether a site that is new to this one has a mark from another life of it, as from before an
+    /// empty directory. Nothing need be disowned then, because that mark is refused anyway.
+    private boolean knowsAnEarlierStore(Link link, Optional<Mark> mine) {
+        return link.rally().equals(Rally.FIRST)
+                && mine.filter(it -> !office.site().hasPassed(it.epoch(), 0)).isPresent();
     }
 
+    /// @throws EpochEndedException when the other site has a revision that this one has not reached
     private void acknowledge(Link link, Map<String, Mark> has) {
         Mark mine = has.get(office.site().name());
-        if (mine != null && mine.epoch() == office.site().epoch()) {
+        if (mine != null && isOfThisEpoch(mine)) {
             if (mine.revision() > office.site().store().revision()) {
                 throw disown(link);
             }
@@ -111,9 +118,18 @@ final class Mesh implements AutoCloseable {
         }
     }
 
+    private boolean isOfThisEpoch(Mark mark) {
+        return mark.epoch() == office.site().epoch();
+    }
+
     private EpochEndedException disown(Link witness) {
         links.disown();
-        return EpochEndedException.setBack(witness.name());
+        LOGGER.log(
+                System.Logger.Level.WARNING,
+                "{0} remembers more of this site than the site does itself, so all sites will compare their keys."
+                        + " That happens after a return to a snapshot or a backup, and when a removed site is back",
+                witness.name());
+        return new EpochEndedException("it has been disowned");
     }
 
     /// An old want does not replace a loan, because anybody who can publish can repeat it.
@@ -261,6 +277,7 @@ final class Mesh implements AutoCloseable {
     /// Does what is due. If this throws, the mesh can still be used.
     ///
     /// @return how many milliseconds may pass before the next step
+    /// @throws EpochEndedException after which it cannot
     long step() {
         long now = office.millis();
         if (now >= nextTickMillis) {

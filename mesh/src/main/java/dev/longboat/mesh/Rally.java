@@ -11,16 +11,13 @@ import dev.longboat.api.Rank;
 record Rally(long count, Phase phase) {
     static final Rally FIRST = new Rally(0, Phase.AT_REST);
 
-    /// A rally that goes on at whatever count is heard next.
-    static final Rally OPEN = new Rally(0, Phase.INTERRUPTED);
-
     /// Says whether the count is the highest that this site has sent.
     enum Phase {
         /// It is, and it moves. The store may have an older one.
         UNDER_WAY,
-        /// It is, and the other site is silent. So the count is still true after a start.
+        /// It is, and the other site is silent. No higher one is sent while the store says so.
         AT_REST,
-        /// It was saved while it moved, and a start has come since.
+        /// It may not be, because the last epoch has ended while it moved.
         INTERRUPTED
     }
 
@@ -29,8 +26,15 @@ record Rally(long count, Phase phase) {
         return phase != Phase.INTERRUPTED && heard > count + 1;
     }
 
-    Rally answering(long heard) {
-        return new Rally(Math.clamp(heard + 1, count, Rank.NUMBER_MAX), Phase.UNDER_WAY);
+    /// @param isFresh whether the count was certainly sent within the present epoch. An old one,
+    ///     which anybody can repeat, does not tell where an interrupted rally stands
+    Rally answering(long heard, boolean isFresh) {
+        Phase next = phase == Phase.INTERRUPTED && !isFresh ? phase : Phase.UNDER_WAY;
+        return new Rally(Math.clamp(heard + 1, count, Rank.NUMBER_MAX), next);
+    }
+
+    Rally interrupted() {
+        return new Rally(count, Phase.INTERRUPTED);
     }
 
     Rally resting() {

@@ -23,7 +23,7 @@
 ///   been removed since, and one with holes lacks what was damaged. No third site leaves out
 ///   anything for these.
 /// - ME3. What a site loses by going back to a backup or a snapshot, it gets back from whoever has
-///   it, and so do all other sites.
+///   it, and so do all other sites. `docs/mesh.md` names the snapshots that can go unnoticed.
 /// - ME4. A mark is never durable before the updates that it stands for.
 /// - ME5. Only letters that a trusted site has signed are read, and none twice in one tenure.
 @NullMarked

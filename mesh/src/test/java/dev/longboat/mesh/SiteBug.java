@@ -27,11 +27,12 @@ enum SiteBug implements Runnable {
     OMISSIONS_ARE_NOT_TOLD(Mutation.dropped("mesh.Herald", "tell", "Map.putAll")),
     LOST_WANT_IS_NOT_REPEATED(Mutation.dropped("mesh.Pull", "repeatIfLost", "Pull.ask")),
     DIGEST_ONLY_COUNTS(Mutation.dropped("mesh.Digest", "with", "Digest.mix")),
-    MARK_IS_SAVED_BEFORE_ITS_UPDATES(Mutation.replaced("mesh.Links", "saveWith", "Store.commit")),
+    MARK_IS_SAVED_BEFORE_ITS_UPDATES(Mutation.replaced("mesh.Links", "commit", "Store.commit")),
 
     // Restores
     COUNTER_IS_REUSED_AFTER_A_RESTORE(Mutation.dropped("engine.SiteStore", "begin", "Randomness.nextLong")),
-    LOST_UPDATES_ARE_NOT_PASSED_ON(Mutation.replaced("mesh.Link", "restart", "Standing.first"));
+    LOST_UPDATES_ARE_NOT_PASSED_ON(Mutation.replaced("mesh.Link", "restart", "Standing.first")),
+    RESUMED_SITE_GOES_UNNOTICED(Mutation.dropped("mesh.Mesh", "take", "Mesh.rally"));
 
     private static final int SEEDS_MAX = 2000;
 
@@ -58,7 +59,7 @@ enum SiteBug implements Runnable {
         for (long seed : Seeds.of(SitesTest.class).seeds(SEEDS_MAX)) {
             try {
                 count++;
-                Simulation.run(seed);
+                var _ = this == RESUMED_SITE_GOES_UNNOTICED ? Simulation.runWithSnapshot(seed) : Simulation.run(seed);
             } catch (AssertionError violation) {
                 throw new AssertionError(
                         String.format("after %4d seeds, by %d: %s", count, seed, violation.getMessage()), violation);

@@ -91,7 +91,7 @@ final class Station implements Clock, Post {
     }
 
     /// Goes on in a world that has left this site behind, as a machine does that is resumed from a
-    /// snapshot with its memory. Only its chance is new.
+    /// snapshot with its memory. It has the time of that world, and new chance.
     void resumeIn(World later, Air laterAir) {
         world = later;
         air = laterAir;

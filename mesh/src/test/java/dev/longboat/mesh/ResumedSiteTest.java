@@ -15,7 +15,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Resumes a site from a snapshot with its memory (ME3), in examples and among the other faults of
 /// the [Simulation]. `make sim TEST=sites-snapshot COUNT=10000` runs that at length.
-final class SnapshotTest {
+final class ResumedSiteTest {
+    private static final String DISOWNED = "epochs that are disowned";
+
     /// Both have had the same life so far. The first stands still, and is the snapshot.
     private final Fleet frozen = new Fleet();
 
@@ -96,7 +98,7 @@ final class SnapshotTest {
 
     @Test
     void cutLinesAndPowerCuts_areNoSetBack() {
-        for (int round = 0; round < 40; round++) {
+        for (int round = 0; round < 100; round++) {
             Station victim = fleet.world.anyOf(fleet.stations);
             write(victim, "k", 3);
             if (round % 2 == 0) {
@@ -108,14 +110,29 @@ final class SnapshotTest {
                 victim.start();
             }
             fleet.air.mend();
-            fleet.world.pass(3000);
+            fleet.world.pass(fleet.world.samples().below(3000));
         }
 
-        assertThat(fleet.world.story().tally()).doesNotContainKey("epochs that are disowned");
+        assertThat(fleet.world.story().tally()).doesNotContainKey(DISOWNED);
+    }
+
+    @Test
+    void oldNewsThatAStrangerRepeatsInEachEpoch_isNoSetBack() {
+        Station bergen = fleet.stations.getFirst();
+        List<Letter> recorded = new ArrayList<>();
+        fleet.air.sieve((letter, receiver) -> !receiver.equals(bergen) || recorded.add(letter));
+        fleet.world.pass(30_000);
+
+        bergen.cutPower();
+        bergen.start();
+        bergen.take(recorded.getFirst());
+        fleet.world.pass(5000);
+
+        assertThat(fleet.world.story().tally()).doesNotContainKey(DISOWNED);
     }
 
     @Test
     void siteThatIsResumed_amongOtherFaults_becomesEqualToTheOthers() {
-        Seeds.of(SnapshotTest.class).runOnThreads(60, Simulation::runWithSnapshot);
+        Seeds.of(ResumedSiteTest.class).runOnThreads(60, Simulation::runWithSnapshot);
     }
 }
