@@ -89,15 +89,21 @@ final class PointOperations {
     /// Answers a write that is done, with the previous value if it was asked for and there is room
     /// for it.
     private void answer(Responder responder, Optional<KeyValue> previous, Function<List<Reply>, Reply> reply) {
-        Runnable answer = () -> responder.done(reply.apply(previous.map(pair -> List.of(
-                        Replies.pair(pair, false, Math.min(responder.account().room(), Limits.INLINE_BYTES_MAX))))
-                .orElse(List.of())));
+        Runnable answer = () -> responder.done(reply.apply(replies(previous, responder)));
         if (previous.isEmpty() || previous.get().value().isLoaded()) {
             answer.run();
         } else {
             // The write is done, so its answer is not refused even if too many reads are waiting.
             resources.readers().execute(responder.account(), () -> Writing.tell(responder, answer));
         }
+    }
+
+    private static List<Reply> replies(Optional<KeyValue> previous, Responder responder) {
+        if (previous.isEmpty()) {
+            return List.of();
+        }
+        long inlineBytesMax = Math.min(responder.account().room(), Limits.INLINE_BYTES_MAX);
+        return List.of(Replies.pair(previous.get(), false, inlineBytesMax));
     }
 
     void get(GetRequest request, Responder responder) {
