@@ -32,6 +32,7 @@ final class Compactor {
     private final AppliedState state;
     private final Manifest manifest;
     private final TableFiles files;
+    private final TablePreload preload;
     private final ValueReader values;
     private final Writer writer;
     private final SpaceGuard space;
@@ -56,6 +57,7 @@ final class Compactor {
             AppliedState state,
             Manifest manifest,
             TableFiles files,
+            TablePreload preload,
             ValueReader values,
             SegmentCollector collector,
             DamagedFiles damaged,
@@ -69,6 +71,7 @@ final class Compactor {
         this.state = state;
         this.manifest = manifest;
         this.files = files;
+        this.preload = preload;
         this.values = values;
         this.collector = collector;
         this.damaged = damaged;
@@ -226,6 +229,7 @@ final class Compactor {
                     pace);
             List<ManifestState.TableEntry> entries = job.run();
             List<LiveTable> written = open(entries);
+            preload.loadNew(written);
             install(compaction, entries, written);
             collector.cleared(victims, compaction, written);
             settle(compaction, entries);

@@ -8,6 +8,7 @@ import dev.longboat.rows.Change;
 import dev.longboat.rows.VersionReader;
 import dev.longboat.table.RowCursor;
 import java.io.IOException;
+import java.util.List;
 
 /// Turns the oldest sealed memtable into a table.
 ///
@@ -17,12 +18,14 @@ final class Flush implements WorkerDriver.Work {
     private final AppliedState state;
     private final Manifest manifest;
     private final TableFiles files;
+    private final TablePreload preload;
     private final SpaceGuard space;
 
-    Flush(AppliedState state, Manifest manifest, TableFiles files, SpaceGuard space) {
+    Flush(AppliedState state, Manifest manifest, TableFiles files, TablePreload preload, SpaceGuard space) {
         this.state = state;
         this.manifest = manifest;
         this.files = files;
+        this.preload = preload;
         this.space = space;
     }
 
@@ -64,6 +67,7 @@ final class Flush implements WorkerDriver.Work {
     private void flush(Memtable.Sealed memtable) throws IOException {
         ManifestState.TableEntry entry = write(memtable);
         LiveTable table = open(entry);
+        preload.loadNew(List.of(table));
         try {
             manifest.append(new ManifestEdit.Flushed(entry, memtable.applied()));
         } catch (ExhaustedException e) {

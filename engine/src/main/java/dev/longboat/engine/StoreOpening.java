@@ -291,11 +291,13 @@ final class StoreOpening implements FrameVisitor {
         Writer writer = writer(committer, health, room);
         CompactionTally compactions = new CompactionTally();
         DamagedFiles damaged = new DamagedFiles(manifest, writer, ports.clock());
-        Flush flush = new Flush(state, manifest, files, space);
+        TablePreload preload = new TablePreload(state, blockCache);
+        Flush flush = new Flush(state, manifest, files, preload, space);
         Compactor compactor = new Compactor(
                 state,
                 manifest,
                 files,
+                preload,
                 values,
                 new SegmentCollector(manifest, journal, pins, options.collectBelowPercent(), options.extentBytes()),
                 damaged,
@@ -325,7 +327,6 @@ final class StoreOpening implements FrameVisitor {
         Optional<ExecutorService> readers = ports.threads() ? Optional.of(ReaderDriver.start()) : Optional.empty();
         Foresight foresight =
                 new Foresight(state, readers.<Executor>map(each -> each).orElse(_ -> {}));
-        TablePreload preload = new TablePreload(state, blockCache);
         readers.ifPresent(preload::runSoon);
         return new OpenStore(
                 directory,

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /// Loads parts of the tables into memory once a store is open, so that its first reads need the
 /// disk no more often than later ones. First it loads the indexes and filters, from the newest
@@ -16,7 +17,10 @@ import java.util.concurrent.TimeUnit;
 /// if there is room for all of them. Loading a few of many blocks would take processor time from
 /// the first reads and rarely save one of them a read from disk.
 ///
-/// Confined to one thread, except [#stop], which any thread may call.
+/// A table that a flush or a merge has written is loaded too, if all have room. Reads of its keys
+/// would otherwise go to the disk again, block by block.
+///
+/// Safe for concurrent use.
 final class TablePreload implements Runnable {
     private final AppliedState state;
     private final BlockCache cache;
@@ -52,6 +56,24 @@ final class TablePreload implements Runnable {
                 }
             } finally {
                 state.release(set);
+            }
+        } catch (IOException | StoreException _) {
+            // Damaged or closed: the next read of the table meets this too and reports it.
+        }
+    }
+
+    /// Loads tables that nobody reads yet, if they have room beside the present ones.
+    void loadNew(List<LiveTable> written) {
+        try {
+            TableSet set = state.hold();
+            List<LiveTable> all =
+                    Stream.concat(set.tables().stream(), written.stream()).toList();
+            state.release(set);
+            if (haveRoom(all)) {
+                for (LiveTable each : written) {
+                    each.table().loadIndex(() -> !stopped);
+                    each.table().loadBlocks(() -> !stopped);
+                }
             }
         } catch (IOException | StoreException _) {
             // Damaged or closed: the next read of the table meets this too and reports it.

@@ -72,6 +72,7 @@ final class IntakeTest {
     /// transactions faster than their rows are read ahead.
     @Test
     void keysOfAnAnsweredTransaction_waitForNoReader() throws IOException {
+        store.parts.preload().stop();
         store.put("cold", "");
         store.flush();
         Transaction transaction = Transaction.when(Condition.on(Key.of("other")).author(Condition.Is.EQUAL, "ann"))

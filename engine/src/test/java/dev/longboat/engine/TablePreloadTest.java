@@ -72,6 +72,16 @@ final class TablePreloadTest {
     }
 
     @Test
+    void tablesOfFlushesAndMerges_areInMemoryAtOnce() {
+        store.parts.preload().run();
+        for (int i = 0; i < 100; i++) {
+            store.put(Key.of("k%02d".formatted(i % 10)), new byte[1]);
+            assertThat(keysOnDisk()).isZero();
+        }
+        assertThat(store.statistics().compactions()).isPositive();
+    }
+
+    @Test
     void stop_endsItBeforeTheNextTable() {
         store.parts.preload().stop();
         store.parts.preload().run();
