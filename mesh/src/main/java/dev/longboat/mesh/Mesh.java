@@ -72,6 +72,7 @@ final class Mesh implements AutoCloseable {
             }
             case Message.Want want -> {
                 acknowledge(link, want.has());
+                link.asked();
                 lend(link, letter.at().epoch(), want);
             }
             case Message.Page page -> takePage(link, letter.at(), page);
@@ -94,24 +95,24 @@ final class Mesh implements AutoCloseable {
     private void rally(Link link, Message.News news) {
         long heard = news.rallies().getOrDefault(office.site().name(), 0L);
         Optional<Mark> mine = Optional.ofNullable(news.has().get(office.site().name()));
-        if (link.rally().isRefutedBy(heard) && !knowsAnEarlierStore(link, mine)) {
+        boolean isOfAnotherLife = link.rally().isOutrunBy(heard)
+                && mine.filter(it -> !office.site().hasPassed(it.epoch(), 0)).isPresent();
+        // A site that is new to this one may know it from before an empty directory. Nothing need
+        // be disowned then, because its mark is refused anyway.
+        if (link.rally().isRefutedBy(heard) && !(isOfAnotherLife && link.rally().equals(Rally.FIRST))) {
             throw disown(link);
         }
-        link.rallied(heard, mine.filter(this::isOfThisEpoch).isPresent());
+        link.rallied(heard, mine.filter(this::isOfThisEpoch).isPresent(), isOfAnotherLife);
+        if (link.mistakesThisSite()) {
+            throw disown(link);
+        }
     }
 
-    /// Whether a site that is new to this one has a mark from another life of it, as from before an
-    /// empty directory. Nothing need be disowned then, because that mark is refused anyway.
-    private boolean knowsAnEarlierStore(Link link, Optional<Mark> mine) {
-        return link.rally().equals(Rally.FIRST)
-                && mine.filter(it -> !office.site().hasPassed(it.epoch(), 0)).isPresent();
-    }
-
-    /// @throws EpochEndedException when the other site has a revision that this one has not reached
+    /// @throws EpochEndedException when the other site has a mark that this one has not given it
     private void acknowledge(Link link, Map<String, Mark> has) {
         Mark mine = has.get(office.site().name());
         if (mine != null && isOfThisEpoch(mine)) {
-            if (mine.revision() > office.site().store().revision()) {
+            if (!link.hasAsked() || mine.revision() > office.site().store().revision()) {
                 throw disown(link);
             }
             link.acknowledged(mine.revision());

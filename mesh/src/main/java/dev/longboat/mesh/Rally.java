@@ -23,7 +23,11 @@ record Rally(long count, Phase phase) {
 
     /// Whether the other site has had a count from this one that this one has not sent.
     boolean isRefutedBy(long heard) {
-        return phase != Phase.INTERRUPTED && heard > count + 1;
+        return phase != Phase.INTERRUPTED && isOutrunBy(heard);
+    }
+
+    boolean isOutrunBy(long heard) {
+        return heard > count + 1;
     }
 
     /// @param isFresh whether the count was certainly sent within the present epoch. An old one,

@@ -30,11 +30,30 @@ final class ResumedSiteTest {
         final Air air = new Air(world, stations);
 
         Fleet() {
-            for (String name : List.of("bergen", "oslo")) {
-                stations.add(new Station(name, world, air, new Station.Habits(StoreOptions.tiny(), Sizes.USUAL)));
-                stations.getLast().start();
-            }
+            add("bergen");
+            add("oslo");
             world.pass(5000);
+        }
+
+        void add(String name) {
+            stations.add(new Station(name, world, air, new Station.Habits(StoreOptions.tiny(), Sizes.USUAL)));
+            stations.getLast().start();
+        }
+
+        void crashBergenWithoutALine() {
+            air.cut(stations.getFirst());
+            stations.getFirst().cutPower();
+            stations.getFirst().start();
+        }
+
+        /// Has a site take Bergen's letters through a [Gate], which the simulation does not have.
+        void guard(Station station) {
+            Signet bergen = new Signet("bergen", new byte[Signet.SECRET_BYTES]);
+            Gate gate = new Gate(new Signet(station.name(), new byte[Signet.SECRET_BYTES]).own());
+            gate.trust(List.of(bergen.own()), false);
+            air.sieve((letter, receiver) -> !receiver.equals(station)
+                    || gate.admit(bergen.sign(LetterCodec.encode(letter)), world.millis())
+                            .isPresent());
         }
     }
 
@@ -94,6 +113,60 @@ final class ResumedSiteTest {
         write(resumeBergen(), "new", 1);
 
         assertHealedWith("lost0", "lost19", "new0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void siteThatHadCrashedAndMetNobody_seesAMarkThatItHasNotLent(boolean otherRestarts) {
+        frozen.crashBergenWithoutALine();
+        fleet.crashBergenWithoutALine();
+        fleet.air.mend();
+        write(fleet.stations.getFirst(), "lost", 5);
+        fleet.world.pass(5000);
+
+        write(resumeBergen(), "new", 50);
+        if (otherRestarts) {
+            fleet.stations.getLast().cutPower();
+            fleet.stations.getLast().start();
+        }
+
+        assertHealedWith("lost0", "lost4", "new0", "new49");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void siteWhoseLostLifeHadAStart_isNotIgnoredForTheNumbersOfItsLetters(boolean hadMet) {
+        if (hadMet) {
+            frozen.crashBergenWithoutALine();
+            fleet.crashBergenWithoutALine();
+            fleet.air.mend();
+        } else {
+            fleet.stations.removeLast().retire();
+            fleet.add("ship");
+        }
+        fleet.guard(fleet.stations.getLast());
+        write(fleet.stations.getFirst(), "lost", 1);
+        fleet.world.pass(300_000);
+        fleet.stations.getFirst().cutPower();
+        fleet.stations.getFirst().start();
+        fleet.world.pass(5000);
+
+        Station bergen = resumeBergen();
+        assertHealedWith("lost0");
+        write(bergen, "new", 1);
+
+        assertHealedWith("new0");
+    }
+
+    @Test
+    void emptySiteThatAnotherRemembersAndDoesNotHear_disownsOnlyOnce() {
+        fleet.air.deafen(fleet.stations.getLast());
+        fleet.stations.getFirst().restore();
+        fleet.stations.getFirst().start();
+
+        fleet.world.pass(60_000);
+
+        assertThat(fleet.world.story().tally()).containsEntry(DISOWNED, 1L);
     }
 
     @Test
