@@ -103,8 +103,8 @@ final class Links {
     }
 
     /// Notes in the store that this site has itself been set back within an epoch. No mark of it
-    /// can be trusted then, nor one that rests on such a mark. So it disowns its epochs and gives up
-    /// its links, and all sites compare (ME3). These links must not be used afterwards.
+    /// can be trusted then, nor one that rests on such a mark. So it disowns its epochs and gives
+    /// up its links, and all sites compare (ME3). These links must not be used afterwards.
     void disown() {
         List<Operation> operations = new ArrayList<>(List.of(site.disowning()));
         long revision = site.store().revision();

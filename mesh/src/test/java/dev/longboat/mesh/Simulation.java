@@ -94,8 +94,8 @@ final class Simulation {
         }
     }
 
-    /// Runs a simulation in which a site is resumed from a snapshot with its memory. The snapshot is
-    /// the same site of a second simulation, which has had the same seed and has stopped there.
+    /// Runs a simulation in which a site is resumed from a snapshot with its memory. The snapshot
+    /// is the same site of a second simulation, which has had the same seed and has stopped there.
     static World.Story runWithSnapshot(long seed) {
         Simulation frozen = new Simulation(seed);
         Simulation simulation = new Simulation(seed);
@@ -116,8 +116,8 @@ final class Simulation {
         heal();
     }
 
-    /// No clock jumps here. Stamps would stand still, and both lives of the site would give the same
-    /// rank to different versions, which nobody can tell apart.
+    /// No clock jumps here. Stamps would stand still, and both lives of the site would give the
+    /// same rank to different versions, which nobody can tell apart.
     private void liveUntilSnapshot() {
         blows.replaceAll(blow -> blow == Blow.CLOCK_JUMP ? Blow.CUT : blow);
         addFirstSites();
