@@ -191,9 +191,12 @@ final class Proposer {
         });
     }
 
-    /// Whether an effect removes versions, or begins the epoch to which any removal must belong.
+    /// Whether an effect removes versions, or belongs to the change of an epoch, without which a
+    /// site can neither remove nor send anything.
     private static boolean isUrgent(Effect effect) {
-        return effect.change() instanceof Change.Removal || Arrays.equals(effect.storedKey(), SiteKeys.SELF.stored());
+        return effect.change() instanceof Change.Removal
+                || Arrays.equals(effect.storedKey(), SiteKeys.SELF.stored())
+                || Arrays.equals(effect.storedKey(), SiteKeys.DISOWNED.stored());
     }
 
     /// Whether an effect may be what a site notes of a removal or an epoch.

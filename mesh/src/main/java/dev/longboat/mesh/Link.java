@@ -55,12 +55,6 @@ final class Link {
     /// From when on the holes of the mark are worth a comparison.
     private long mendMillis = Long.MIN_VALUE;
 
-    /// Whether the other site has asked for a page in this epoch. It can have no mark of it before.
-    private boolean hasAsked;
-
-    /// Whether the other site remembers another life of this one, and has taken no news since.
-    private boolean knowsOnlyAnotherLife;
-
     /// How far a comparison of all keys has come.
     ///
     /// @param begun the lender's mark from before its first answer, which this site has once all
@@ -120,25 +114,8 @@ final class Link {
         return standing.rally();
     }
 
-    void asked() {
-        hasAsked = true;
-    }
-
-    boolean hasAsked() {
-        return hasAsked;
-    }
-
-    /// Whether the other site seems to take this one's news for repeated letters of another life.
-    /// It does so after a snapshot, until their numbers have passed those that were lost.
-    boolean mistakesThisSite() {
-        return knowsOnlyAnotherLife && isDeaf();
-    }
-
-    /// @param isOfAnotherLife whether the count has come with a mark of an epoch that is not known
-    void rallied(long heard, boolean isFresh, boolean isOfAnotherLife) {
-        knowsOnlyAnotherLife =
-                rally().isOutrunBy(heard) ? isOfAnotherLife : knowsOnlyAnotherLife && heard < rally().count();
-        standing = standing.rallying(rally().answering(heard, isFresh));
+    void rallied(long heard) {
+        standing = standing.rallying(rally().answering(heard));
     }
 
     /// Returns the count to be sent. It moves only once the store knows that it does, or a crash

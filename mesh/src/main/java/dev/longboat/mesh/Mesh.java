@@ -16,8 +16,6 @@ import java.util.function.Predicate;
 /// Keeps a site in step with the others. It has no thread, no socket and no clock of its own, so a
 /// simulation can run it. Confined to the thread `mesh`.
 final class Mesh implements AutoCloseable {
-    private static final System.Logger LOGGER = System.getLogger("dev.longboat.mesh");
-
     /// How long a site waits for late news before it pulls.
     private static final long GRACE_MILLIS = 250;
 
@@ -27,6 +25,7 @@ final class Mesh implements AutoCloseable {
     private final Office office;
     private final Links links;
     private final Herald herald;
+    private final Memory memory;
     private final Map<Asker, Loan> loans = new LinkedHashMap<>();
 
     /// A site pulls from one lender at a time, since that one usually has what the others have too.
@@ -48,6 +47,7 @@ final class Mesh implements AutoCloseable {
         this.links = new Links(site, share, this::dropOmissions);
         this.office = new Office(site, share, links, post, clock, sizes, new AtomicLong());
         this.herald = new Herald(office);
+        this.memory = new Memory(office);
         this.lastNumber = site.epoch(); // Random, so no loan takes a new pull for an old one.
     }
 
@@ -63,7 +63,7 @@ final class Mesh implements AutoCloseable {
         link.heard(letter, office.millis(), office.clock().wallMillis());
         switch (letter.message()) {
             case Message.News news -> {
-                rally(link, news);
+                memory.check(link, news);
                 acknowledge(link, news.has());
                 if (news.hears().contains(office.site().name())) {
                     link.answered(office.millis());
@@ -71,8 +71,8 @@ final class Mesh implements AutoCloseable {
                 links.hold(link, letter);
             }
             case Message.Want want -> {
+                memory.check(link, want);
                 acknowledge(link, want.has());
-                link.asked();
                 lend(link, letter.at().epoch(), want);
             }
             case Message.Page page -> takePage(link, letter.at(), page);
@@ -89,48 +89,11 @@ final class Mesh implements AutoCloseable {
         loans.clear();
     }
 
-    /// Answers the count of another site.
-    ///
-    /// @throws EpochEndedException when the count shows that this site has been set back
-    private void rally(Link link, Message.News news) {
-        long heard = news.rallies().getOrDefault(office.site().name(), 0L);
-        Optional<Mark> mine = Optional.ofNullable(news.has().get(office.site().name()));
-        boolean isOfAnotherLife = link.rally().isOutrunBy(heard)
-                && mine.filter(it -> !office.site().hasPassed(it.epoch(), 0)).isPresent();
-        // A site that is new to this one may know it from before an empty directory. Nothing need
-        // be disowned then, because its mark is refused anyway.
-        if (link.rally().isRefutedBy(heard) && !(isOfAnotherLife && link.rally().equals(Rally.FIRST))) {
-            throw disown(link);
-        }
-        link.rallied(heard, mine.filter(this::isOfThisEpoch).isPresent(), isOfAnotherLife);
-        if (link.mistakesThisSite()) {
-            throw disown(link);
-        }
-    }
-
-    /// @throws EpochEndedException when the other site has a mark that this one has not given it
     private void acknowledge(Link link, Map<String, Mark> has) {
         Mark mine = has.get(office.site().name());
-        if (mine != null && isOfThisEpoch(mine)) {
-            if (!link.hasAsked() || mine.revision() > office.site().store().revision()) {
-                throw disown(link);
-            }
+        if (mine != null && mine.epoch() == office.site().epoch()) {
             link.acknowledged(mine.revision());
         }
-    }
-
-    private boolean isOfThisEpoch(Mark mark) {
-        return mark.epoch() == office.site().epoch();
-    }
-
-    private EpochEndedException disown(Link witness) {
-        links.disown();
-        LOGGER.log(
-                System.Logger.Level.WARNING,
-                "{0} remembers more of this site than the site does itself, so all sites will compare their keys."
-                        + " That happens after a return to a snapshot or a backup, and when a removed site is back",
-                witness.name());
-        return new EpochEndedException("it has been disowned");
     }
 
     /// An old want does not replace a loan, because anybody who can publish can repeat it.

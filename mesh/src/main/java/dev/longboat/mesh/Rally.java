@@ -30,11 +30,8 @@ record Rally(long count, Phase phase) {
         return heard > count + 1;
     }
 
-    /// @param isFresh whether the count was certainly sent within the present epoch. An old one,
-    ///     which anybody can repeat, does not tell where an interrupted rally stands
-    Rally answering(long heard, boolean isFresh) {
-        Phase next = phase == Phase.INTERRUPTED && !isFresh ? phase : Phase.UNDER_WAY;
-        return new Rally(Math.clamp(heard + 1, count, Rank.NUMBER_MAX), next);
+    Rally answering(long heard) {
+        return new Rally(Math.clamp(heard + 1, count, Rank.NUMBER_MAX), Phase.UNDER_WAY);
     }
 
     Rally interrupted() {

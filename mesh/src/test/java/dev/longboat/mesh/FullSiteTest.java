@@ -63,6 +63,21 @@ final class FullSiteTest implements Post {
     }
 
     @Test
+    void siteThatHasBeenSetBack_disownsItsEpochs_withoutRoom() {
+        try (Store store = Store.open(ports, StoreOptions.tiny())) {
+            var _ = SiteStore.begin(store, "ship");
+        }
+        try (Store store = Store.open(
+                        ports, StoreOptions.tiny().toBuilder().quotaBytes(1).build());
+                Mesh mesh = new Mesh(SiteStore.begin(store, "ship"), Share.ALL, this, clock, Sizes.USUAL)) {
+            Message news = new Message.News(0, Message.Parcel.EMPTY, Map.of(), List.of(), Map.of("ship", 9L));
+            Letter letter = new Letter("bergen", Optional.empty(), new Mark(1, 1), 1, 0, Share.ALL, news);
+
+            assertThatThrownBy(() -> mesh.take(letter)).isInstanceOf(EpochEndedException.class);
+        }
+    }
+
+    @Test
     void valueForWhichThereIsNoRoom_isPulledEverMoreSeldom_andComesWhenThereIs() {
         try (Wire wire = new Wire()) {
             Store bergen = wire.open(StoreOptions.tiny());

@@ -190,7 +190,7 @@ final class ResumedSiteTest {
     }
 
     @Test
-    void oldNewsThatAStrangerRepeatsInEachEpoch_isNoSetBack() {
+    void oldNewsThatAStrangerRepeatsInEachEpoch_misleadsAtMostOnce() {
         Station bergen = fleet.stations.getFirst();
         List<Letter> recorded = new ArrayList<>();
         fleet.air.sieve((letter, receiver) -> !receiver.equals(bergen) || recorded.add(letter));
@@ -198,10 +198,16 @@ final class ResumedSiteTest {
 
         bergen.cutPower();
         bergen.start();
-        bergen.take(recorded.getFirst());
-        fleet.world.pass(5000);
+        long epoch = 0;
+        for (int millis = 0; millis < 20_000; millis++) {
+            if (epoch != bergen.site().orElseThrow().epoch()) {
+                epoch = bergen.site().orElseThrow().epoch();
+                bergen.take(recorded.getFirst());
+            }
+            fleet.world.pass(1);
+        }
 
-        assertThat(fleet.world.story().tally()).doesNotContainKey(DISOWNED);
+        assertThat(fleet.world.story().tally().getOrDefault(DISOWNED, 0L)).isLessThan(2);
     }
 
     @Test
