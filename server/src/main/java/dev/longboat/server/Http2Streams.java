@@ -14,6 +14,7 @@ import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2FrameListener;
 import io.netty.handler.codec.http2.Http2FrameListenerDecorator;
+import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2RemoteFlowController;
 import io.netty.handler.codec.http2.Http2Stream;
 import java.util.ArrayList;
@@ -52,7 +53,7 @@ final class Http2Streams implements StreamControl {
         this.context = context;
         this.handler = handler;
         this.grants = new Grants(handler.connection(), handler.decoder().frameListener());
-        this.copies = new FrameCopies(handler.connection(), grants);
+        this.copies = new FrameCopies(handler.connection(), new HttpErrors(grants));
     }
 
     /// Counts the bytes that the client allows to be sent beyond the first window, which Netty does
@@ -80,6 +81,40 @@ final class Http2Streams implements StreamControl {
         long of(Http2Stream stream) {
             Long granted = stream.getProperty(key);
             return granted == null ? 0 : granted;
+        }
+    }
+
+    /// Sends the text of an error of HTTP at once, or drops it. gRPC itself answers so to a request
+    /// that is not one of gRPC. There is no call then, so nobody would count the text or cut off a
+    /// client who leaves it unread. Confined to the connection's event loop.
+    private final class HttpErrors extends Http2FrameListenerDecorator {
+        HttpErrors(Http2FrameListener next) {
+            super(next);
+        }
+
+        @Override
+        public void onHeadersRead(
+                ChannelHandlerContext from,
+                int id,
+                Http2Headers headers,
+                int parent,
+                short weight,
+                boolean isExclusive,
+                int padding,
+                boolean isLast)
+                throws Http2Exception {
+            super.onHeadersRead(from, id, headers, parent, weight, isExclusive, padding, isLast);
+            Http2Stream stream = handler.connection().stream(id);
+            Http2RemoteFlowController flow = handler.connection().remote().flowController();
+            // The answers of calls go through a queue of gRPC, so they cannot be here yet.
+            if (stream != null && flow.hasFlowControlled(stream)) {
+                handler.flush(context);
+                if (flow.hasFlowControlled(stream)) {
+                    handler.onError(context, false, Http2Exception.streamError(id, Http2Error.CANCEL, "not read"));
+                    handler.flush(context);
+                    slowDown();
+                }
+            }
         }
     }
 

@@ -509,6 +509,25 @@ final class DoorServerTest {
         }
     }
 
+    /// Tests invariants G3 and G8. The text repeats the content type, and belongs to no call.
+    @Test
+    void errorOfHttpThatNobodyReads_isDropped() throws IOException {
+        try (SlowReader silent = new SlowReader(port, 0)) {
+            for (int i = 0; i < 10; i++) {
+                silent.begin(2 * i + 1, "any", "x".repeat(15_000));
+            }
+            assertThat(silent.catchUp()).isEqualTo(10);
+        }
+    }
+
+    @Test
+    void errorOfHttpThatIsRead_arrives() throws IOException {
+        try (SlowReader reader = new SlowReader(port, SlowReader.CONNECTION_WINDOW)) {
+            reader.begin(1, "any", "x".repeat(15_000));
+            reader.read(15_000);
+        }
+    }
+
     /// This request has 8 kB on the wire.
     @Test
     void compressedRequest_isRefusedUnread() {

@@ -75,6 +75,11 @@ final class SlowReader implements AutoCloseable {
 
     /// Begins a call of a method that need not exist.
     void begin(int stream, String method) throws IOException {
+        begin(stream, method, "application/grpc");
+    }
+
+    /// Begins a request that need not be one of gRPC.
+    void begin(int stream, String method, String contentType) throws IOException {
         ByteArrayOutputStream headers = new ByteArrayOutputStream();
         headers.write(0x83); // :method POST
         headers.write(0x86); // :scheme http
@@ -84,7 +89,7 @@ final class SlowReader implements AutoCloseable {
         text(headers, "/" + method);
         headers.write(0x0f); // content-type
         headers.write(0x10);
-        text(headers, "application/grpc");
+        text(headers, contentType);
         headers.write(0x00);
         text(headers, "te");
         text(headers, "trailers");
