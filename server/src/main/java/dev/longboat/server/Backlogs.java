@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 
 /// Limits the bytes that have arrived and that no call has asked for yet. HTTP/2 limits them for
 /// each stream, but gRPC does not limit their sum. They are in no account, because an honest client
@@ -13,7 +14,11 @@ import java.util.concurrent.CompletableFuture;
 /// until all connections together have too many. Then those that have most lose calls. Bytes that
 /// wait for a full socket count in the same way. Safe for concurrent use.
 final class Backlogs {
+    /// [EndedCalls] may take, in addition, the limit divided by this number.
+    private static final int ENDED_SHARE = 8;
+
     private final long bytesMax;
+    private final AtomicLong endedBytes = new AtomicLong();
 
     @GuardedBy("this")
     private final Map<Http2Streams, Long> bytes = new HashMap<>();
@@ -26,6 +31,16 @@ final class Backlogs {
 
     Backlogs(long bytesMax) {
         this.bytesMax = bytesMax;
+    }
+
+    /// Counts bytes of [EndedCalls], or gives them back if the number is negative.
+    void countEnded(long more) {
+        endedBytes.addAndGet(more);
+    }
+
+    /// Whether the [EndedCalls] of all connections take too much.
+    boolean hasTooManyEnded() {
+        return endedBytes.get() > bytesMax / ENDED_SHARE;
     }
 
     /// Notes how many bytes wait in a connection now.

@@ -38,6 +38,7 @@ final class Http2Streams implements StreamControl {
     private final ChannelHandlerContext context;
     private final Http2ConnectionHandler handler;
     private final Grants grants;
+    private final EndedCalls ended;
     private final FrameCopies copies;
     private final Backlogs backlogs;
     private final Brake brake = new Brake();
@@ -53,7 +54,8 @@ final class Http2Streams implements StreamControl {
         this.context = context;
         this.handler = handler;
         this.grants = new Grants(handler.connection(), handler.decoder().frameListener());
-        this.copies = new FrameCopies(handler.connection(), new HttpErrors(grants));
+        this.ended = new EndedCalls(handler, backlogs, brake, new HttpErrors(grants));
+        this.copies = new FrameCopies(handler.connection(), ended);
     }
 
     /// Counts the bytes that the client allows to be sent beyond the first window, which Netty does
@@ -225,6 +227,7 @@ final class Http2Streams implements StreamControl {
 
     @Override
     public void admit(int stream) {
+        ended.admit(stream);
         copies.expect(stream);
     }
 

@@ -6,6 +6,7 @@ import dev.longboat.grpc.StreamControl;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http2.DefaultHttp2Connection;
@@ -13,6 +14,7 @@ import io.netty.handler.codec.http2.DefaultHttp2ConnectionDecoder;
 import io.netty.handler.codec.http2.DefaultHttp2ConnectionEncoder;
 import io.netty.handler.codec.http2.DefaultHttp2FrameReader;
 import io.netty.handler.codec.http2.DefaultHttp2FrameWriter;
+import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.Http2Connection;
 import io.netty.handler.codec.http2.Http2ConnectionDecoder;
 import io.netty.handler.codec.http2.Http2ConnectionEncoder;
@@ -20,21 +22,28 @@ import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2FrameAdapter;
+import io.netty.handler.codec.http2.Http2FrameListener;
+import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Settings;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/// Goal: a stream that the server ends keeps nothing, even if its client reads nothing. Method: a
-/// connection without a network, from which no write ever leaves.
+/// Goal: a stream that the server ends keeps nothing, even if its client reads nothing, and calls
+/// that have ended keep little. Method: a connection without a network, from which no write ever
+/// leaves.
 final class Http2StreamsTest {
     private static final int STREAM = 3;
+    private static final String KNOWN = "/known";
 
     private final Http2Connection connection = new DefaultHttp2Connection(true);
 
     /// The streams whose calls gRPC would have ended.
     private final List<Integer> failed = new ArrayList<>();
+
+    /// The streams whose heads gRPC would have seen.
+    private final List<Integer> seen = new ArrayList<>();
 
     private final EmbeddedChannel channel = new EmbeddedChannel(new FullSocket(), handler());
     private final StreamControl streams = Http2Streams.of(channel, new Backlogs(1 << 20));
@@ -44,10 +53,29 @@ final class Http2StreamsTest {
         public void flush(ChannelHandlerContext context) {}
     }
 
+    /// Admits the calls of one method, and refuses all others.
+    private final class Grpc extends Http2FrameAdapter {
+        @Override
+        public void onHeadersRead(
+                ChannelHandlerContext context,
+                int id,
+                Http2Headers head,
+                int parent,
+                short weight,
+                boolean isExclusive,
+                int padding,
+                boolean isLast) {
+            seen.add(id);
+            if (KNOWN.contentEquals(head.path())) {
+                streams.admit(id);
+            }
+        }
+    }
+
     private Http2ConnectionHandler handler() {
         Http2ConnectionEncoder out = new DefaultHttp2ConnectionEncoder(connection, new DefaultHttp2FrameWriter());
         Http2ConnectionDecoder in = new DefaultHttp2ConnectionDecoder(connection, out, new DefaultHttp2FrameReader());
-        in.frameListener(new Http2FrameAdapter());
+        in.frameListener(new Grpc());
         return new Http2ConnectionHandler(in, out, new Http2Settings()) {
             @Override
             protected void onStreamError(
@@ -94,6 +122,58 @@ final class Http2StreamsTest {
 
         assertEnded();
         assertThat(answer.refCnt()).isZero();
+    }
+
+    @Test
+    void manyRefusalsInOneRead_keepFurtherRequestsFromGrpc_untilTheyHaveLeft() throws Http2Exception {
+        inOneRead(50, () -> request("/" + "x".repeat(4_000)));
+        assertThat(seen).hasSizeBetween(1, 20);
+
+        int later = request(KNOWN);
+        assertThat(seen).endsWith(later);
+    }
+
+    @Test
+    void manyResetsInOneRead_keepFurtherRequestsFromGrpc() {
+        ChannelHandlerContext context = channel.pipeline().lastContext();
+        inOneRead(500, () -> listener().onRstStreamRead(context, request(KNOWN), Http2Error.CANCEL.code()));
+        assertThat(seen).hasSizeBetween(1, 200);
+    }
+
+    @Test
+    void manyCallsInOneRead_allReachGrpc() {
+        inOneRead(500, () -> request(KNOWN));
+        assertThat(seen).hasSize(500);
+    }
+
+    private interface Frames {
+        void arrive() throws Http2Exception;
+    }
+
+    /// Lets frames arrive many times. The event loop runs its tasks only afterwards.
+    private void inOneRead(int times, Frames frames) {
+        channel.pipeline().addFirst(new ChannelInboundHandlerAdapter() {
+            @Override
+            public void channelRead(ChannelHandlerContext context, Object bytes) throws Http2Exception {
+                for (int i = 0; i < times; i++) {
+                    frames.arrive();
+                }
+            }
+        });
+        channel.writeInbound(Unpooled.EMPTY_BUFFER);
+    }
+
+    /// Lets the head of a request arrive, and returns its stream.
+    private int request(String path) throws Http2Exception {
+        int id = Math.max(1, connection.remote().lastStreamCreated()) + 2;
+        connection.remote().createStream(id, true);
+        Http2Headers head = new DefaultHttp2Headers().path(path);
+        listener().onHeadersRead(channel.pipeline().lastContext(), id, head, 0, (short) 1, false, 0, true);
+        return id;
+    }
+
+    private Http2FrameListener listener() {
+        return channel.pipeline().get(Http2ConnectionHandler.class).decoder().frameListener();
     }
 
     private void assertEnded() {
