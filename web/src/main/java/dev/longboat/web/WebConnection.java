@@ -89,12 +89,16 @@ final class WebConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
-        if (event instanceof SslHandshakeCompletionEvent
+        boolean beginsHttp2 = event instanceof SslHandshakeCompletionEvent
                 && speaksHttp2()
-                && ctx.pipeline().get(Outbox.class) == null) {
+                && ctx.pipeline().get(Outbox.class) == null;
+        if (beginsHttp2) {
             ctx.pipeline().addBefore(ctx.name(), null, new Outbox(account, times.unread()));
         }
-        ctx.fireUserEventTriggered(event);
+        ctx.fireUserEventTriggered(event); // Reactor Netty adds the handler of HTTP/2 now.
+        if (beginsHttp2) {
+            NewHeads.follow(ctx.pipeline(), account);
+        }
     }
 
     @Override

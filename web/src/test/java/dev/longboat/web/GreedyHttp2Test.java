@@ -84,6 +84,22 @@ final class GreedyHttp2Test {
         }
     }
 
+    /// The first header goes into the table of HPACK, and each further byte repeats it.
+    @Test
+    void headThatFewBytesMakeLong_endsItsConnection_whenThereIsNoRoom() throws Exception {
+        try (OpenWeb web = open(HOUR);
+                Socket socket = connect(web)) {
+            send(socket, HEADERS, END_STREAM | END_HEADERS, 1, HEALTH);
+            await(socket, DATA);
+            web.budget().open().take(web.budget().bytesMax());
+            String cookies = "\100\6cookie\144" + "x".repeat(100) + "\276".repeat(1_000);
+            send(socket, HEADERS, END_STREAM | END_HEADERS, 3, HEALTH + cookies);
+            assertThatIOException()
+                    .isThrownBy(() -> heldBytes(web, socket))
+                    .isNotInstanceOf(SocketTimeoutException.class);
+        }
+    }
+
     @Test
     void headInSeveralFrames_isNotCountedOnceItIsAnswered() throws Exception {
         try (OpenWeb web = open(HOUR);
