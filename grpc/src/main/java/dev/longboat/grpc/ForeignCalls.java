@@ -28,14 +28,26 @@ public final class ForeignCalls {
     private final DoorResources resources;
     private final Reception reception;
     private final Consumer<GuardedStore> check;
+    private final boolean mayWait;
 
     /// @param reception finds out who a caller is
     /// @param check throws if a caller may not use these services, given the store as they may use
     ///     it
     public ForeignCalls(DoorResources resources, Reception reception, Consumer<GuardedStore> check) {
+        this(resources, reception, check, false);
+    }
+
+    private ForeignCalls(DoorResources resources, Reception reception, Consumer<GuardedStore> check, boolean mayWait) {
         this.resources = resources;
         this.reception = reception;
         this.check = check;
+        this.mayWait = mayWait;
+    }
+
+    /// Returns a wrapper for a service that waits while it answers, and whose methods take one
+    /// request each. It answers on the threads of the readers, because an event loop must not wait.
+    public ForeignCalls waiting() {
+        return new ForeignCalls(resources, reception, check, true);
     }
 
     /// Returns a generated service with all its methods wrapped.
@@ -71,8 +83,8 @@ public final class ForeignCalls {
     }
 
     /// Passes on the requests that could be read, and ends the call at any other. Confined to the
-    /// call's event loop.
-    private static final class Requests<Q> extends ServerCall.Listener<Received<Q>> {
+    /// call's event loop, except that a reader may answer the last request.
+    private final class Requests<Q> extends ServerCall.Listener<Received<Q>> {
         private final ServerCall.Listener<Q> service;
         private final ForeignCall<Q, ?> call;
 
@@ -91,7 +103,19 @@ public final class ForeignCalls {
 
         @Override
         public void onHalfClose() {
-            service.onHalfClose();
+            if (!mayWait) {
+                service.onHalfClose();
+            } else if (!resources.readers().tryExecute(call.account, this::answer)) {
+                call.cutOff(resources.readers().refusal());
+            }
+        }
+
+        private void answer() {
+            try {
+                service.onHalfClose();
+            } catch (RuntimeException e) {
+                call.cutOff(Failures.ofRead(e));
+            }
         }
 
         @Override

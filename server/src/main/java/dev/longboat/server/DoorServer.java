@@ -19,7 +19,6 @@ import dev.longboat.proto.project.KeyValueStoreGrpc;
 import dev.longboat.proto.v1.LongboatGrpc;
 import dev.longboat.proto.v1.NodeState;
 import io.grpc.Attributes;
-import io.grpc.BindableService;
 import io.grpc.Grpc;
 import io.grpc.Server;
 import io.grpc.ServerInterceptor;
@@ -39,7 +38,6 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 
 /// The network side: one gRPC server with every door, health, reflection and channelz. Safe for
 /// concurrent use.
@@ -148,10 +146,11 @@ final class DoorServer {
                     .addService(
                             new ForeignCalls(resources, resources.access().lastKnown(), GuardedStore::requireAnyRight)
                                     .around(health.getHealthService()))
-                    .addService(
-                            foreign(ProtoReflectionServiceV1.newInstance(), resources, GuardedStore::requireAnyRight))
-                    .addService(foreign(
-                            ChannelzService.newInstance(CHANNELZ_PAGE), resources, GuardedStore::requireReadingAll));
+                    .addService(new ForeignCalls(resources, resources.access(), GuardedStore::requireAnyRight)
+                            .around(ProtoReflectionServiceV1.newInstance()))
+                    .addService(new ForeignCalls(resources, resources.access(), GuardedStore::requireReadingAll)
+                            .waiting() // It asks the event loops of other connections.
+                            .around(ChannelzService.newInstance(CHANNELZ_PAGE)));
             new TimestampDoor(resources).services().forEach(builder::addService);
             around.forEach(builder::intercept);
             Server server = builder.build().start();
@@ -177,11 +176,6 @@ final class DoorServer {
             health.setStatus(HealthStatusManager.SERVICE_NAME_ALL_SERVICES, status);
             services().forEach(service -> health.setStatus(service.getName(), status));
             resources.statistics().noteLeader(node.getLeader());
-        }
-
-        private static ServerServiceDefinition foreign(
-                BindableService service, DoorResources resources, Consumer<GuardedStore> check) {
-            return new ForeignCalls(resources, resources.access(), check).around(service);
         }
     }
 

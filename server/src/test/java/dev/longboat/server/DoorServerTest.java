@@ -44,6 +44,11 @@ import io.grpc.Metadata;
 import io.grpc.Server;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.grpc.channelz.v1.ChannelzGrpc;
+import io.grpc.channelz.v1.GetServerSocketsRequest;
+import io.grpc.channelz.v1.GetServersRequest;
+import io.grpc.channelz.v1.GetSocketRequest;
+import io.grpc.channelz.v1.SocketRef;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.health.v1.HealthGrpc;
@@ -67,6 +72,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -161,6 +167,36 @@ final class DoorServerTest {
         assertThat(get(first).getValue().size()).isEqualTo(1);
         second.shutdownNow();
         await().ignoreExceptions().until(() -> get(third).getValue().size() == 1);
+    }
+
+    /// Only the event loop of a socket knows its figures, and the two connections have different
+    /// loops.
+    @Test
+    void connectionsThatAskChannelzAboutEachOther_areAnswered() throws Exception {
+        List<ManagedChannel> both = List.of(connect(), connect());
+        both.forEach(DoorServerTest::get);
+        ChannelzGrpc.ChannelzBlockingStub channelz = ChannelzGrpc.newBlockingStub(both.getFirst());
+        var newest = channelz.getServers(GetServersRequest.getDefaultInstance())
+                .getServerList()
+                .getLast();
+        var ofServer =
+                GetServerSocketsRequest.newBuilder().setServerId(newest.getRef().getServerId());
+        List<SocketRef> sockets = channelz.getServerSockets(ofServer.build()).getSocketRefList();
+        assertThat(sockets).hasSize(2);
+
+        for (int round = 0; round < 200; round++) {
+            List<Future<?>> answers = new ArrayList<>();
+            for (SocketRef socket : sockets) {
+                var request = GetSocketRequest.newBuilder()
+                        .setSocketId(socket.getSocketId())
+                        .build();
+                both.forEach(channel ->
+                        answers.add(ChannelzGrpc.newFutureStub(channel).getSocket(request)));
+            }
+            for (Future<?> answer : answers) {
+                assertThat(answer).succeedsWithin(Duration.ofSeconds(30));
+            }
+        }
     }
 
     @Test
