@@ -49,6 +49,9 @@ final class FirstBytes extends ChannelInboundHandlerAdapter {
         byte first = came.getByte(came.readerIndex());
         if ((first == TLS_HANDSHAKE) == encrypted) {
             explainFailure(ctx.channel());
+            if (protocol == Protocol.GRPC) {
+                Brake.addTo(ctx);
+            }
             TlsAnswers.limit(ctx.channel());
             TlsRecords.limit(ctx.channel());
             ctx.pipeline().addFirst(new Remainders());

@@ -41,7 +41,7 @@ final class Http2Streams implements StreamControl {
     private final EndedCalls ended;
     private final FrameCopies copies;
     private final Backlogs backlogs;
-    private final Brake brake = new Brake();
+    private final Brake brake;
 
     /// The bytes that waited for the socket at the last count. Confined to the event loop.
     private long unsentCounted;
@@ -53,6 +53,7 @@ final class Http2Streams implements StreamControl {
         this.backlogs = backlogs;
         this.context = context;
         this.handler = handler;
+        this.brake = context.pipeline().get(Brake.class);
         this.grants = new Grants(handler.connection(), handler.decoder().frameListener());
         this.ended = new EndedCalls(handler, backlogs, brake, new HttpErrors(grants));
         this.copies = new FrameCopies(handler.connection(), ended);
@@ -204,7 +205,7 @@ final class Http2Streams implements StreamControl {
     }
 
     /// Returns the streams of a connection on which gRPC has begun to speak. Call it once for each
-    /// connection, on its event loop.
+    /// connection, on its event loop. The connection must have a [Brake].
     static StreamControl of(Channel connection, Backlogs backlogs) {
         ChannelHandlerContext context = connection.pipeline().context(Http2ConnectionHandler.class);
         if (context == null) {
@@ -214,7 +215,6 @@ final class Http2Streams implements StreamControl {
         Http2Streams streams = new Http2Streams(context, (Http2ConnectionHandler) context.handler(), backlogs);
         streams.handler.decoder().frameListener(streams.new Arrivals());
         connection.pipeline().addBefore(context.name(), null, streams.new Departures());
-        connection.pipeline().addBefore(context.name(), null, streams.brake);
         var _ = connection.closeFuture().addListener(_ -> backlogs.note(streams, 0));
         streams.handler.connection().addListener(streams.new Answered());
         return streams;

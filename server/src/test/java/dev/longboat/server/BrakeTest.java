@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 final class BrakeTest {
     private static final int READ_BYTES = 64 << 10;
 
-    private final Brake brake = new Brake();
+    private final Brake brake = new Brake((_, bytesMax) -> bytesMax);
     private final EmbeddedChannel connection = new EmbeddedChannel();
     private final ByteArrayOutputStream passed = new ByteArrayOutputStream();
     private boolean refuses;
@@ -70,6 +70,7 @@ final class BrakeTest {
         assertThat(demands).isZero();
 
         refuses = false;
+        workMicros = 10;
         waitMicros(5_000);
         assertThat(passed.toByteArray()).isEqualTo(sent);
         assertThat(connection.config().isAutoRead()).isTrue();
@@ -87,6 +88,7 @@ final class BrakeTest {
 
     @Test
     void connectionThatIsNoLongerRefused_isReadWholeAgain() {
+        workMicros = 10;
         brake.refused();
         for (int bytes = 0; bytes <= Brake.PROBATION_BYTES; bytes += READ_BYTES) {
             read();

@@ -45,7 +45,8 @@ final class Http2StreamsTest {
     /// The streams whose heads gRPC would have seen.
     private final List<Integer> seen = new ArrayList<>();
 
-    private final EmbeddedChannel channel = new EmbeddedChannel(new FullSocket(), handler());
+    private final EmbeddedChannel channel =
+            new EmbeddedChannel(new FullSocket(), new Brake(new FrameSlices()), handler());
     private final StreamControl streams = Http2Streams.of(channel, new Backlogs(1 << 20));
 
     private static final class FullSocket extends ChannelOutboundHandlerAdapter {

@@ -46,11 +46,11 @@ final class RemaindersTest {
 
     @Test
     void partOfAFrameThatWaitedAtTheBrake_keepsNoLongBuffer() {
-        Brake brake = new Brake();
         channel.freezeTime();
-        connect(false, brake, Http2FrameCodecBuilder.forServer().build());
-        brake.refused();
+        connect(false, Http2FrameCodecBuilder.forServer().build());
         channel.pipeline().fireChannelRead(preface(Unpooled.buffer()));
+        channel.pipeline().get(Brake.class).refused();
+        channel.pipeline().fireChannelRead(Unpooled.wrappedBuffer(PING));
         channel.pipeline().fireChannelRead(read.writeBytes(PING, 0, 12));
         channel.advanceTimeBy(1, TimeUnit.SECONDS);
         channel.runPendingTasks();
