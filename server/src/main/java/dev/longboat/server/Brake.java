@@ -50,6 +50,9 @@ final class Brake extends ChannelDuplexHandler {
     /// How long the present turn has taken so far.
     private long turnNanos;
 
+    /// What the [ReadSizes] have counted of the buffers that wait.
+    private long keptBytes;
+
     /// Cuts the bytes of a connection into slices that take little time.
     interface Slices {
         /// Returns the length of the next slice, which begins at the first unread byte.
@@ -103,6 +106,17 @@ final class Brake extends ChannelDuplexHandler {
                 rest(context, 1);
             }
         }
+        countKept(context);
+    }
+
+    private void countKept(ChannelHandlerContext context) {
+        long bytes = waiting.isEmpty()
+                ? 0
+                : waiting.stream().mapToLong(ByteBuf::capacity).sum();
+        if (bytes != keptBytes && context.channel().config().getRecvByteBufAllocator() instanceof ReadSizes sizes) {
+            sizes.count(bytes - keptBytes);
+            keptBytes = bytes;
+        }
     }
 
     private ByteBuf nextSlice() {
@@ -140,6 +154,7 @@ final class Brake extends ChannelDuplexHandler {
     public void channelInactive(ChannelHandlerContext context) {
         waiting.forEach(ByteBuf::release);
         waiting.clear();
+        countKept(context);
         context.fireChannelInactive();
     }
 }

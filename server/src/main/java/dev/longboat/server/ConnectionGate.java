@@ -29,6 +29,7 @@ final class ConnectionGate extends ChannelInboundHandlerAdapter {
 
     private final ConnectionPlaces places;
     private final Backlogs backlogs;
+    private final ReadSizes sizes;
     private final boolean encrypted;
     private final SparseLog log = new SparseLog();
     private final AtomicInteger turnedAway = new AtomicInteger();
@@ -38,10 +39,12 @@ final class ConnectionGate extends ChannelInboundHandlerAdapter {
     private record Ends(
             @Nullable SocketAddress remote, @Nullable SocketAddress local) {}
 
+    /// @param budgetBytes the budget of calls, from which the limits of the network follow
     /// @param encrypted whether the ports speak TLS
-    ConnectionGate(ConnectionPlaces places, Backlogs backlogs, boolean encrypted) {
+    ConnectionGate(ConnectionPlaces places, long budgetBytes, boolean encrypted) {
         this.places = places;
-        this.backlogs = backlogs;
+        this.backlogs = new Backlogs(budgetBytes);
+        this.sizes = new ReadSizes(budgetBytes);
         this.encrypted = encrypted;
     }
 
@@ -53,6 +56,7 @@ final class ConnectionGate extends ChannelInboundHandlerAdapter {
             Ends ends = new Ends(connection.remoteAddress(), connection.localAddress());
             connections.put(ends, connection);
             var _ = connection.closeFuture().addListener(_ -> connections.remove(ends, connection));
+            connection.config().setRecvByteBufAllocator(sizes);
             connection.pipeline().addLast(new FirstBytes(encrypted, FirstBytes.Protocol.GRPC, log));
             listener.fireChannelRead(accepted);
             return;

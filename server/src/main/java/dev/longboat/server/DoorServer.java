@@ -93,7 +93,7 @@ final class DoorServer {
         List<InetSocketAddress> sockets = listening.sockets();
         Loops loops = Loops.start();
         ConnectionPlaces places = new ConnectionPlaces(config.connectionsMax());
-        ConnectionGate gate = new ConnectionGate(places, new Backlogs(config.callBudgetBytes()), config.isEncrypted());
+        ConnectionGate gate = new ConnectionGate(places, config.callBudgetBytes(), config.isEncrypted());
         NettyServerBuilder builder = NettyServerBuilder.forAddress(sockets.getFirst())
                 .channelFactory(() -> SocketTransport.listener(gate))
                 .bossEventLoopGroup(loops.accepting())

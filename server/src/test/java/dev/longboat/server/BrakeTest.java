@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.RecvByteBufAllocator;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.ByteArrayOutputStream;
@@ -105,6 +107,31 @@ final class BrakeTest {
         ByteBuf read = read();
         connection.close().syncUninterruptibly();
         assertThat(read.refCnt()).isZero();
+    }
+
+    @Test
+    void whilePausedConnectionsKeepTooMuch_readsAreShort() {
+        ReadSizes sizes = new ReadSizes(READ_BYTES);
+        connection.config().setRecvByteBufAllocator(sizes);
+        RecvByteBufAllocator.ExtendedHandle other = sizes.newHandle();
+        for (int i = 0; i < 3; i++) {
+            other.attemptedBytesRead(other.guess());
+            other.lastBytesRead(other.guess());
+        }
+        beginRefusing();
+        read();
+        waitMicros(5_000);
+        assertThat(bytesOfNextRead(other)).isEqualTo(ReadSizes.SHORT_BYTES);
+
+        connection.close().syncUninterruptibly();
+        assertThat(bytesOfNextRead(other)).isEqualTo(READ_BYTES);
+    }
+
+    private static int bytesOfNextRead(RecvByteBufAllocator.ExtendedHandle sizes) {
+        ByteBuf buffer = sizes.allocate(UnpooledByteBufAllocator.DEFAULT);
+        int bytes = buffer.capacity();
+        buffer.release();
+        return bytes;
     }
 
     private void beginRefusing() {
