@@ -16,9 +16,13 @@ import java.util.Map;
 /// even a refused or reset request for so long, and a few bytes can repeat a long head. Confined to
 /// the event loop of the connection.
 final class NewHeads extends Http2FrameListenerDecorator {
+    /// About what a request of HTTP/2 takes besides its head, however short that is: the objects of
+    /// its stream, and the stack of the thread that answers.
+    static final int STREAM_BYTES = 7 << 10;
+
     /// The bytes that are read even if there is no room, so that their sender learns why he is
     /// refused.
-    private static final int BYTES_WITHOUT_ROOM_MAX = 4 * Arrivals.USUAL_HEAD_BYTES;
+    private static final int BYTES_WITHOUT_ROOM_MAX = 5 * Arrivals.USUAL_HEAD_BYTES;
 
     /// What a header counts as, besides its name and value. HTTP/2 reckons with the same.
     private static final int HEADER_BYTES = 32;
@@ -54,7 +58,7 @@ final class NewHeads extends Http2FrameListenerDecorator {
         if (heldBytes == 0) {
             from.executor().execute(this::release);
         }
-        long bytes = bytesOf(head);
+        long bytes = STREAM_BYTES + bytesOf(head);
         heldBytes += bytes;
         account.take(bytes);
         if (heldBytes > BYTES_WITHOUT_ROOM_MAX && account.room() == 0) {

@@ -128,7 +128,7 @@ final class Serving {
         Channel channel = channel(request);
         WebConnection connection = WebConnection.of(channel);
         connection.headCame(channel, Arrivals.heapBytes(request));
-        long headBytes = Arrivals.requestBytes(request);
+        long headBytes = connection.requestBytes(channel, request);
         Reply reply = new Reply(request, response, channel, connection.account(), times.unread());
         Body body = new Body(connection.account());
         boolean hasRoom = body.tryHold(headBytes);

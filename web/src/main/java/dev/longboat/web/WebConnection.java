@@ -21,6 +21,7 @@ import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 import reactor.netty.Connection;
 import reactor.netty.NettyPipeline;
+import reactor.netty.http.server.HttpServerRequest;
 
 /// A connection of a visitor. It ends if the head of a request does not arrive in time. With
 /// HTTP/2, whose frames come at any moment, this holds for the first request only.
@@ -150,10 +151,21 @@ final class WebConnection extends ChannelInboundHandlerAdapter {
         isServed = !stream.equals(channel);
     }
 
+    /// About how many bytes of memory a request takes without its body. The only request of
+    /// HTTP/1.1 needs no stream of its own.
+    long requestBytes(Channel stream, HttpServerRequest head) {
+        return Arrivals.requestBytes(head) + streamBytes(stream);
+    }
+
+    private int streamBytes(Channel stream) {
+        return stream.equals(channel) ? 0 : NewHeads.STREAM_BYTES;
+    }
+
     /// Whether a head for which there is no room may stay until it has been answered, so that its
     /// sender learns why. A few short ones may.
     boolean tryKeepWithoutRoom(Channel stream, long headBytes) {
-        if (headBytes > Arrivals.USUAL_HEAD_BYTES || streamsWithoutRoom == STREAMS_WITHOUT_ROOM_MAX) {
+        boolean isLong = headBytes > Arrivals.USUAL_HEAD_BYTES + streamBytes(stream);
+        if (isLong || streamsWithoutRoom == STREAMS_WITHOUT_ROOM_MAX) {
             return false;
         }
         if (!stream.equals(channel)) {

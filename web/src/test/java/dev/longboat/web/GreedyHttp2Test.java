@@ -10,6 +10,7 @@ import static io.netty.handler.codec.http2.Http2FrameTypes.WINDOW_UPDATE;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.fail;
 
 import dev.longboat.certs.Authority;
 import dev.longboat.certs.KeyedCertificate;
@@ -17,6 +18,7 @@ import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
@@ -146,8 +148,53 @@ final class GreedyHttp2Test {
             web.budget().open().take(web.budget().bytesMax());
             for (int stream = 1; stream < 100; stream += 2) {
                 send(socket, HEADERS, END_HEADERS, stream, HEALTH);
+                if (isResetBeforeAPing(socket)) {
+                    return;
+                }
             }
-            await(socket, RST_STREAM);
+            fail("every head was kept");
+        }
+    }
+
+    private static boolean isResetBeforeAPing(Socket socket) throws IOException {
+        send(socket, PING, 0, 0, "12345678");
+        byte type;
+        do {
+            type = next(socket);
+        } while (type != PING && type != RST_STREAM);
+        return type == RST_STREAM;
+    }
+
+    @Test
+    void burstOfShortRequestsThatAreReset_endsItsConnection_whenThereIsNoRoom() throws Exception {
+        try (OpenWeb web = open(HOUR);
+                Socket socket = connect(web)) {
+            send(socket, HEADERS, END_STREAM | END_HEADERS, 1, HEALTH);
+            await(socket, DATA);
+            web.budget().open().take(web.budget().bytesMax());
+            ByteArrayOutputStream burst = new ByteArrayOutputStream();
+            for (int stream = 3; stream < 100; stream += 2) {
+                burst.writeBytes(frame(HEADERS, END_STREAM | END_HEADERS, stream, HEALTH));
+                burst.writeBytes(frame(RST_STREAM, 0, stream, "\0\0\0\10"));
+            }
+            burst.writeTo(socket.getOutputStream());
+            assertThatIOException()
+                    .isThrownBy(() -> heldBytes(web, socket))
+                    .isNotInstanceOf(SocketTimeoutException.class);
+        }
+    }
+
+    /// Such a request takes 8 kB of the heap, with its stream and the stack of its thread.
+    @Test
+    void shortRequestsWhoseAnswersCannotLeave_areCountedWithTheirStreams() throws Exception {
+        try (OpenWeb web = open(HOUR);
+                Socket socket = connect(web)) {
+            closeWindows(socket);
+            for (int stream = 1; stream < 40; stream += 2) {
+                send(socket, HEADERS, END_STREAM | END_HEADERS, stream, GET + "\4\2/x");
+                await(socket, HEADERS);
+            }
+            assertThat(heldBytes(web, socket)).isGreaterThan(20 * 8_000);
         }
     }
 
@@ -314,22 +361,32 @@ final class GreedyHttp2Test {
     }
 
     private static void send(Socket socket, byte type, int flags, int stream, String payload) throws IOException {
+        socket.getOutputStream().write(frame(type, flags, stream, payload));
+    }
+
+    private static byte[] frame(byte type, int flags, int stream, String payload) {
         byte[] frame = new byte[9 + payload.length()];
         ByteBuffer.wrap(frame)
                 .putInt((payload.length() << 8) + type)
                 .put((byte) flags)
                 .putInt(stream)
                 .put(payload.getBytes(ISO_8859_1));
-        socket.getOutputStream().write(frame);
+        return frame;
     }
 
     /// Reads frames until one has this type.
     private static void await(Socket socket, byte type) throws IOException {
-        DataInputStream frames = new DataInputStream(socket.getInputStream());
-        int lengthAndType;
+        byte came;
         do {
-            lengthAndType = frames.readInt();
-            frames.skipNBytes(5L + (lengthAndType >>> 8));
-        } while ((byte) lengthAndType != type);
+            came = next(socket);
+        } while (came != type);
+    }
+
+    /// Reads a frame, and returns its type.
+    private static byte next(Socket socket) throws IOException {
+        DataInputStream frames = new DataInputStream(socket.getInputStream());
+        int lengthAndType = frames.readInt();
+        frames.skipNBytes(5L + (lengthAndType >>> 8));
+        return (byte) lengthAndType;
     }
 }
