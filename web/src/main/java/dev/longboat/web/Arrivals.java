@@ -16,6 +16,9 @@ final class Arrivals {
     /// About what the objects take that are made of a line, however short it is.
     private static final int LINE_BYTES = 200;
 
+    /// About what the buffers take that hold one read or one record of TLS, however short it is.
+    private static final int PIECE_BYTES = 256;
+
     /// How many more bytes a request may make of each byte of its address. A decoded text can take
     /// twice its length, and so can each end of the range that is made of a prefix.
     private static final int ADDRESS_SHARE = 6;
@@ -46,7 +49,7 @@ final class Arrivals {
 
     /// The same for bytes that may turn out to be a head.
     static long heapBytes(ByteBuf raw) {
-        long bytes = 2L * raw.readableBytes();
+        long bytes = PIECE_BYTES + 2L * raw.readableBytes();
         int end = raw.writerIndex();
         int line = raw.indexOf(raw.readerIndex(), end, (byte) '\n');
         while (line >= 0) {
