@@ -19,6 +19,9 @@ final class Arrivals {
     /// About what the buffers take that hold one read or one record of TLS, however short it is.
     private static final int PIECE_BYTES = 256;
 
+    /// So many bytes are decoded at a time even if there is no room.
+    private static final int SLICE_BYTES_MIN = 256;
+
     /// How many more bytes a request may make of each byte of its address. A decoded text can take
     /// twice its length, and so can each end of the range that is made of a prefix.
     private static final int ADDRESS_SHARE = 6;
@@ -65,6 +68,11 @@ final class Arrivals {
         return heapBytes(head) + (long) ADDRESS_SHARE * head.uri().length();
     }
 
+    /// Returns how many bytes may be decoded next. There is room for them even if each is a line.
+    int sliceBytes() {
+        return Math.clamp(account.room() / LINE_BYTES, SLICE_BYTES_MIN, Integer.MAX_VALUE);
+    }
+
     /// Counts bytes, and has them decoded.
     ///
     /// @return false if there is no room for what is left over
@@ -94,6 +102,12 @@ final class Arrivals {
         long left = Math.max(0, Math.min(heldBytes, newestBytes) - bytes);
         account.give(heldBytes - left);
         heldBytes = left;
+    }
+
+    /// Counts a head again that no request has taken, until the connection has ended.
+    void keep(long bytes) {
+        heldBytes += bytes;
+        account.take(bytes);
     }
 
     /// Counts nothing any more, because the connection has ended or speaks HTTP/2.

@@ -133,7 +133,7 @@ final class Serving {
         Body body = new Body(connection.account());
         boolean hasRoom = body.tryHold(headBytes);
         if (!hasRoom && !connection.tryKeepWithoutRoom(channel, headBytes)) {
-            var _ = channel.close(); // A refusal would keep the head until the body has come.
+            connection.cutOff(channel, headBytes); // A refusal would keep the head until the body has come.
             return Mono.empty();
         }
         Mono<Void> answer =

@@ -44,6 +44,9 @@ final class WebConnection extends ChannelInboundHandlerAdapter {
     /// Whether a request is being answered, so that what arrives is not a new head.
     private boolean isServed;
 
+    /// Whether the connection is ending for lack of room. TLS may put off its end for a while.
+    private boolean isCutOff;
+
     private int streamsWithoutRoom;
 
     /// Closes the connection when the head has not arrived in time; null if none is arriving.
@@ -69,8 +72,6 @@ final class WebConnection extends ChannelInboundHandlerAdapter {
         channel.attr(KEY).set(connection);
         var _ = channel.closeFuture().addListener(_ -> {
             connection.awaitNoHead();
-            connection.arrivals.end();
-            connection.headerBlock.end();
             account.close();
         });
         if (channel.pipeline().get(NettyPipeline.SslHandler) == null) {
@@ -108,10 +109,34 @@ final class WebConnection extends ChannelInboundHandlerAdapter {
             end = closeAfter(times.arrival());
         }
         ByteBuf raw = (ByteBuf) bytes;
-        boolean hasRoom = !channel.isOpen() || !speaksHttp2() || headerBlock.add(raw);
-        if (!arrivals.add(raw, () -> ctx.fireChannelRead(raw)) || !hasRoom) {
+        try {
+            while (raw.isReadable() && channel.isOpen() && !isCutOff) {
+                decodeSlice(ctx, raw);
+            }
+        } finally {
+            raw.release();
+        }
+    }
+
+    /// Has the next bytes of a read decoded. Lines of HTTP/1.1 can take thirty times their length,
+    /// so the room is looked at before all of them are made.
+    private void decodeSlice(ChannelHandlerContext ctx, ByteBuf raw) {
+        boolean isHttp2 = speaksHttp2();
+        int length = isHttp2 ? raw.readableBytes() : Math.min(raw.readableBytes(), arrivals.sliceBytes());
+        ByteBuf slice = raw.readRetainedSlice(length);
+        boolean hasRoom = !isHttp2 || headerBlock.add(slice);
+        if (!arrivals.add(slice, () -> ctx.fireChannelRead(slice)) || !hasRoom) {
+            isCutOff = true;
             var _ = channel.close();
         }
+    }
+
+    /// Gives back what has arrived. The decoders of a closed connection keep it until now, when the
+    /// event loop has read all its other connections.
+    @Override
+    public void handlerRemoved(ChannelHandlerContext ctx) {
+        arrivals.end();
+        headerBlock.end();
     }
 
     private boolean speaksHttp2() {
@@ -175,8 +200,18 @@ final class WebConnection extends ChannelInboundHandlerAdapter {
         return true;
     }
 
-    /// Counts a head until the end of its answer has left, because Reactor Netty keeps it so long.
-    /// If the client does not take that in time, the connection ends.
+    /// Ends a request for whose head there is no room. With HTTP/2, [NewHeads] counts that head.
+    void cutOff(Channel stream, long headBytes) {
+        if (stream.equals(channel)) {
+            isCutOff = true;
+            arrivals.keep(headBytes);
+        }
+        var _ = stream.close();
+    }
+
+    /// Counts a head until the end of its answer has left and the event loop has read all its
+    /// connections, because Reactor Netty keeps it so long. If the client does not take the answer
+    /// in time, the connection ends.
     void awaitDeparture(Connection exchange, long headBytes) {
         Future<?> cutOff = closeAfter(times.unread());
         account.take(headBytes);
@@ -184,7 +219,7 @@ final class WebConnection extends ChannelInboundHandlerAdapter {
                 .onErrorComplete()
                 .doFinally(_ -> {
                     cutOff.cancel(false);
-                    account.give(headBytes);
+                    channel.eventLoop().execute(() -> account.give(headBytes));
                 })
                 .subscribe();
     }

@@ -3,6 +3,12 @@ package dev.longboat.web;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longboat.grpc.Account;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -12,9 +18,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import reactor.netty.NettyPipeline;
 
 /// Visitors send what never becomes a request that is answered (W6). The server is patient here, so
 /// only its budget ends their connections.
@@ -39,6 +48,73 @@ final class GreedyVisitorTest {
     @Test
     void unfinishedHead_forWhichThereIsNoRoom_endsItsConnection() throws IOException {
         assertCutOff("GET / HTTP/1.1\r\n" + "a:\r\n".repeat(60_000));
+    }
+
+    @Test
+    void longRead_isDecodedOnlyAsFarAsThereIsRoom() throws Exception {
+        try (Socket socket = web.connect()) {
+            Channel connection = served(socket);
+            AtomicInteger decoded = new AtomicInteger();
+            connection.pipeline().addBefore(NettyPipeline.HttpCodec, null, new ChannelInboundHandlerAdapter() {
+                @Override
+                public void channelRead(ChannelHandlerContext context, Object bytes) {
+                    decoded.addAndGet(((ByteBuf) bytes).readableBytes());
+                    context.fireChannelRead(bytes);
+                }
+            });
+            web.budget().open().take(web.budget().bytesMax());
+            read(connection, "GET / HTTP/1.1\r\n" + "a:\r\n".repeat(16_000));
+            read(connection, "a:\r\n".repeat(16_000));
+            assertThat(connection.isOpen()).isFalse();
+            assertThat(decoded).hasValueBetween(1, 1_000);
+        }
+    }
+
+    /// Netty removes the decoder only after it has read all other connections.
+    @Test
+    void headOfAClosedConnection_isCountedUntilItsDecoderIsGone() throws Exception {
+        Account other = web.budget().open();
+        long whole = other.room();
+        try (Socket socket = web.connect()) {
+            read(served(socket), "GET / HTTP/1.1\r\n" + "a:\r\n".repeat(4_000));
+            Callable<Long> closing = () -> {
+                var _ = web.connection().close();
+                return other.room();
+            };
+            assertThat(web.connection().eventLoop().submit(closing).get()).isLessThan(whole - 100_000);
+        }
+        assertThat(web.forgetsItsConnections()).isTrue();
+        assertThat(other.room()).isEqualTo(whole);
+    }
+
+    /// Tasks of the event loop keep a request even after its answer has left.
+    @Test
+    void headThatIsAnsweredAtOnce_isCountedUntilTheRoundOfReadsIsOver() throws Exception {
+        try (Socket socket = web.connect()) {
+            Channel connection = served(socket);
+            ByteBuf head = Unpooled.copiedBuffer("GET / HTTP/1.1\r\n" + "a:\r\n".repeat(4_000) + "\r\n", UTF_8);
+            Callable<Long> reading = () -> {
+                connection.pipeline().fireChannelRead(head).fireChannelReadComplete();
+                return web.budget().bytesOfConnections();
+            };
+            assertThat(connection.eventLoop().submit(reading).get()).isGreaterThan(800_000);
+        }
+    }
+
+    /// Returns the server's end of a connection, once it has answered a request.
+    private Channel served(Socket socket) throws IOException {
+        socket.getOutputStream().write("HEAD /health/live HTTP/1.1\r\n\r\n".getBytes(UTF_8));
+        assertThat(socket.getInputStream().read()).isEqualTo('H');
+        return web.connection();
+    }
+
+    /// Hands bytes to a connection as one read.
+    private static void read(Channel connection, String bytes) throws Exception {
+        ByteBuf came = Unpooled.copiedBuffer(bytes, UTF_8);
+        var _ = connection
+                .eventLoop()
+                .submit(() -> connection.pipeline().fireChannelRead(came))
+                .get();
     }
 
     @Test
