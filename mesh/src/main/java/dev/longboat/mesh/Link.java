@@ -38,6 +38,9 @@ final class Link {
     private Optional<Standing> saved;
     private Optional<Comparison> comparison = Optional.empty();
 
+    /// The rally in a write that is under way. The store may have it at any moment.
+    private Optional<Rally> saving = Optional.empty();
+
     /// The latest mark of which the other site has told.
     private Optional<Mark> told = Optional.empty();
 
@@ -122,7 +125,9 @@ final class Link {
     /// would look like a set-back.
     long rallyCount() {
         Rally stored = saved.map(Standing::rally).orElse(Rally.FIRST);
-        return stored.isAtRest() ? stored.count() : rally().count();
+        return stored.isAtRest()
+                ? stored.count()
+                : saving.filter(Rally::isAtRest).orElse(rally()).count();
     }
 
     /// Notes that the rally stands still, because one of the sites is silent.
@@ -312,6 +317,14 @@ final class Link {
                 || before.isPresent() != has().isPresent()
                 || (before.isPresent()
                         && has().orElseThrow().revision() - before.get().revision() > UNSAVED_REVISIONS_MAX);
+    }
+
+    void beginSaving() {
+        saving = Optional.of(rally());
+    }
+
+    void endSaving() {
+        saving = Optional.empty();
     }
 
     void saved(Standing written) {

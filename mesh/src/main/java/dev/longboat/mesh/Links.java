@@ -1,5 +1,6 @@
 package dev.longboat.mesh;
 
+import dev.longboat.api.Commit;
 import dev.longboat.api.Condition;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyCursor;
@@ -8,6 +9,7 @@ import dev.longboat.api.Keyspace;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Order;
+import dev.longboat.api.StoreException;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
 import dev.longboat.engine.SiteStore;
@@ -22,6 +24,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 
 /// The links of a site, which it keeps in its store under `m/link/NAME`. They are always saved
 /// together, because the mark of one site may rest on that of another. Confined to the thread
@@ -36,6 +40,10 @@ final class Links {
     private final Share share;
     private final Runnable restarted;
     private final SortedMap<String, Link> byName = new TreeMap<>();
+    private Optional<Write> underWay = Optional.empty();
+
+    /// A write of links for which nobody has waited yet.
+    private record Write(CompletableFuture<Commit> commit, Map<Link, Standing> standings) {}
 
     /// @param restarted is run when a link begins anew
     Links(SiteStore site, Share share, Runnable restarted) {
@@ -106,6 +114,7 @@ final class Links {
     /// can be trusted then, nor one that rests on such a mark. So it disowns its epochs and gives
     /// up its links, and all sites compare (ME3). These links must not be used afterwards.
     void disown() {
+        awaitWrite();
         List<Operation> operations = new ArrayList<>(List.of(site.disowning()));
         long revision = site.store().revision();
         for (Link link : all()) {
@@ -179,18 +188,57 @@ final class Links {
         saveWith(Transaction.of(), Map.of());
     }
 
+    /// Begins to save the links if one needs it, and does not wait. A site must go on sending while
+    /// its writes wait, as they do in a cluster whose followers have no room.
+    ///
+    /// @throws StoreException when this write or the one before has failed
+    void saveSoon() {
+        endWriteIfDone();
+        if (underWay.isEmpty() && all().stream().anyMatch(Link::needsSaving)) {
+            Map<Link, Standing> changed = changed(Map.of());
+            List<Operation> operations = new ArrayList<>();
+            changed.forEach((link, standing) -> operations.add(saving(link, standing)));
+            underWay = Optional.of(new Write(site.store().commitAsync(guarded(operations)), changed));
+            changed.keySet().forEach(Link::beginSaving);
+            endWriteIfDone();
+        }
+    }
+
+    /// Notes the end of the write that [#saveSoon] has begun, if it has come.
+    ///
+    /// @throws StoreException when it has failed
+    void endWriteIfDone() {
+        underWay.filter(write -> write.commit().isDone()).ifPresent(this::end);
+    }
+
+    private void awaitWrite() {
+        try {
+            underWay.ifPresent(this::end);
+        } catch (StoreException _) {
+            // The next write has the same links.
+        }
+    }
+
+    private void end(Write write) {
+        underWay = Optional.empty();
+        try {
+            if (!write.commit().join().succeeded()) {
+                throw EpochEndedException.superseded();
+            }
+            write.standings().forEach(Link::saved);
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof StoreException failure ? failure : e;
+        } finally {
+            write.standings().keySet().forEach(Link::endSaving);
+        }
+    }
+
     /// Commits the operations of a transaction together with the links, and waits for it.
     ///
     /// @param marks those that the site has once this is done
     void saveWith(Transaction transaction, Map<Link, Mark> marks) {
-        Map<Link, Standing> changed = new LinkedHashMap<>();
-        for (Link link : all()) {
-            Mark mark = marks.get(link);
-            Standing standing = mark == null ? link.standing() : link.standing().having(Optional.of(mark));
-            if (!link.isSaved(standing)) {
-                changed.put(link, standing);
-            }
-        }
+        awaitWrite();
+        Map<Link, Standing> changed = changed(marks);
         List<Operation> operations = new ArrayList<>(transaction.then());
         changed.forEach((link, standing) -> operations.add(saving(link, standing)));
         if (!operations.isEmpty()) {
@@ -199,9 +247,24 @@ final class Links {
         changed.forEach(Link::saved);
     }
 
+    private Map<Link, Standing> changed(Map<Link, Mark> marks) {
+        Map<Link, Standing> changed = new LinkedHashMap<>();
+        for (Link link : all()) {
+            Mark mark = marks.get(link);
+            Standing standing = mark == null ? link.standing() : link.standing().having(Optional.of(mark));
+            if (!link.isSaved(standing)) {
+                changed.put(link, standing);
+            }
+        }
+        return changed;
+    }
+
+    private Transaction guarded(List<Operation> operations) {
+        return new Transaction(List.of(site.isRunning()), operations, List.of());
+    }
+
     private void commit(List<Operation> operations, String author) {
-        Transaction guarded = new Transaction(List.of(site.isRunning()), operations, List.of());
-        if (!site.store().commit(guarded.by(author)).succeeded()) {
+        if (!site.store().commit(guarded(operations).by(author)).succeeded()) {
             throw EpochEndedException.superseded();
         }
     }

@@ -268,15 +268,14 @@ final class Mesh implements AutoCloseable {
                     .forEach(Link::doubt);
             links.all().stream().filter(link -> !link.isHeard(now)).forEach(Link::rest);
             try {
-                if (links.all().stream().anyMatch(Link::needsSaving)) {
-                    links.save();
-                }
+                links.saveSoon();
             } finally { // A store that has no room for the links may get some by tidying.
                 if (office.site().tidy()) {
                     nextTidyMillis = now;
                 }
             }
         }
+        links.endWriteIfDone();
     }
 
     /// Forgets the sites that somebody has removed. One more letter would bring such a site back.
