@@ -7,6 +7,7 @@ import dev.longboat.disk.Clock;
 import dev.longboat.disk.Randomness;
 import dev.longboat.engine.SiteStore;
 import dev.longboat.engine.Store;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -39,6 +40,7 @@ public final class SiteDriver implements AutoCloseable {
     private final AtomicLong inboxBytes = new AtomicLong();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private volatile SiteStatus status = SiteStatus.SILENT;
+    private volatile long activeNanos = clock.monotonicNanos();
     private volatile boolean isClosing;
 
     /// The epoch of a start that has failed. The next try takes it, so that tries do not fill the
@@ -91,6 +93,7 @@ public final class SiteDriver implements AutoCloseable {
     }
 
     private Optional<byte[]> await(long millis) throws InterruptedException {
+        activeNanos = clock.monotonicNanos();
         Optional<byte[]> letter = Optional.ofNullable(inbox.poll(millis, TimeUnit.MILLISECONDS));
         letter.ifPresent(it -> inboxBytes.addAndGet(-OVERHEAD_BYTES - it.length));
         return letter.filter(_ -> !isClosing);
@@ -131,6 +134,7 @@ public final class SiteDriver implements AutoCloseable {
         try (tenure) {
             while (!isClosing && options.surroundings().speaks()) {
                 work(tenure);
+                activeNanos = clock.monotonicNanos();
                 status = tenure.status();
             }
             if (isClosing && options.surroundings().speaks()) {
@@ -168,7 +172,7 @@ public final class SiteDriver implements AutoCloseable {
 
     /// Tells how the site was a moment ago. Never blocks.
     public SiteStatus status() {
-        return status;
+        return ended.isDone() ? status : status.after(Duration.ofNanos(clock.monotonicNanos() - activeNanos));
     }
 
     /// Returns what introduces this site to another one.

@@ -28,9 +28,21 @@ public record SiteStatus(
     /// A clock that is further off than this is named in the verdict.
     private static final Duration SKEW_MAX = Duration.ofMinutes(5);
 
+    /// A site that has not renewed its status for so long has sent nothing either.
+    private static final Duration AGE_MAX = Duration.ofSeconds(15);
+
     /// Returns the status of a site that cannot work.
     static SiteStatus failing(String why) {
         return new SiteStatus(true, Optional.empty(), Optional.of(why), Optional.empty(), List.of(), List.of());
+    }
+
+    /// Returns what this status means when it has not been renewed for some time.
+    SiteStatus after(Duration age) {
+        if (age.compareTo(AGE_MAX) < 0) {
+            return this;
+        }
+        String why = "the site has waited for its store for " + age.toSeconds() + " seconds";
+        return new SiteStatus(speaks, Optional.empty(), Optional.of(why), damage, peers, strangers);
     }
 
     /// How a site is, in a word.

@@ -2,6 +2,7 @@ package dev.longboat.mesh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -17,6 +18,16 @@ final class SiteStatusTest {
         SiteStatus status = new SiteStatus(true, Optional.empty(), why, Optional.empty(), SILENT, List.of());
 
         assertThat(status.verdict()).isEqualTo("Updates cannot be exchanged: the disk is full. Out of reach: oslo.");
+    }
+
+    @Test
+    void statusThatIsNotRenewed_doesNotStayHealthy() {
+        SiteStatus status =
+                new SiteStatus(true, Optional.empty(), Optional.empty(), Optional.empty(), List.of(), List.of());
+
+        assertThat(status.after(Duration.ofSeconds(1)).health()).isEqualTo(SiteStatus.Health.HEALTHY);
+        assertThat(status.after(Duration.ofSeconds(20)).verdict())
+                .isEqualTo("Updates cannot be exchanged: the site has waited for its store for 20 seconds.");
     }
 
     @Test
