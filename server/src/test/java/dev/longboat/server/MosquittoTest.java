@@ -252,6 +252,12 @@ final class MosquittoTest {
         RunningServer oslo = site("oslo", Map.of());
         bergen.store().put("before", "");
         awaitKey(oslo, "before");
+        await(
+                () -> { // A rally below 2 shows no loss. Oslo saves its count with each update.
+                    bergen.store().put("before", "");
+                    Key link = Key.of(Keyspace.SITES, "m/link/bergen");
+                    return !oslo.store().get(link).orElseThrow().value().text().matches(".*\"rally\":[01],.*");
+                });
 
         await(() -> {
             bergen.site()
