@@ -1,16 +1,26 @@
 package dev.longboat.grpc;
 
 import io.grpc.ServerCall;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// Sends the messages of one call, and keeps their bytes counted until they have certainly left.
 /// The transport accepts any number of messages, and tells only whether few of their bytes are
 /// left. A small remainder may stay counted while a call is idle.
 ///
+/// The objects of a short message take much more than its bytes. They are counted as well, until
+/// everything has left, and limit how many messages may wait.
+///
 /// Confined to one thread at a time, except for [#end()].
 final class Outbox {
     /// The most bytes that may stay counted while a call has nothing more to send.
     private static final int BYTES_LEFT = 16 << 10;
+
+    /// The heap that a message takes while it waits in the transport, besides its bytes.
+    static final int MESSAGE_BYTES = 256;
+
+    /// After so many messages, it is worth a look whether they have all left.
+    private static final int MESSAGES_A_LOOK = 8;
 
     private final ServerCall<?, Reply> call;
     private final Account account;
@@ -18,6 +28,9 @@ final class Outbox {
 
     /// The bytes that were sent and may not have left yet.
     private final AtomicLong bytesLeaving = new AtomicLong();
+
+    /// The messages that were sent since everything had last left.
+    private final AtomicInteger messagesLeaving = new AtomicInteger();
 
     /// Whether the transport was asked to signal when nothing is left.
     private boolean emptying;
@@ -34,6 +47,13 @@ final class Outbox {
 
     /// Returns whether the transport accepts more. If not, it will signal when it does.
     boolean isReady() {
+        int messages = messagesLeaving.get();
+        if (messages >= queuedBytesMax / MESSAGE_BYTES) {
+            return isEmpty();
+        }
+        if (messages > 0 && messages % MESSAGES_A_LOOK == 0 && isEmpty()) {
+            return true;
+        }
         if (emptying) {
             emptying = false;
             call.setOnReadyThreshold(queuedBytesMax);
@@ -49,9 +69,11 @@ final class Outbox {
     /// have left.
     void send(Reply reply) {
         bytesLeaving.addAndGet(reply.bytes());
+        account.take(MESSAGE_BYTES);
+        messagesLeaving.incrementAndGet();
         call.sendMessage(reply);
         if (ended) {
-            leave(0);
+            leaveAll();
         }
     }
 
@@ -60,7 +82,7 @@ final class Outbox {
     ///
     /// @return whether everything, but for a small remainder, has left already
     boolean signalWhenEmpty() {
-        return bytesLeaving.get() <= BYTES_LEFT || isEmpty();
+        return bytesLeaving.get() + (long) messagesLeaving.get() * MESSAGE_BYTES <= BYTES_LEFT || isEmpty();
     }
 
     /// Returns whether everything has left. If not, the transport will signal when it has.
@@ -70,8 +92,13 @@ final class Outbox {
         if (!call.isReady()) {
             return false;
         }
-        leave(0);
+        leaveAll();
         return true;
+    }
+
+    private void leaveAll() {
+        leave(0);
+        account.give((long) messagesLeaving.getAndSet(0) * MESSAGE_BYTES);
     }
 
     /// Records that at most this many bytes are left in the transport.
@@ -89,6 +116,6 @@ final class Outbox {
     /// Records that the call has ended, and that nothing of it is left in the transport.
     void end() {
         ended = true;
-        leave(0);
+        leaveAll();
     }
 }

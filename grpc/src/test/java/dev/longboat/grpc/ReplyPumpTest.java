@@ -109,7 +109,7 @@ final class ReplyPumpTest {
         assertThat(new ReplyPump(call, door.resources, () -> {}, _ -> {}).start(endless))
                 .isEmpty();
         await().until(() -> call.events.contains("sent"));
-        assertThat(account.bytesHeld()).isEqualTo(chunk.bytes());
+        assertThat(account.bytesHeld()).isEqualTo(chunk.bytes() + Outbox.MESSAGE_BYTES);
     }
 
     @Test
