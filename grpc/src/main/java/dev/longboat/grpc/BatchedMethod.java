@@ -237,7 +237,7 @@ public final class BatchedMethod<Q> implements ServerCallHandler<Received<Q>, Re
                 begin(batch);
             }
             if (ask) {
-                call.request(1);
+                CallMeter.askForMore(call, 1);
             }
             if (watch) {
                 watch();

@@ -144,6 +144,12 @@ final class CallMeter extends ServerStreamTracer implements UnderWay {
         return connection(call).account;
     }
 
+    /// Asks for a further request of a call, in the turn of its connection. Megabytes of requests
+    /// may have arrived, and gRPC would deliver them all without a look at other connections.
+    static void askForMore(ServerCall<?, ?> call, int requests) {
+        connection(call).streams.inTurn(() -> call.request(requests));
+    }
+
     /// Returns what a header says that the beginning call has shown. Most calls of a connection
     /// show the same one, so the connection keeps the newest.
     static Authorization authorization(ServerCall<?, ?> call, String header) {

@@ -144,6 +144,7 @@ public final class ForeignCalls {
         private final MethodDescriptor<Q, A> method;
         private final Admission admission;
         private final AtomicBoolean closed = new AtomicBoolean();
+        private final AtomicBoolean hasAsked = new AtomicBoolean();
         private final Account account;
 
         /// The bytes of answers that have not left yet, taken from the account.
@@ -173,7 +174,11 @@ public final class ForeignCalls {
 
         @Override
         public void request(int count) {
-            call.request(count);
+            if (hasAsked.getAndSet(true)) {
+                CallMeter.askForMore(call, count);
+            } else {
+                call.request(count); // An admitted call takes its first request at once.
+            }
         }
 
         @Override

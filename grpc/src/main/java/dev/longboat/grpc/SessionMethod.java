@@ -147,7 +147,7 @@ final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Re
                 }
                 pausing = false;
             }
-            call.request(1);
+            CallMeter.askForMore(call, 1);
         }
 
         @Override

@@ -197,7 +197,7 @@ final class SetStreamMethod implements ServerCallHandler<Received<UploadPart>, R
         private void askForMore() {
             pausing = bytesInFlight >= Limits.UPLOAD_IN_FLIGHT_BYTES_MAX || (bytesInFlight > 0 && isShortOfRoom());
             if (!pausing && !halfClosed) {
-                call.request(1);
+                CallMeter.askForMore(call, 1);
             }
         }
 

@@ -24,6 +24,11 @@ public interface StreamControl {
 
         @Override
         public void slowDown() {}
+
+        @Override
+        public void inTurn(Runnable work) {
+            work.run();
+        }
     };
 
     /// Returns the stream whose call is just beginning. Called on the connection's event loop.
@@ -45,4 +50,8 @@ public interface StreamControl {
     /// Notes that something was refused for lack of room, so that the connection is read more
     /// slowly. Called on any thread.
     void slowDown();
+
+    /// Runs work on the connection's event loop: at once, or after the other connections if this
+    /// one has had its turn. Called on any thread.
+    void inTurn(Runnable work);
 }

@@ -227,5 +227,10 @@ final class EndedCallsTest {
 
         @Override
         public void slowDown() {}
+
+        @Override
+        public void inTurn(Runnable work) {
+            work.run();
+        }
     }
 }

@@ -20,6 +20,9 @@ final class RecordedCall<Q> extends ServerCall<Received<Q>, Reply> {
     /// Whether the transport accepts more.
     volatile boolean ready = true;
 
+    /// How many requests were asked for.
+    int requested;
+
     private final Attributes attributes;
 
     RecordedCall(Account account) {
@@ -36,7 +39,9 @@ final class RecordedCall<Q> extends ServerCall<Received<Q>, Reply> {
     }
 
     @Override
-    public void request(int count) {}
+    public void request(int count) {
+        requested += count;
+    }
 
     @Override
     public void sendHeaders(Metadata headers) {}

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongConsumer;
@@ -87,39 +88,63 @@ final class SessionTest {
 
     @Test
     void requestForWhichThereIsNoRoom_slowsItsConnectionDown() {
-        AtomicInteger slowed = new AtomicInteger();
-        StreamControl streams = new StreamControl() {
-            @Override
-            public int beginning() {
-                return 0;
-            }
-
-            @Override
-            public void admit(int stream) {}
-
-            @Override
-            public void tellBytesLeft(int stream, LongConsumer told) {}
-
-            @Override
-            public void drop(int stream) {}
-
-            @Override
-            public void slowDown() {
-                slowed.incrementAndGet();
-            }
-        };
+        Streams streams = new Streams();
         Account account = door.resources.budget().open();
         ServerCall.Listener<Received<SessionItem>> session = new SessionMethod(
                         door.resources, NativeOperations.of(door.resources))
                 .startCall(new RecordedCall<>(account, streams), new Metadata());
         session.onMessage(item(1));
-        assertThat(slowed).hasValue(0);
+        assertThat(streams.slowed).hasValue(0);
 
         long all = account.room();
         account.take(all);
         session.onMessage(item(2));
         account.give(all);
-        assertThat(slowed).hasValue(1);
+        assertThat(streams.slowed).hasValue(1);
+    }
+
+    @Test
+    void furtherRequest_isTakenInTheTurnOfItsConnection() {
+        Streams streams = new Streams();
+        RecordedCall<SessionItem> call =
+                new RecordedCall<>(door.resources.budget().open(), streams);
+        new SessionMethod(door.resources, NativeOperations.of(door.resources))
+                .startCall(call, new Metadata())
+                .onMessage(item(1));
+        assertThat(call.requested).isEqualTo(1);
+
+        streams.turn.forEach(Runnable::run);
+        assertThat(call.requested).isEqualTo(2);
+    }
+
+    /// Counts refusals, and keeps work for the next turn.
+    private static final class Streams implements StreamControl {
+        private final AtomicInteger slowed = new AtomicInteger();
+        private final List<Runnable> turn = new CopyOnWriteArrayList<>();
+
+        @Override
+        public int beginning() {
+            return 0;
+        }
+
+        @Override
+        public void admit(int stream) {}
+
+        @Override
+        public void tellBytesLeft(int stream, LongConsumer told) {}
+
+        @Override
+        public void drop(int stream) {}
+
+        @Override
+        public void slowDown() {
+            slowed.incrementAndGet();
+        }
+
+        @Override
+        public void inTurn(Runnable work) {
+            turn.add(work);
+        }
     }
 
     private static Received<SessionItem> item(long id) {

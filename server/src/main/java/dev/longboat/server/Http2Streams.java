@@ -42,6 +42,7 @@ final class Http2Streams implements StreamControl {
     private final FrameCopies copies;
     private final Backlogs backlogs;
     private final Brake brake;
+    private final Turns turns;
 
     /// The bytes that waited for the socket at the last count. Confined to the event loop.
     private long unsentCounted;
@@ -54,6 +55,7 @@ final class Http2Streams implements StreamControl {
         this.context = context;
         this.handler = handler;
         this.brake = context.pipeline().get(Brake.class);
+        this.turns = new Turns(context.executor());
         this.grants = new Grants(handler.connection(), handler.decoder().frameListener());
         this.ended = new EndedCalls(handler, backlogs, brake, new HttpErrors(grants));
         this.copies = new FrameCopies(handler.connection(), ended);
@@ -259,6 +261,11 @@ final class Http2Streams implements StreamControl {
     @Override
     public void slowDown() {
         brake.refused();
+    }
+
+    @Override
+    public void inTurn(Runnable work) {
+        turns.run(work);
     }
 
     /// Ends a stream. That is no error if its whole answer has gone ahead.

@@ -27,6 +27,8 @@ import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Settings;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -145,6 +147,30 @@ final class Http2StreamsTest {
     void manyCallsInOneRead_allReachGrpc() {
         inOneRead(500, () -> request(KNOWN));
         assertThat(seen).hasSize(500);
+    }
+
+    @Test
+    void requestsThatFollowEachOtherWithoutEnd_leaveTheLoopAfterEachTurn() {
+        channel.freezeTime();
+        AtomicInteger taken = new AtomicInteger();
+        takeRequests(taken);
+        assertThat(taken.get()).isLessThan(5);
+
+        for (int turn = 0; turn < 100; turn++) {
+            channel.advanceTimeBy(1, TimeUnit.NANOSECONDS);
+            channel.runPendingTasks();
+        }
+        assertThat(taken).hasValue(100);
+    }
+
+    /// Takes a hundred requests of a millisecond each.
+    private void takeRequests(AtomicInteger taken) {
+        streams.inTurn(() -> {
+            channel.advanceTimeBy(1, TimeUnit.MILLISECONDS);
+            if (taken.incrementAndGet() < 100) {
+                takeRequests(taken);
+            }
+        });
     }
 
     private interface Frames {
