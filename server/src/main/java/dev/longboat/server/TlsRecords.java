@@ -11,6 +11,9 @@ import java.util.concurrent.TimeUnit;
 /// few bytes and costs much: TLS derives new keys, or copies all earlier parts of a message of the
 /// handshake. No door sees them, so nothing else slows them down. This handler stands between the
 /// socket and TLS. Confined to the event loop of the connection.
+///
+/// Also ends a connection that begins a second handshake, which TLS 1.2 allows. Nobody needs one,
+/// and it would not wait for its turn as the first does.
 final class TlsRecords extends ChannelInboundHandlerAdapter {
     /// So many records without data may come in [#PERIOD_NANOS]. A handshake has about ten.
     private static final int BARE_MAX = 256;
@@ -23,6 +26,11 @@ final class TlsRecords extends ChannelInboundHandlerAdapter {
     /// The length of the header of a record. Its last two bytes are the length of the body.
     private static final int HEADER_BYTES = 5;
 
+    /// The first byte of a record that belongs to a handshake.
+    private static final int HANDSHAKE = 0x16;
+
+    private final SslHandler tls;
+    private boolean isHandshakeRepeated;
     private int headerBytesSeen;
     private int bodyBytesLeft;
 
@@ -31,11 +39,15 @@ final class TlsRecords extends ChannelInboundHandlerAdapter {
 
     private long periodBegunNanos;
 
+    private TlsRecords(SslHandler tls) {
+        this.tls = tls;
+    }
+
     /// Limits the records of a connection, if it has TLS. Call it before TLS has read anything.
     static void limit(Channel connection) {
         ChannelHandlerContext tls = connection.pipeline().context(SslHandler.class);
         if (tls != null) {
-            TlsRecords records = new TlsRecords();
+            TlsRecords records = new TlsRecords((SslHandler) tls.handler());
             records.periodBegunNanos = tls.executor().ticker().nanoTime();
             connection.pipeline().addBefore(tls.name(), null, records);
             connection.pipeline().addAfter(tls.name(), null, records.new Data());
@@ -56,6 +68,10 @@ final class TlsRecords extends ChannelInboundHandlerAdapter {
         ByteBuf came = (ByteBuf) message;
         while (context.channel().isOpen()) {
             int bytes = countSlice(came);
+            if (isHandshakeRepeated) {
+                var _ = context.close();
+                break;
+            }
             boolean isLast = bytes == came.readableBytes();
             context.fireChannelRead(isLast ? came : came.readRetainedSlice(bytes));
             check(context);
@@ -71,6 +87,9 @@ final class TlsRecords extends ChannelInboundHandlerAdapter {
         int at = came.readerIndex();
         int records = 0;
         while (at < came.writerIndex() && records < SLICE_RECORDS) {
+            if (headerBytesSeen == 0 && came.getByte(at) == HANDSHAKE) {
+                isHandshakeRepeated |= tls.handshakeFuture().isSuccess();
+            }
             if (headerBytesSeen < HEADER_BYTES) {
                 bodyBytesLeft = ((bodyBytesLeft << Byte.SIZE) | came.getUnsignedByte(at++)) & 0xffff;
                 headerBytesSeen++;

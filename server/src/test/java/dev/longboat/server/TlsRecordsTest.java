@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.util.concurrent.Future;
 import java.security.NoSuchAlgorithmException;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
@@ -21,12 +23,18 @@ final class TlsRecordsTest {
     private static final byte[] ONE_MORE_BYTE = {0x16, 3, 3, 0, 1, 0};
 
     private final EmbeddedChannel channel = new EmbeddedChannel();
+    private boolean isHandshakeDone;
 
     @BeforeEach
     void connect() throws NoSuchAlgorithmException {
         SSLEngine engine = SSLContext.getDefault().createSSLEngine();
         engine.setUseClientMode(false);
-        SslHandler tls = new SslHandler(engine);
+        SslHandler tls = new SslHandler(engine) {
+            @Override
+            public Future<Channel> handshakeFuture() {
+                return isHandshakeDone ? channel.eventLoop().newSucceededFuture(channel) : super.handshakeFuture();
+            }
+        };
         tls.setHandshakeTimeoutMillis(0);
         channel.freezeTime();
         channel.pipeline().addLast(new FirstBytes(true, FirstBytes.Protocol.TEXT, new SparseLog()), tls);
@@ -63,6 +71,13 @@ final class TlsRecordsTest {
             channel.advanceTimeBy(10, TimeUnit.SECONDS);
         }
         assertThat(channel.isOpen()).isTrue();
+    }
+
+    @Test
+    void secondHandshake_endsTheConnection() {
+        isHandshakeDone = true;
+        channel.writeInbound(records(1));
+        assertThat(channel.isOpen()).isFalse();
     }
 
     private static ByteBuf records(int count) {
