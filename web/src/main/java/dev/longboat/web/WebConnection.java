@@ -36,6 +36,7 @@ final class WebConnection extends ChannelInboundHandlerAdapter {
     private final Account account;
     private final Arrivals arrivals;
     private final HeaderBlock headerBlock;
+    private final FoldedLines folded = new FoldedLines();
     private final Turns reading;
     private final Turns longWork;
     private final Turns reverts;
@@ -44,7 +45,7 @@ final class WebConnection extends ChannelInboundHandlerAdapter {
     /// Whether a request is being answered, so that what arrives is not a new head.
     private boolean isServed;
 
-    /// Whether the connection is ending for lack of room. TLS may put off its end for a while.
+    /// Whether the connection is ending for what it has sent. TLS may put off its end for a while.
     private boolean isCutOff;
 
     private int streamsWithoutRoom;
@@ -122,13 +123,18 @@ final class WebConnection extends ChannelInboundHandlerAdapter {
     /// so the room is looked at before all of them are made.
     private void decodeSlice(ChannelHandlerContext ctx, ByteBuf raw) {
         boolean isHttp2 = speaksHttp2();
-        int length = isHttp2 ? raw.readableBytes() : Math.min(raw.readableBytes(), arrivals.sliceBytes());
+        int length = isHttp2 ? raw.readableBytes() : sliceBytes(raw);
         ByteBuf slice = raw.readRetainedSlice(length);
         boolean hasRoom = !isHttp2 || headerBlock.add(slice);
-        if (!arrivals.add(slice, () -> ctx.fireChannelRead(slice)) || !hasRoom) {
+        if (!arrivals.add(slice, () -> ctx.fireChannelRead(slice)) || !hasRoom || folded.areTooMany()) {
             isCutOff = true;
             var _ = channel.close();
         }
+    }
+
+    private int sliceBytes(ByteBuf raw) {
+        folded.follow(channel.pipeline());
+        return folded.countSlice(raw, Math.min(raw.readableBytes(), arrivals.sliceBytes()));
     }
 
     /// Gives back what has arrived. The decoders of a closed connection keep it until now, when the

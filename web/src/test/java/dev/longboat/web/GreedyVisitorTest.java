@@ -123,6 +123,29 @@ final class GreedyVisitorTest {
         assertCutOff("GET /health/live HTTP/1.1\r\nContent-Length: 1\r\n" + "a:\r\n".repeat(150) + "\r\n");
     }
 
+    /// Netty copies the whole header for each line that continues it.
+    @Test
+    void headerOfManyLines_endsItsConnection() throws IOException {
+        assertCutOff("GET / HTTP/1.1\r\nConnection: close\r\na: b\r\n" + " c\r\n".repeat(100) + "\r\n");
+    }
+
+    @Test
+    void trailerOfManyLines_endsItsConnection() throws IOException {
+        assertCutOff("PUT / HTTP/1.1\r\nConnection: close\r\nTransfer-Encoding: chunked\r\n\r\n0\r\na: b\r\n"
+                + "\tc\r\n".repeat(100) + "\r\n");
+    }
+
+    @Test
+    void bodyOfManyIndentedLines_isTaken_alsoBehindAnotherRequest() throws IOException {
+        String put = "PUT / HTTP/1.1\r\nX-Longboat: test\r\nContent-Length: 3000\r\n\r\n" + " c\n".repeat(1000);
+        try (Socket socket = web.connect()) {
+            socket.getOutputStream().write((put + put).getBytes(UTF_8));
+            BufferedReader answers = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
+            assertThat(answers.lines().filter(line -> line.contains("HTTP/1.1")).limit(2))
+                    .containsExactly("HTTP/1.1 200 OK", "/HTTP/1.1 200 OK");
+        }
+    }
+
     @Test
     void requestWithVeryManyHeaders_isRefused() throws IOException {
         assertThat(web.say("GET / HTTP/1.1\r\nConnection: close\r\n" + "a:\r\n".repeat(1000) + "\r\n"))
