@@ -9,6 +9,7 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.Semaphore;
 import reactor.netty.http.server.HttpServerRequest;
 import reactor.netty.http.server.HttpServerResponse;
 
@@ -16,9 +17,15 @@ import reactor.netty.http.server.HttpServerResponse;
 /// slow, so the server holds one part of it at a time beyond the answer itself. Confined to the
 /// thread that answers.
 final class Reply {
-    /// Answers are sent in parts of this size, and the client must take each in time. An answer
-    /// that fits into one part is never refused for lack of room.
+    /// Answers are sent in parts of this size, and the client must take each in time.
     private static final int PART_BYTES = 64 << 10;
+
+    /// An answer up to this length is never refused for lack of room.
+    private static final int SHORT_BYTES = 4 << 10;
+
+    /// So many longer answers of one part may be under way without room, on all connections
+    /// together, so that somebody can look at a server that has too much to do.
+    static final int WITHOUT_ROOM_MAX = 64;
 
     private static final int UNKNOWN_CALLER = 401;
     private static final int NO_CONTENT = 204;
@@ -37,6 +44,7 @@ final class Reply {
     private final HttpServerResponse response;
     private final Channel channel;
     private final Account account;
+    private final Semaphore withoutRoom;
     private final Duration unreadMax;
     private final boolean isHead;
     private final boolean isRead;
@@ -44,16 +52,19 @@ final class Reply {
     private boolean hasBegun;
 
     /// @param channel the connection, or the stream of HTTP/2
+    /// @param withoutRoom has a permit for each answer that may still be sent without room
     /// @param unreadMax how long the client may take nothing
     Reply(
             HttpServerRequest request,
             HttpServerResponse response,
             Channel channel,
             Account account,
+            Semaphore withoutRoom,
             Duration unreadMax) {
         this.response = response;
         this.channel = channel;
         this.account = account;
+        this.withoutRoom = withoutRoom;
         this.unreadMax = unreadMax;
         this.isHead = request.method().equals(HttpMethod.HEAD);
         this.isRead = isHead || request.method().equals(HttpMethod.GET);
@@ -72,7 +83,8 @@ final class Reply {
     /// write has done is always told.
     void send(Answer.Bytes answer) {
         int length = answer.body().length;
-        if (isRead && length > PART_BYTES && length > account.room()) {
+        boolean lacksRoom = isRead && length > SHORT_BYTES && length > account.room();
+        if (lacksRoom && (length > PART_BYTES || !withoutRoom.tryAcquire())) {
             send(Refusal.of(new RefusedException(account.refusal()), true));
             return;
         }
@@ -83,6 +95,9 @@ final class Reply {
             var _ = transmit(sent.body());
         } finally {
             account.give(length);
+            if (lacksRoom) {
+                withoutRoom.release();
+            }
         }
     }
 

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -61,6 +62,7 @@ final class Serving {
     private final WebTimes times;
     private final ChannelHandler http;
     private final Set<EventStream> streams = ConcurrentHashMap.newKeySet();
+    private final Semaphore answersWithoutRoom = new Semaphore(Reply.WITHOUT_ROOM_MAX);
     private volatile boolean isStopping;
 
     Serving(WebNetwork network, WebContent content, WebThreads threads, Clock clock, WebTimes times) {
@@ -129,7 +131,7 @@ final class Serving {
         WebConnection connection = WebConnection.of(channel);
         connection.headCame(channel, Arrivals.heapBytes(request));
         long headBytes = connection.requestBytes(channel, request);
-        Reply reply = new Reply(request, response, channel, connection.account(), times.unread());
+        Reply reply = new Reply(request, response, channel, connection.account(), answersWithoutRoom, times.unread());
         Body body = new Body(connection.account());
         boolean hasRoom = body.tryHold(headBytes);
         if (!hasRoom && !connection.tryKeepWithoutRoom(channel, headBytes)) {

@@ -198,6 +198,28 @@ final class GreedyHttp2Test {
         }
     }
 
+    /// The heads are let in while they are short, and get their answers all at once.
+    @Test
+    void unreadAnswersOfOnePart_forWhichThereIsNoRoom_areLimited() throws Exception {
+        Site site = _ -> new Answer.Bytes(200, "text/plain", new byte[60_000], Map.of());
+        try (OpenWeb web = open(HOUR, Map.of("/site", site));
+                Socket socket = connect(web)) {
+            closeWindows(socket);
+            for (int stream = 1; stream < 200; stream += 2) {
+                send(socket, HEADERS, END_HEADERS, stream, GET + "\4\7/site/a");
+                assertThat(isResetBeforeAPing(socket)).isFalse();
+            }
+            long heads = heldBytes(web, socket);
+            web.budget().open().take(web.budget().bytesMax());
+            long others = web.budget().bytesOfConnections() - heads;
+            for (int stream = 1; stream < 200; stream += 2) {
+                send(socket, DATA, END_STREAM, stream, "");
+                await(socket, HEADERS);
+            }
+            assertThat(heldBytes(web, socket) - others - heads).isBetween(64 * 60_000L, 65 * 60_000L);
+        }
+    }
+
     /// Allows the server to send no byte of any body.
     private static void closeWindows(Socket socket) throws IOException {
         send(socket, SETTINGS, 0, 0, "\0\4\0\0\0\0");
