@@ -14,10 +14,13 @@ final class ConnectionPlaces {
 
     private final int most;
     private final int mostOfOne;
+    private final TlsHandshakes handshakes;
     private final AtomicInteger open = new AtomicInteger();
     private final Map<String, Integer> openOfOne = new ConcurrentHashMap<>();
 
-    ConnectionPlaces(int most) {
+    /// @param handshakes limits what those with a place take until they are encrypted
+    ConnectionPlaces(int most, TlsHandshakes handshakes) {
+        this.handshakes = handshakes;
         this.most = most;
         this.mostOfOne = Math.max(1, most / SHARES);
     }
@@ -39,6 +42,7 @@ final class ConnectionPlaces {
                     + " connections from this address, a quarter of --connections-max, and takes no more from there");
         }
         var _ = connection.closeFuture().addListener(_ -> giveBack(machine));
+        handshakes.expect(connection);
         return Optional.empty();
     }
 

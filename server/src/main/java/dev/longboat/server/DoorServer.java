@@ -92,7 +92,8 @@ final class DoorServer {
         services().forEach(service -> health.setStatus(service.getName(), ServingStatus.NOT_SERVING));
         List<InetSocketAddress> sockets = listening.sockets();
         Loops loops = Loops.start();
-        ConnectionPlaces places = new ConnectionPlaces(config.connectionsMax());
+        ConnectionPlaces places =
+                new ConnectionPlaces(config.connectionsMax(), new TlsHandshakes(config.callBudgetBytes()));
         ConnectionGate gate = new ConnectionGate(places, config.callBudgetBytes(), config.isEncrypted());
         NettyServerBuilder builder = NettyServerBuilder.forAddress(sockets.getFirst())
                 .channelFactory(() -> SocketTransport.listener(gate))

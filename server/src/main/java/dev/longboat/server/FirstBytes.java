@@ -52,6 +52,7 @@ final class FirstBytes extends ChannelInboundHandlerAdapter {
             if (protocol == Protocol.GRPC) {
                 Brake.addTo(ctx);
             }
+            TlsHandshakes.limit(ctx.channel());
             TlsAnswers.limit(ctx.channel());
             TlsRecords.limit(ctx.channel());
             ctx.pipeline().addFirst(new Remainders());

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /// One machine cannot take the connections of all others.
 final class ConnectionPlacesTest {
-    private final ConnectionPlaces places = new ConnectionPlaces(8);
+    private final ConnectionPlaces places = new ConnectionPlaces(8, new TlsHandshakes(0));
 
     /// A connection that seems to come from an address. Confined to the test's thread.
     private static final class From extends EmbeddedChannel {
