@@ -85,7 +85,8 @@ final class Reply {
         int length = answer.body().length;
         boolean lacksRoom = isRead && length > SHORT_BYTES && length > account.room();
         if (lacksRoom && (length > PART_BYTES || !withoutRoom.tryAcquire())) {
-            send(Refusal.of(new RefusedException(account.refusal()), true));
+            // To wait for the client would keep the refused answer in memory.
+            sendAtOnce(Refusal.of(new RefusedException(account.refusal()), true));
             return;
         }
         account.take(length); // It stays in memory, even if only its compressed form is sent.

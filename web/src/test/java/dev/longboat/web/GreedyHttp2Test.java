@@ -220,6 +220,23 @@ final class GreedyHttp2Test {
         }
     }
 
+    @Test
+    void answerThatIsRefused_leavesTheMemory_althoughItsRefusalIsNotRead() throws Exception {
+        Queue<WeakReference<byte[]>> answers = new ConcurrentLinkedQueue<>();
+        Site site = _ -> {
+            byte[] body = new byte[4 << 20];
+            answers.add(new WeakReference<>(body));
+            return new Answer.Bytes(200, "text/plain", body, Map.of());
+        };
+        try (OpenWeb web = open(HOUR, Map.of("/site", site));
+                Socket socket = connect(web)) {
+            closeWindows(socket);
+            send(socket, HEADERS, END_STREAM | END_HEADERS, 1, GET + "\4\7/site/a");
+            await(socket, HEADERS);
+            assertThat(OpenWeb.areForgotten(answers)).isTrue();
+        }
+    }
+
     /// Allows the server to send no byte of any body.
     private static void closeWindows(Socket socket) throws IOException {
         send(socket, SETTINGS, 0, 0, "\0\4\0\0\0\0");
