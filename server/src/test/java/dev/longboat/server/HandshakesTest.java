@@ -39,7 +39,8 @@ final class HandshakesTest {
 
     @Test
     void encryptedConnection_getsItsTurnsAtTheGate() {
-        EmbeddedChannel listener = new EmbeddedChannel(new ConnectionGate(new ConnectionPlaces(10), 16 << 20, true));
+        EmbeddedChannel listener = new EmbeddedChannel(
+                new ConnectionGate(new ConnectionPlaces(10, new TlsHandshakes(16 << 20)), 16 << 20, true));
         EmbeddedChannel connection = new EmbeddedChannel();
         listener.writeInbound(connection);
         assertThat(connection.pipeline().get(Handshake.class)).isNotNull();
