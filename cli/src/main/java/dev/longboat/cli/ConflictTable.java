@@ -32,6 +32,9 @@ record ConflictTable(ConflictPage page) {
         }
         call.report().records(new Facts(), call.format() == OutputFormat.table ? brief : whole);
         call.paper().flush();
+        if (!page.conflicts().isEmpty() && call.format() == OutputFormat.table) {
+            call.say("a later version may have replaced a winner; lbclient get shows what a key holds now");
+        }
         if (page.more()) {
             call.say("there are more conflicts; a longer prefix finds them");
         } else if (page.conflicts().isEmpty() && call.format() == OutputFormat.table) {

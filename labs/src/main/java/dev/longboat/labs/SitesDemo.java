@@ -89,7 +89,8 @@ final class SitesDemo implements Callable<Integer> {
         await(all, haul, "cod");
         await(all, price, "11");
         Echo.await(all, this::conflicts, Set.of(List.of(winner, loser)));
-        System.out.println("All three list the same conflict. The later write has won, and the other is kept:");
+        System.out.println(
+                "All three list the same conflict. Of two writes with one ordinal, the later wins, and the other is kept:");
         System.out.println("  " + winner + " of bergen\n  " + loser + " of ship");
 
         System.out.println("\noslo brings the version of ship back.");
