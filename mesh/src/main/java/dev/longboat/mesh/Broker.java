@@ -2,6 +2,7 @@ package dev.longboat.mesh;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.hivemq.client.mqtt.MqttClientSslConfig;
+import com.hivemq.client.mqtt.MqttClientState;
 import com.hivemq.client.mqtt.MqttClientTransportConfig;
 import com.hivemq.client.mqtt.datatypes.MqttQos;
 import com.hivemq.client.mqtt.mqtt5.Mqtt5AsyncClient;
@@ -206,7 +207,11 @@ final class Broker implements AutoCloseable {
             failures = context.getReconnector().getAttempts() + ousted;
         }
         if (!isClosed) {
-            troubled(twin().orElseGet(() -> BrokerFaults.reason(context.getCause())));
+            boolean isPlainAttempt = options.tls().isEmpty() && client.getState() != MqttClientState.CONNECTED;
+            troubled(twin().orElse(
+                            isPlainAttempt
+                                    ? BrokerFaults.reasonOfPlainAttempt(context.getCause())
+                                    : BrokerFaults.reason(context.getCause())));
             if (BrokerFaults.isAboutLength(context.getSource(), context.getCause())) {
                 payloadBytesMax = Math.max(PAYLOAD_BYTES_MIN, payloadBytesMax / 4);
             }

@@ -1,5 +1,6 @@
 package dev.longboat.mesh;
 
+import com.hivemq.client.mqtt.exceptions.ConnectionClosedException;
 import com.hivemq.client.mqtt.lifecycle.MqttDisconnectSource;
 import com.hivemq.client.mqtt.mqtt5.exceptions.Mqtt5ConnAckException;
 import com.hivemq.client.mqtt.mqtt5.exceptions.Mqtt5DisconnectException;
@@ -28,6 +29,14 @@ final class BrokerFaults {
             case CertPathBuilderException _ -> "its certificate is from an authority that the site has not been given";
             default -> failure.getCause() == null ? String.valueOf(failure.getMessage()) : reason(failure.getCause());
         };
+    }
+
+    /// The same for a connection without TLS that the broker has never answered. A port that
+    /// expects TLS just closes it.
+    static String reasonOfPlainAttempt(Throwable failure) {
+        return failure instanceof ConnectionClosedException
+                ? "it closes the connection without an answer; if its port expects TLS, use mqtts://"
+                : reason(failure);
     }
 
     /// Whether a connection has ended over a limit that the broker has not announced. Mosquitto

@@ -75,7 +75,7 @@ final class Memory {
         }
         if (isSetBack) {
             office.links().disown();
-            throw new EpochEndedException("it has been disowned");
+            throw new EpochEndedException("the site has been set back, and begins a new one");
         }
     }
 }

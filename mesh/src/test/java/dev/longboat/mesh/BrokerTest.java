@@ -30,6 +30,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tries the line with a real Mosquitto, and with a broker that refuses.
 @Timeout(120)
@@ -65,6 +67,26 @@ final class BrokerTest {
             }
         } finally {
             mosquitto.destroyForcibly().onExit().join();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void portThatClosesWithoutAnAnswer_mayExpectTls(boolean resets) throws Exception {
+        try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                Broker bergen = Broker.open(
+                        new BrokerOptions(
+                                "127.0.0.1", port.getLocalPort(), "longboat", Optional.empty(), Optional.empty()),
+                        "bergen",
+                        _ -> {})) {
+            try (Socket first = port.accept()) {
+                var _ = resets
+                        ? first.getInputStream().read()
+                        : first.getInputStream().read(new byte[1000]);
+            }
+            try (Socket _ = port.accept()) { // It has noted the failure before it tries again.
+                assertThat(bergen.trouble().orElseThrow()).endsWith("use mqtts://");
+            }
         }
     }
 
