@@ -70,6 +70,9 @@ final class RunningServer implements Running {
     /// @throws IOException when an address cannot be listened on
     static RunningServer start(ServerConfig config, String version) throws ConfigException, IOException {
         Protection.check(config);
+        if (config.site().isPresent()) {
+            var _ = config.site().get().brokerOptions(); // Fails before a store has been made.
+        }
         Listening listening = Listening.of(config);
         try (FreePorts _ = listening.free()) {
             return start(config, version, listening);

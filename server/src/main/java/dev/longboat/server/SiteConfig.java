@@ -68,7 +68,7 @@ record SiteConfig(String name, URI broker, String topic, Share share, Optional<P
                 .orElse("")
                 .split(":", 2);
         if (parts.length < 2) {
-            throw new IOException(file + " must be a file whose first line is USER:PASSWORD");
+            throw new IOException(file + " must be a readable file whose first line is USER:PASSWORD");
         }
         return Optional.of(new BrokerOptions.Login(parts[0], parts[1]));
     }

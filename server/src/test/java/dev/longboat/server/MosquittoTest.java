@@ -272,6 +272,14 @@ final class MosquittoTest {
     }
 
     @Test
+    void missingLogin_isRefused_beforeAStoreIsMade() throws Exception {
+        startBroker("");
+        assertThatThrownBy(() -> site("bergen", Map.of(Setting.MQTT_LOGIN, folder + "/none")))
+                .hasMessageContaining("must be a readable file");
+        assertThat(folder.resolve("bergen")).doesNotExist();
+    }
+
+    @Test
     void twoServersWithOneName_sayThatThisMayBeTheReason() throws Exception {
         startBroker("");
         RunningServer bergen = site("bergen", Map.of());
