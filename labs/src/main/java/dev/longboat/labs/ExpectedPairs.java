@@ -128,8 +128,23 @@ final class ExpectedPairs {
 
     /// Returns whether a read of this key finds this after the given write.
     boolean isOf(String key, Optional<Value> found, Ledger.Write write) {
-        return found.map(value -> !write.absent() && value.equals(values.of(key, write.number())))
-                .orElse(write.absent());
+        return found.equals(leftBy(key, write));
+    }
+
+    /// Returns how many keys may hold one of several values. Different writes may leave the same:
+    /// nothing, or the same few bytes.
+    long inDoubt() {
+        return ledger.keys().stream().filter(this::isInDoubt).count();
+    }
+
+    private boolean isInDoubt(String key) {
+        List<Ledger.Write> writes = ledger.possible(key);
+        return writes.size() > 1
+                && writes.stream().map(write -> leftBy(key, write)).distinct().count() > 1;
+    }
+
+    private Optional<Value> leftBy(String key, Ledger.Write write) {
+        return write.absent() ? Optional.empty() : Optional.of(values.of(key, write.number()));
     }
 
     static String describe(Optional<Value> found) {

@@ -112,18 +112,6 @@ final class Ledger {
                 .toList();
     }
 
-    /// Returns how many keys may hold one of several values. Removals by different writes count as
-    /// the same value.
-    long inDoubt() {
-        return allowed.values().stream()
-                .filter(writes -> writes.stream()
-                                .map(write -> write.absent() ? Write.NONE : write)
-                                .distinct()
-                                .count()
-                        > 1)
-                .count();
-    }
-
     private boolean leave(String key, Predicate<Write> which) {
         allowed.put(key, possible(key).stream().filter(which).toList());
         return true;

@@ -48,7 +48,7 @@ final class Witness {
 
     /// Returns how many keys may hold one of several values.
     long inDoubt() {
-        return pairs.ledger().inDoubt();
+        return pairs.inDoubt();
     }
 
     /// Writes and reads as fast as the server answers, until the connection is cut or `over`

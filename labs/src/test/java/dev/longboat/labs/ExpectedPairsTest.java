@@ -57,9 +57,19 @@ final class ExpectedPairsTest {
     }
 
     @Test
+    void writesOfTheSameBytes_leaveNoDoubt() {
+        ExpectedPairs same = new ExpectedPairs("p/", (_, _) -> Value.of("x"), tally);
+        List<Change> set = List.of(Change.set("p/1", Value.of("x")));
+        same.ledger().intend(1, set);
+        same.ledger().intend(2, set);
+        same.found("p/1", Optional.of(Value.of("x")));
+        assertThat(same.inDoubt()).isZero();
+    }
+
+    @Test
     void writeOfUnknownOutcome_mayBeFound_andIsThenThere() {
         set("p/1", new Answer.Unknown("silence"));
-        assertThat(pairs.ledger().inDoubt()).isEqualTo(1);
+        assertThat(pairs.inDoubt()).isEqualTo(1);
         assertThat(isRight("p/1", Optional.of(value("p/1", 1)))).isTrue();
         assertThat(isRight("p/1", Optional.empty())).isFalse();
         assertThat(tally.doubts()).isEqualTo(1);

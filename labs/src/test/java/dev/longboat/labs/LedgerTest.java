@@ -35,10 +35,9 @@ final class LedgerTest {
         long first = acknowledged(set("a"));
         long second = sent(set("a"));
         assertThat(numbers("a")).containsExactly(first, second);
-        assertThat(ledger.inDoubt()).isEqualTo(1);
         assertThat(found("a", second)).isTrue();
         assertThat(found("a", first)).isFalse();
-        assertThat(ledger.inDoubt()).isZero();
+        assertThat(numbers("a")).containsExactly(second);
     }
 
     @Test
