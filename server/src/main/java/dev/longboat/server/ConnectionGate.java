@@ -1,6 +1,5 @@
 package dev.longboat.server;
 
-import dev.longboat.access.Origin;
 import dev.longboat.grpc.StreamControl;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
@@ -8,7 +7,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.util.concurrent.EventExecutor;
 import java.net.SocketAddress;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +34,6 @@ final class ConnectionGate extends ChannelInboundHandlerAdapter {
     private final SparseLog log = new SparseLog();
     private final AtomicInteger turnedAway = new AtomicInteger();
     private final Map<Ends, Channel> connections = new ConcurrentHashMap<>();
-    private final Map<EventExecutor, Handshakes> handshakes = new ConcurrentHashMap<>();
 
     /// The two addresses that identify a connection. Immutable.
     private record Ends(
@@ -61,10 +58,6 @@ final class ConnectionGate extends ChannelInboundHandlerAdapter {
             var _ = connection.closeFuture().addListener(_ -> connections.remove(ends, connection));
             connection.config().setRecvByteBufAllocator(sizes);
             connection.pipeline().addLast(new FirstBytes(encrypted, FirstBytes.Protocol.GRPC, log));
-            if (encrypted) {
-                String machine = Origin.of(connection.remoteAddress()).machine();
-                connection.pipeline().addLast(new Handshake(this::handshakesOf, machine));
-            }
             listener.fireChannelRead(accepted);
             return;
         }
@@ -74,10 +67,6 @@ final class ConnectionGate extends ChannelInboundHandlerAdapter {
             return;
         }
         turnAway(listener, connection, full.get());
-    }
-
-    private Handshakes handshakesOf(EventExecutor loop) {
-        return handshakes.computeIfAbsent(loop, Handshakes::new);
     }
 
     private void turnAway(ChannelHandlerContext listener, Channel connection, String why) {

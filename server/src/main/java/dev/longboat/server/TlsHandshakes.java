@@ -1,21 +1,26 @@
 package dev.longboat.server;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.longboat.access.Origin;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.AttributeKey;
+import io.netty.util.concurrent.EventExecutor;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.ExtendedSSLSession;
 import javax.net.ssl.SNIServerName;
 
-/// Limits the memory of the handshakes of TLS that are under way on all ports. TLS makes objects of
-/// each entry in the lists that a client sends, and keeps them until the handshake is over.
+/// Limits the time and the memory of the handshakes of TLS that are under way on all ports. Each
+/// waits for its turn on its event loop. TLS makes objects of each entry in the lists that a client
+/// sends, and keeps them until the handshake is over.
 ///
 /// From half of the limit on, the oldest handshakes are ended, because honest ones take only a
 /// moment. Their memory is free only when their event loop has read all its connections. If the
@@ -33,6 +38,7 @@ final class TlsHandshakes {
     private static final AttributeKey<TlsHandshakes> KEY = AttributeKey.valueOf("dev.longboat.tls-handshakes");
 
     private final long bytesMax;
+    private final Map<EventExecutor, HandshakeTurns> turns = new ConcurrentHashMap<>();
 
     /// The bytes of each handshake that goes on, the oldest first.
     @GuardedBy("this")
@@ -54,12 +60,15 @@ final class TlsHandshakes {
         connection.attr(KEY).set(this);
     }
 
-    /// Counts the handshake of a connection that is expected, if it has TLS. Call it before TLS has
+    /// Limits the handshake of a connection that is expected, if it has TLS. Call it before TLS has
     /// read anything.
     static void limit(Channel connection) {
         ChannelHandlerContext tls = connection.pipeline().context(SslHandler.class);
         TlsHandshakes all = connection.attr(KEY).get();
         if (tls != null && all != null) {
+            HandshakeTurns ofLoop = all.turns.computeIfAbsent(connection.eventLoop(), HandshakeTurns::new);
+            String machine = Origin.of(connection.remoteAddress()).machine();
+            connection.pipeline().addBefore(tls.name(), null, new WaitingHandshake(ofLoop, machine));
             connection.pipeline().addBefore(tls.name(), null, all.new Counter(connection, (SslHandler) tls.handler()));
         }
     }

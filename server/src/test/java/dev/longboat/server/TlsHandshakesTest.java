@@ -63,6 +63,13 @@ final class TlsHandshakesTest {
     }
 
     @Test
+    void handshakeAtAnyPort_waitsForItsTurn() {
+        beginHandshake();
+        assertThat(connections.getFirst().pipeline().get(WaitingHandshake.class))
+                .isNotNull();
+    }
+
+    @Test
     void honestClient_comesIn_andStays() throws SSLException {
         for (int i = 0; i < 5; i++) {
             beginHandshake();

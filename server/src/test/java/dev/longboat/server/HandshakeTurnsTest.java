@@ -14,11 +14,11 @@ import org.junit.jupiter.api.Test;
 
 /// Goal: handshakes leave the event loop to others, and those of one machine to other machines.
 /// Method: connections without a network, and a clock that moves only when TLS gets bytes.
-final class HandshakesTest {
+final class HandshakeTurnsTest {
     private final EmbeddedChannel loop = new EmbeddedChannel();
     private final List<String> greeted = new ArrayList<>();
 
-    HandshakesTest() {
+    HandshakeTurnsTest() {
         loop.freezeTime();
     }
 
@@ -38,17 +38,18 @@ final class HandshakesTest {
     }
 
     @Test
-    void encryptedConnection_getsItsTurnsAtTheGate() {
-        EmbeddedChannel listener = new EmbeddedChannel(
-                new ConnectionGate(new ConnectionPlaces(10, new TlsHandshakes(16 << 20)), 16 << 20, true));
-        EmbeddedChannel connection = new EmbeddedChannel();
-        listener.writeInbound(connection);
-        assertThat(connection.pipeline().get(Handshake.class)).isNotNull();
+    void connectionThatReadsOnlyWhenAsked_staysSo() {
+        EmbeddedChannel connection = new EmbeddedChannel(
+                new WaitingHandshake(new HandshakeTurns(loop.eventLoop()), "honest"), new SlowTls("honest"));
+        connection.config().setAutoRead(false);
+        connection.writeInbound(greeting());
+        assertThat(greeted).hasSize(1);
+        assertThat(connection.config().isAutoRead()).isFalse();
     }
 
     @Test
     void manyGreetingsInOneRoundOfReads_doNotHoldTheLoop() {
-        Handshakes all = new Handshakes(loop.eventLoop());
+        HandshakeTurns all = new HandshakeTurns(loop.eventLoop());
         for (int i = 0; i < 10; i++) {
             greet(all, "stranger", greeting());
         }
@@ -59,7 +60,7 @@ final class HandshakesTest {
 
     @Test
     void greetingOfAnotherMachine_passesThoseOfAFlood() {
-        Handshakes all = new Handshakes(loop.eventLoop());
+        HandshakeTurns all = new HandshakeTurns(loop.eventLoop());
         for (int i = 0; i < 10; i++) {
             greet(all, "stranger", greeting());
         }
@@ -73,7 +74,7 @@ final class HandshakesTest {
 
     @Test
     void greetingOfAConnectionThatHasEnded_isDropped() {
-        Handshakes all = new Handshakes(loop.eventLoop());
+        HandshakeTurns all = new HandshakeTurns(loop.eventLoop());
         greet(all, "first", greeting());
         ByteBuf greeting = greeting();
         var _ = greet(all, "gone", greeting).close();
@@ -83,8 +84,8 @@ final class HandshakesTest {
         assertThat(greeted).containsExactly("first");
     }
 
-    private EmbeddedChannel greet(Handshakes all, String machine, ByteBuf greeting) {
-        EmbeddedChannel connection = new EmbeddedChannel(new Handshake(_ -> all, machine), new SlowTls(machine));
+    private EmbeddedChannel greet(HandshakeTurns all, String machine, ByteBuf greeting) {
+        EmbeddedChannel connection = new EmbeddedChannel(new WaitingHandshake(all, machine), new SlowTls(machine));
         connection.writeInbound(greeting);
         return connection;
     }

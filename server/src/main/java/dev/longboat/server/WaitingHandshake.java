@@ -4,28 +4,29 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.ssl.SslHandler;
-import io.netty.util.concurrent.EventExecutor;
 import java.util.ArrayDeque;
 import java.util.Queue;
-import java.util.function.Function;
 
-/// Passes the bytes of a handshake on to TLS when it is their turn among the [Handshakes], and
-/// reads nothing meanwhile. A greeting costs a stranger nothing and the server up to a tenth of a
-/// second. This handler stands between the socket and TLS until the handshake is done. Confined to
-/// the event loop of the connection.
-final class Handshake extends ChannelDuplexHandler {
-    private final Function<EventExecutor, Handshakes> ofLoop;
+/// Passes the bytes of a handshake on to TLS when it is their turn, and reads nothing meanwhile. A
+/// greeting costs a stranger nothing and the server up to a tenth of a second. This handler stands
+/// between the socket and TLS until the handshake is done. Confined to the event loop of the
+/// connection.
+final class WaitingHandshake extends ChannelDuplexHandler {
+    private final HandshakeTurns turns;
     private final String machine;
     private final Queue<ByteBuf> waiting = new ArrayDeque<>(1);
     private Runnable step = () -> {};
 
+    /// Whether the socket was read without being asked before the bytes began to wait.
+    private boolean wasAutoRead;
+
     /// What the [ReadSizes] have counted of the buffers that wait.
     private long keptBytes;
 
-    /// @param ofLoop finds the handshakes of an event loop
+    /// @param turns those of the event loop of the connection
     /// @param machine from which the connection comes
-    Handshake(Function<EventExecutor, Handshakes> ofLoop, String machine) {
-        this.ofLoop = ofLoop;
+    WaitingHandshake(HandshakeTurns turns, String machine) {
+        this.turns = turns;
         this.machine = machine;
     }
 
@@ -35,9 +36,10 @@ final class Handshake extends ChannelDuplexHandler {
         waiting.add(came);
         countKept(context, keptBytes + came.capacity());
         if (waiting.size() == 1) {
+            wasAutoRead = context.channel().config().isAutoRead();
             context.channel().config().setAutoRead(false);
             step = () -> pass(context);
-            ofLoop.apply(context.executor()).add(machine, step);
+            turns.add(machine, step);
         }
     }
 
@@ -45,7 +47,7 @@ final class Handshake extends ChannelDuplexHandler {
         countKept(context, 0);
         ByteBuf[] came = waiting.toArray(ByteBuf[]::new);
         waiting.clear();
-        context.channel().config().setAutoRead(true);
+        context.channel().config().setAutoRead(wasAutoRead);
         for (ByteBuf bytes : came) {
             context.fireChannelRead(bytes);
         }
@@ -74,7 +76,7 @@ final class Handshake extends ChannelDuplexHandler {
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        ofLoop.apply(context.executor()).remove(machine, step);
+        turns.remove(machine, step);
         waiting.forEach(ByteBuf::release);
         waiting.clear();
         countKept(context, 0);

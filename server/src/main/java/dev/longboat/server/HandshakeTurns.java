@@ -9,11 +9,11 @@ import java.util.SequencedSet;
 
 /// The handshakes of TLS that wait for one event loop. Together they get one turn in each round of
 /// the loop, and the machines from which they come follow each other. Confined to the event loop.
-final class Handshakes {
+final class HandshakeTurns {
     private final Turns turns;
     private final SequencedMap<String, SequencedSet<Runnable>> ofMachines = new LinkedHashMap<>();
 
-    Handshakes(EventExecutor loop) {
+    HandshakeTurns(EventExecutor loop) {
         this.turns = new Turns(loop);
     }
 
