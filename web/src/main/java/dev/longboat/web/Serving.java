@@ -5,9 +5,11 @@ import dev.longboat.access.GuardedStore;
 import dev.longboat.access.Reception;
 import dev.longboat.disk.Clock;
 import dev.longboat.grpc.RefusedException;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandler;
+import io.netty.channel.RecvByteBufAllocator;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.timeout.ReadTimeoutException;
 import io.netty.util.concurrent.Future;
@@ -42,6 +44,16 @@ final class Serving {
 
     /// How many requests a client may have under way on one connection of HTTP/2.
     private static final int STREAMS_MAX = 100;
+
+    /// How much of a connection is read before the others on its event loop come first (W7). A few
+    /// bytes can be a chunk or a frame, and each of those takes time.
+    static final int TURN_BYTES = 16 << 10;
+
+    private static final RecvByteBufAllocator ONE_READ_AT_A_TIME = new AdaptiveRecvByteBufAllocator(
+                    AdaptiveRecvByteBufAllocator.DEFAULT_MINIMUM,
+                    AdaptiveRecvByteBufAllocator.DEFAULT_INITIAL,
+                    TURN_BYTES)
+            .maxMessagesPerRead(1);
 
     private static final int REQUEST_TIMEOUT = 408;
     private static final int UNAVAILABLE = 503;
@@ -116,6 +128,7 @@ final class Serving {
 
     /// Begins to speak with a visitor. Called on the event loop of the connection.
     void open(Channel connection) {
+        connection.config().setRecvByteBufAllocator(ONE_READ_AT_A_TIME);
         connection.pipeline().addLast(http);
         WebConnection.follow(connection, network.budget().open(), threads, times);
     }

@@ -2,6 +2,7 @@ package dev.longboat.web;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.longboat.grpc.Account;
 import io.netty.buffer.ByteBuf;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.Socket;
 import java.net.SocketException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -67,6 +69,36 @@ final class GreedyVisitorTest {
             read(connection, "a:\r\n".repeat(16_000));
             assertThat(connection.isOpen()).isFalse();
             assertThat(decoded).hasValueBetween(1, 1_000);
+        }
+    }
+
+    @Test
+    void busyConnection_isReadInShortTurns() throws Exception {
+        try (Socket socket = web.connect()) {
+            AtomicInteger longest = new AtomicInteger();
+            AtomicInteger all = new AtomicInteger();
+            served(socket).pipeline().addFirst(new ChannelInboundHandlerAdapter() {
+                private int turnBytes;
+
+                @Override
+                public void channelRead(ChannelHandlerContext context, Object bytes) {
+                    turnBytes += ((ByteBuf) bytes).readableBytes();
+                    context.fireChannelRead(bytes);
+                }
+
+                @Override
+                public void channelReadComplete(ChannelHandlerContext context) {
+                    longest.accumulateAndGet(turnBytes, Math::max);
+                    all.addAndGet(turnBytes);
+                    turnBytes = 0;
+                    context.fireChannelReadComplete();
+                }
+            });
+            String request = "GET /health HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: chunked\r\n\r\n"
+                    + "1\r\na\r\n".repeat(50_000);
+            socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+            await().until(() -> all.get() == request.length());
+            assertThat(longest).hasValueLessThanOrEqualTo(Serving.TURN_BYTES);
         }
     }
 
