@@ -32,8 +32,9 @@ import picocli.CommandLine.Option;
 final class SiteCostExperiment implements Callable<Integer> {
     private static final long PAIRS = 100_000;
     private static final Duration SLICE_MAX = Duration.ofMinutes(10);
-    /// What a server does in this time after its last put still counts for the slice.
-    private static final Duration AFTERMATH = Duration.ofMillis(300);
+    /// What a server does in this time after its last put still counts for the slice. A busy
+    /// site sends its last updates within 0.6 s.
+    private static final Duration AFTERMATH = Duration.ofMillis(700);
 
     @Option(names = "--clients", paramLabel = "N", description = "Clients at once (default ${DEFAULT-VALUE}).")
     private int clients = 8;

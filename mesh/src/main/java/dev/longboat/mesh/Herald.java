@@ -4,17 +4,24 @@ import dev.longboat.api.StoreException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /// Tells all sites what this one writes. It waits for nobody and repeats nothing: when the line is
 /// down or full, it skips ahead, and the others pull what they have missed (ME1). Confined to the
 /// thread `mesh`.
 final class Herald {
-    /// How long updates are gathered before they are sent.
+    /// How often the site looks for updates to send.
     static final long TICK_MILLIS = 100;
 
     /// After how long news goes out even without updates.
     static final long BEAT_MILLIS = 1000;
+
+    /// The longest time for which a busy site gathers its updates.
+    static final long GATHER_MILLIS_MAX = 500;
+
+    /// A busy site gathers about so many letters. They cost less together than one at a time.
+    private static final int LETTERS_GATHERED = 8;
 
     private static final int LETTERS_AT_ONCE = 64;
 
@@ -27,16 +34,23 @@ final class Herald {
     /// The sites whose updates have been left out since then.
     private final Map<String, Mark> omitted = new TreeMap<>();
 
-    /// The newest revision that others may still have to get from here.
+    /// The newest revision that has been told or skipped, and that others need.
     private long written;
 
     private long nextBeatMillis = Long.MIN_VALUE;
+
+    /// When the updates that waited were last sent.
+    private long sentMillis;
+
+    /// Until when updates are gathered; empty unless the site is busy.
+    private OptionalLong gatherEndMillis = OptionalLong.empty();
 
     Herald(Office office) {
         this.office = office;
         this.told = office.site().begun();
         this.written = told;
         this.outflow = following(told);
+        this.sentMillis = office.millis();
     }
 
     private Outflow following(long after) {
@@ -44,29 +58,51 @@ final class Herald {
         return new Outflow(office.site(), source, office.share(), office.sizes().newsBytes());
     }
 
+    /// Returns the newest revision that others may still have to get from here.
     long written() {
-        return written;
+        return gatherEndMillis.isPresent() ? office.site().store().revision() : written;
     }
 
-    /// Makes the next tick send news even without updates.
+    /// Makes the next news go out even without updates.
     void beatSoon() {
         nextBeatMillis = Long.MIN_VALUE;
     }
 
+    /// Sends the updates that wait, unless more are being gathered. A site counts as busy if they
+    /// fill half a letter.
     void tick() {
+        long now = office.millis();
+        if (now >= gatherEndMillis.orElse(now)) {
+            long bytes = sendWaiting();
+            int letterBytes = office.sizes().newsBytes();
+            if (bytes >= letterBytes / 2) {
+                long millis = (now - sentMillis) * LETTERS_GATHERED * letterBytes / bytes;
+                gatherEndMillis = OptionalLong.of(now + Math.min(millis, GATHER_MILLIS_MAX));
+            }
+            sentMillis = now;
+        }
+    }
+
+    /// Sends the updates that wait, and returns about how many bytes they have.
+    long sendWaiting() {
+        gatherEndMillis = OptionalLong.empty();
+        long bytes = 0;
         boolean hasMore = true;
         for (int letters = 0; hasMore && letters < LETTERS_AT_ONCE; letters++) {
             if (!office.post().isOpen()) {
                 skip();
-                return;
+                break;
             }
             try {
-                hasMore = tell(outflow.take(office.sizes().newsBytes()));
+                Message.Parcel parcel = outflow.take(office.sizes().newsBytes());
+                bytes += parcel.items().stream().mapToLong(Item::size).sum();
+                hasMore = tell(parcel);
             } catch (StoreException _) { // Whoever pulls these updates will meet the reason.
                 skip();
-                return;
+                break;
             }
         }
+        return bytes;
     }
 
     /// @return whether more waits

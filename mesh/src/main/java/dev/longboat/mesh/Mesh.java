@@ -286,7 +286,7 @@ final class Mesh implements AutoCloseable {
 
     /// Sends the last news, and saves the links, so that the next start asks for nothing twice.
     void finish() {
-        herald.tick();
+        herald.sendWaiting();
         links.all().forEach(Link::rest);
         links.save();
     }

@@ -1,0 +1,112 @@
+package dev.longboat.mesh;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longboat.engine.SiteStore;
+import dev.longboat.engine.Store;
+import dev.longboat.engine.StoreOptions;
+import dev.longboat.engine.StorePorts;
+import dev.longboat.testkit.SimClock;
+import dev.longboat.testkit.SimDisk;
+import dev.longboat.testkit.SimRandomness;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/// A site that writes much sends its news less often, and no other site does.
+final class BusySiteTest implements Post {
+    /// So many of the puts below fill about one letter.
+    private static final int PUTS_OF_A_LETTER = 4;
+
+    private static final Sizes SIZES = new Sizes(640, 1 << 10, 1 << 10, 256, 64);
+
+    private final SimClock clock = new SimClock();
+    private final Store store =
+            Store.open(new StorePorts(new SimDisk(), new SimClock(), new SimRandomness(1), true), StoreOptions.tiny());
+    private final Mesh mesh = new Mesh(SiteStore.begin(store, "ship"), Share.ALL, this, clock, SIZES);
+    private int unsent;
+
+    @AfterEach
+    void stop() {
+        mesh.close();
+        store.close();
+    }
+
+    @Test
+    void fewUpdates_leaveWithEachTick() {
+        for (int ticks = 0; ticks < 3; ticks++) {
+            put(1);
+            assertThat(millisUntilSent()).isEqualTo(Herald.TICK_MILLIS);
+        }
+    }
+
+    @Test
+    void afterAFullLetter_updatesAreGathered_once() {
+        becomeBusy();
+        put(1);
+        assertThat(millisUntilSent()).isEqualTo(Herald.GATHER_MILLIS_MAX);
+        put(1);
+        assertThat(millisUntilSent()).isEqualTo(Herald.TICK_MILLIS);
+    }
+
+    @Test
+    void afterManyLettersInOneTick_nothingIsGathered() {
+        put(10 * PUTS_OF_A_LETTER);
+        tick();
+        put(1);
+        assertThat(millisUntilSent()).isEqualTo(Herald.TICK_MILLIS);
+    }
+
+    @Test
+    void gatheredUpdates_countAsWaiting() {
+        becomeBusy();
+        put(1);
+        tick();
+        assertThat(mesh.written()).isEqualTo(store.revision());
+    }
+
+    @Test
+    void gatheredUpdates_leaveWhenTheSiteStops() {
+        becomeBusy();
+        put(1);
+        mesh.finish();
+        assertThat(unsent).isZero();
+    }
+
+    private void becomeBusy() {
+        put(PUTS_OF_A_LETTER);
+        tick();
+    }
+
+    private void put(int count) {
+        for (int i = 0; i < count; i++) {
+            store.put("key", "value");
+            unsent++;
+        }
+    }
+
+    private long millisUntilSent() {
+        long millis = 0;
+        for (; unsent > 0 && millis < Herald.BEAT_MILLIS; millis += Herald.TICK_MILLIS) {
+            tick();
+        }
+        return millis;
+    }
+
+    private void tick() {
+        clock.advance(Duration.ofMillis(Herald.TICK_MILLIS));
+        var _ = mesh.step();
+    }
+
+    @Override
+    public boolean isOpen() {
+        return true;
+    }
+
+    @Override
+    public void send(Letter letter) {
+        if (letter.message() instanceof Message.News news) {
+            unsent -= news.parcel().items().size();
+        }
+    }
+}
