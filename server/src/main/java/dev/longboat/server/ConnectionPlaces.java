@@ -18,7 +18,7 @@ final class ConnectionPlaces {
     private final AtomicInteger open = new AtomicInteger();
     private final Map<String, Integer> openOfOne = new ConcurrentHashMap<>();
 
-    /// @param handshakes limits what those with a place take until they are encrypted
+    /// @param handshakes limits the handshakes of the connections that get a place
     ConnectionPlaces(int most, TlsHandshakes handshakes) {
         this.handshakes = handshakes;
         this.most = most;

@@ -2,16 +2,13 @@ package dev.longboat.server;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.handler.ssl.SslHandler;
-import java.net.SocketAddress;
 import java.nio.charset.StandardCharsets;
 
-/// Looks at the first bytes of a connection, and then leaves it alone. A client that speaks TLS on
-/// a port without it, or the reverse, is told so as far as it can understand, and its connection
-/// ends. Confined to the event loop of the connection.
+/// Looks at the first bytes of a connection, and then leaves it to its [Guards]. A client that
+/// speaks TLS on a port without it, or the reverse, is told so as far as it can understand, and its
+/// connection ends. Confined to the event loop of the connection.
 final class FirstBytes extends ChannelInboundHandlerAdapter {
     private static final int TLS_HANDSHAKE = 0x16;
 
@@ -48,14 +45,7 @@ final class FirstBytes extends ChannelInboundHandlerAdapter {
         }
         byte first = came.getByte(came.readerIndex());
         if ((first == TLS_HANDSHAKE) == encrypted) {
-            explainFailure(ctx.channel());
-            if (protocol == Protocol.GRPC) {
-                Brake.addTo(ctx);
-            }
-            TlsHandshakes.limit(ctx.channel());
-            TlsAnswers.limit(ctx.channel());
-            TlsRecords.limit(ctx.channel());
-            ctx.pipeline().addFirst(new Remainders());
+            Guards.add(ctx, protocol, log);
             ctx.pipeline().remove(this);
             ctx.fireChannelRead(message);
             return;
@@ -72,22 +62,6 @@ final class FirstBytes extends ChannelInboundHandlerAdapter {
         ctx.pipeline().addFirst(farewell);
         ctx.pipeline().remove(this);
         farewell.say(words(first), FAREWELL_MS);
-    }
-
-    /// Tells the log if the handshake of TLS fails, because nobody else on this side does.
-    private void explainFailure(Channel connection) {
-        SslHandler tls = connection.pipeline().get(SslHandler.class);
-        if (tls == null) {
-            return;
-        }
-        SocketAddress client = connection.remoteAddress();
-        var _ = tls.handshakeFuture().addListener(handshake -> {
-            if (!handshake.isSuccess()) {
-                log.warn("a client at " + client + " did not finish the handshake of TLS (" + handshake.cause()
-                        + "): look whether it trusts the authority of this server, and calls it by a name that"
-                        + " its certificate has");
-            }
-        });
     }
 
     private ByteBuf words(byte first) {

@@ -54,7 +54,7 @@ final class TlsAnswers extends ChannelOutboundHandlerAdapter {
         waiting++;
         var _ = context.write(message, promise.unvoid().addListener(_ -> waiting--));
         if (waiting > WAITING_MAX) {
-            var _ = context.close();
+            Guards.cutOff(context, "it does not read the answers of TLS");
         }
     }
 }

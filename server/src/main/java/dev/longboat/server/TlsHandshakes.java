@@ -9,6 +9,8 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.AttributeKey;
 import io.netty.util.concurrent.EventExecutor;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,38 +20,44 @@ import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.ExtendedSSLSession;
 import javax.net.ssl.SNIServerName;
 
-/// Limits the time and the memory of the handshakes of TLS that are under way on all ports. Each
-/// waits for its turn on its event loop. TLS makes objects of each entry in the lists that a client
-/// sends, and keeps them until the handshake is over.
+/// Limits the handshakes of TLS that are under way on all ports. Each waits for its turn on its
+/// event loop, and its memory is counted: TLS makes objects of each entry in the lists that a
+/// client sends, and keeps them until the handshake is over.
 ///
-/// From half of the limit on, the oldest handshakes are ended, because honest ones take only a
-/// moment. Their memory is free only when their event loop has read all its connections. If the
-/// whole limit is reached meanwhile, whoever sends more is ended unread. Safe for concurrent use.
+/// From half of the limit on, the machine whose handshakes take most loses its oldest, because
+/// honest ones take only a moment. Their memory is free only when their event loop has read all its
+/// connections. If the whole limit is reached meanwhile, or three quarters of it by one machine,
+/// whoever sends more is ended unread. Safe for concurrent use.
 final class TlsHandshakes {
     /// How many bytes of memory each byte of a handshake may take.
-    static final int HEAP_SHARE = 32;
+    static final int HEAP_FACTOR = 32;
 
-    /// A client that names more kinds of signatures repeats them.
+    /// No honest client lists more signature algorithms.
     private static final int SIGNATURES_MAX = 64;
 
     /// The longest name of a host.
     private static final int NAME_BYTES_MAX = 255;
+
+    private static final String NO_ROOM = "too many handshakes of TLS are under way for --call-budget";
 
     private static final AttributeKey<TlsHandshakes> KEY = AttributeKey.valueOf("dev.longboat.tls-handshakes");
 
     private final long bytesMax;
     private final Map<EventExecutor, HandshakeTurns> turns = new ConcurrentHashMap<>();
 
-    /// The bytes of each handshake that goes on, the oldest first.
+    /// The bytes of each handshake that is under way, the oldest first.
     @GuardedBy("this")
-    private final SequencedMap<Counter, Long> going = new LinkedHashMap<>();
+    private final SequencedMap<Counter, Long> underWay = new LinkedHashMap<>();
 
     @GuardedBy("this")
-    private long goingBytes;
+    private long underWayBytes;
 
     /// The bytes of all handshakes, with those that were ended and are still in memory.
     @GuardedBy("this")
     private long heldBytes;
+
+    @GuardedBy("this")
+    private final Map<String, Long> heldByMachine = new HashMap<>();
 
     TlsHandshakes(long bytesMax) {
         this.bytesMax = bytesMax;
@@ -69,35 +77,50 @@ final class TlsHandshakes {
             HandshakeTurns ofLoop = all.turns.computeIfAbsent(connection.eventLoop(), HandshakeTurns::new);
             String machine = Origin.of(connection.remoteAddress()).machine();
             connection.pipeline().addBefore(tls.name(), null, new WaitingHandshake(ofLoop, machine));
-            connection.pipeline().addBefore(tls.name(), null, all.new Counter(connection, (SslHandler) tls.handler()));
+            connection.pipeline().addBefore(tls.name(), null, all.new Counter(connection, machine, (SslHandler)
+                    tls.handler()));
         }
     }
 
     private synchronized boolean tryTake(Counter handshake, long bytes) {
-        if (heldBytes + bytes > bytesMax) {
+        long ofMachine = heldByMachine.getOrDefault(handshake.machine, 0L) + bytes;
+        if (heldBytes + bytes > bytesMax || ofMachine > bytesMax / 4 * 3) {
             return false;
         }
         heldBytes += bytes;
-        goingBytes += bytes;
-        going.merge(handshake, bytes, Long::sum);
+        heldByMachine.put(handshake.machine, ofMachine);
+        underWayBytes += bytes;
+        underWay.merge(handshake, bytes, Long::sum);
         return true;
     }
 
     /// Returns the next handshake that must end; empty if all may go on.
-    private synchronized Optional<Counter> takeOutOldest() {
-        if (goingBytes <= bytesMax / 2) {
+    private synchronized Optional<Counter> takeOutNext() {
+        if (underWayBytes <= bytesMax / 2) {
             return Optional.empty();
         }
-        Counter oldest = going.firstEntry().getKey();
-        give(oldest, 0);
-        return Optional.of(oldest);
+        Map<String, Long> ofMachines = new HashMap<>();
+        underWay.forEach((each, bytes) -> ofMachines.merge(each.machine, bytes, Long::sum));
+        long most = Collections.max(ofMachines.values());
+        Optional<Counter> oldest = underWay.keySet().stream()
+                .filter(each -> ofMachines.getOrDefault(each.machine, 0L) == most)
+                .findFirst();
+        oldest.ifPresent(this::stop);
+        return oldest;
     }
 
-    /// Notes that a handshake does not go on, and that so many of its bytes are free.
-    private synchronized void give(Counter handshake, long bytes) {
-        goingBytes -= going.getOrDefault(handshake, 0L);
-        going.remove(handshake);
+    /// Notes that a handshake is no longer under way.
+    private synchronized void stop(Counter handshake) {
+        underWayBytes -= underWay.getOrDefault(handshake, 0L);
+        underWay.remove(handshake);
+    }
+
+    /// Notes that the memory of a handshake is free.
+    private synchronized void free(Counter handshake, long bytes) {
+        stop(handshake);
         heldBytes -= bytes;
+        heldByMachine.merge(handshake.machine, -bytes, Long::sum);
+        heldByMachine.remove(handshake.machine, 0L);
     }
 
     private static boolean hasLongLists(ExtendedSSLSession session) {
@@ -111,21 +134,23 @@ final class TlsHandshakes {
     /// the connection, except for [#end()].
     private final class Counter extends ChannelInboundHandlerAdapter {
         private final Channel connection;
+        private final String machine;
         private final SslHandler tls;
         private long takenBytes;
 
-        Counter(Channel connection, SslHandler tls) {
+        Counter(Channel connection, String machine, SslHandler tls) {
             this.connection = connection;
+            this.machine = machine;
             this.tls = tls;
         }
 
         @Override
         public void channelRead(ChannelHandlerContext context, Object message) {
             ByteBuf came = (ByteBuf) message;
-            long bytes = (long) HEAP_SHARE * came.readableBytes();
+            long bytes = (long) HEAP_FACTOR * came.readableBytes();
             if (!tryTake(this, bytes)) {
                 came.release();
-                var _ = context.close();
+                Guards.cutOff(context, NO_ROOM);
                 return;
             }
             takenBytes += bytes;
@@ -133,8 +158,8 @@ final class TlsHandshakes {
             if (tls.handshakeFuture().isSuccess() && !context.isRemoved()) {
                 leave(context);
             }
-            for (Optional<Counter> oldest = takeOutOldest(); oldest.isPresent(); oldest = takeOutOldest()) {
-                oldest.get().end();
+            for (Optional<Counter> next = takeOutNext(); next.isPresent(); next = takeOutNext()) {
+                next.get().end();
             }
         }
 
@@ -142,7 +167,7 @@ final class TlsHandshakes {
         private void leave(ChannelHandlerContext context) {
             if (tls.engine().getSession() instanceof ExtendedSSLSession session && hasLongLists(session)) {
                 session.invalidate();
-                var _ = context.close();
+                Guards.cutOff(context, "its handshake of TLS lists too many names or signature algorithms");
             } else {
                 context.pipeline().remove(this);
             }
@@ -154,14 +179,14 @@ final class TlsHandshakes {
             connection.eventLoop().execute(() -> {
                 ChannelHandlerContext context = connection.pipeline().context(this);
                 if (context != null) {
-                    var _ = context.close();
+                    Guards.cutOff(context, NO_ROOM);
                 }
             });
         }
 
         @Override
         public void handlerRemoved(ChannelHandlerContext context) {
-            give(this, takenBytes);
+            free(this, takenBytes);
         }
     }
 }

@@ -69,7 +69,7 @@ final class TlsRecords extends ChannelInboundHandlerAdapter {
         while (context.channel().isOpen()) {
             int bytes = countSlice(came);
             if (isHandshakeRepeated) {
-                var _ = context.close();
+                Guards.cutOff(context, "it begins a second handshake of TLS");
                 break;
             }
             boolean isLast = bytes == came.readableBytes();
@@ -113,7 +113,7 @@ final class TlsRecords extends ChannelInboundHandlerAdapter {
         }
         long now = context.executor().ticker().nanoTime();
         if (now - periodBegunNanos < PERIOD_NANOS) {
-            var _ = context.close();
+            Guards.cutOff(context, "it sends too many records of TLS without data");
         }
         periodBegunNanos = now;
         bare = 0;

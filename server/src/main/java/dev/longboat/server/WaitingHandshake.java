@@ -8,23 +8,23 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 
 /// Passes the bytes of a handshake on to TLS when it is their turn, and reads nothing meanwhile. A
-/// greeting costs a stranger nothing and the server up to a tenth of a second. This handler stands
-/// between the socket and TLS until the handshake is done. Confined to the event loop of the
-/// connection.
+/// greeting (`ClientHello`) costs a stranger nothing and the server up to a tenth of a second. This
+/// handler stands between the socket and TLS until the handshake is done. Confined to the event
+/// loop of the connection.
 final class WaitingHandshake extends ChannelDuplexHandler {
     private final HandshakeTurns turns;
     private final String machine;
     private final Queue<ByteBuf> waiting = new ArrayDeque<>(1);
     private Runnable step = () -> {};
 
-    /// Whether the socket was read without being asked before the bytes began to wait.
+    /// Whether auto-read was on before the wait.
     private boolean wasAutoRead;
 
     /// What the [ReadSizes] have counted of the buffers that wait.
     private long keptBytes;
 
     /// @param turns those of the event loop of the connection
-    /// @param machine from which the connection comes
+    /// @param machine that of the client
     WaitingHandshake(HandshakeTurns turns, String machine) {
         this.turns = turns;
         this.machine = machine;
@@ -47,7 +47,7 @@ final class WaitingHandshake extends ChannelDuplexHandler {
         countKept(context, 0);
         ByteBuf[] came = waiting.toArray(ByteBuf[]::new);
         waiting.clear();
-        context.channel().config().setAutoRead(wasAutoRead);
+        context.channel().config().setAutoRead(wasAutoRead); // First, because a brake may turn it off.
         for (ByteBuf bytes : came) {
             context.fireChannelRead(bytes);
         }

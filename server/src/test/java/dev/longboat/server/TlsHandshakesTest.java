@@ -12,6 +12,9 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -29,7 +32,7 @@ final class TlsHandshakesTest {
     private static final int BYTES = 4_000;
 
     private final ConnectionPlaces places =
-            new ConnectionPlaces(1_000, new TlsHandshakes(10L * BYTES * TlsHandshakes.HEAP_SHARE));
+            new ConnectionPlaces(1_000, new TlsHandshakes(10L * BYTES * TlsHandshakes.HEAP_FACTOR));
     private final List<EmbeddedChannel> connections = new ArrayList<>();
     private final SslContext encryption;
 
@@ -47,36 +50,55 @@ final class TlsHandshakesTest {
     @Test
     void oldestHandshakes_areEnded_whenAllTogetherTakeTooMuch() {
         for (int i = 0; i < 20; i++) {
-            beginHandshake();
+            beginHandshake(0);
             connections.forEach(EmbeddedChannel::runPendingTasks);
         }
         assertThat(connections).filteredOn(Channel::isOpen).isEqualTo(connections.subList(15, 20));
     }
 
     @Test
+    void floodOfOneMachine_endsNoHandshakeOfAnother() {
+        Channel honest = beginHandshake(1);
+        for (int i = 0; i < 20; i++) {
+            beginHandshake(2);
+        }
+        Channel later = beginHandshake(3);
+        connections.forEach(EmbeddedChannel::runPendingTasks);
+        assertThat(List.of(honest, later)).allMatch(Channel::isOpen);
+    }
+
+    @Test
     void whileEndedHandshakesAreStillInMemory_newOnesAreNotRead() {
-        for (int i = 0; i < 11; i++) {
-            beginHandshake();
+        for (int machine = 0; machine < 11; machine++) {
+            beginHandshake(machine);
         }
         assertThat(connections.get(9).isOpen()).isTrue();
         assertThat(connections.get(10).isOpen()).isFalse();
     }
 
     @Test
-    void handshakeAtAnyPort_waitsForItsTurn() {
-        beginHandshake();
-        assertThat(connections.getFirst().pipeline().get(WaitingHandshake.class))
-                .isNotNull();
+    void handshakeAtAnyPort_waitsForItsTurn_beforeAnyOtherGuardWorks() {
+        assertThat(beginHandshake(0).pipeline().toMap().values())
+                .extracting(handler -> handler.getClass().getSimpleName())
+                .containsExactly(
+                        "Remainders",
+                        "WaitingHandshake",
+                        "Counter",
+                        "TlsAnswers",
+                        "TlsRecords",
+                        "SslHandler",
+                        "Data",
+                        "Flushes");
     }
 
     @Test
     void honestClient_comesIn_andStays() throws SSLException {
         for (int i = 0; i < 5; i++) {
-            beginHandshake();
+            beginHandshake(0);
         }
         Channel server = shakeHands(_ -> {});
         for (int i = 0; i < 20; i++) {
-            beginHandshake();
+            beginHandshake(0);
             connections.forEach(EmbeddedChannel::runPendingTasks);
         }
         assertThat(server.isOpen()).isTrue();
@@ -98,7 +120,7 @@ final class TlsHandshakesTest {
 
     /// Returns the server's end of a connection whose client has finished its handshake.
     private Channel shakeHands(Consumer<SSLParameters> wishing) throws SSLException {
-        EmbeddedChannel server = connect();
+        EmbeddedChannel server = connect(0);
         SslHandler tls = SslContextBuilder.forClient()
                 .trustManager(InsecureTrustManagerFactory.INSTANCE)
                 .endpointIdentificationAlgorithm(null)
@@ -123,13 +145,20 @@ final class TlsHandshakesTest {
         }
     }
 
-    private void beginHandshake() {
+    private Channel beginHandshake(int machine) {
         ByteBuf record = Unpooled.buffer().writeMedium(0x160303).writeShort(BYTES - 5);
-        connect().writeInbound(record.writeInt(0x01007f00).writeZero(BYTES - 9));
+        EmbeddedChannel connection = connect(machine);
+        connection.writeInbound(record.writeInt(0x01007f00).writeZero(BYTES - 9));
+        return connection;
     }
 
-    private EmbeddedChannel connect() {
-        EmbeddedChannel connection = new EmbeddedChannel();
+    private EmbeddedChannel connect(int machine) {
+        EmbeddedChannel connection = new EmbeddedChannel() {
+            @Override
+            protected SocketAddress remoteAddress0() {
+                return new InetSocketAddress(InetAddress.ofLiteral("192.0.2." + machine), 50_000);
+            }
+        };
         assertThat(places.take(connection)).isEmpty();
         SslHandler tls = encryption.newHandler(connection.alloc());
         tls.setHandshakeTimeoutMillis(0);
