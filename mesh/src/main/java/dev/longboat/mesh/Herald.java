@@ -125,14 +125,15 @@ final class Herald {
         return !outflow.isDrained();
     }
 
-    /// While more waits, the news goes with the present revision. It may lack versions whose
-    /// removal comes only with a later letter, so its mark is not whole ([Standing#isWhole]).
+    /// While more waits, the news goes with a later revision than it reaches. It may lack versions
+    /// whose removal comes only with a later letter, so its mark is not whole ([Standing#isWhole]).
+    /// That revision is never after the end of the round, or the others would be left behind.
     private void send(List<Item> items, long through) {
         Message.Parcel parcel = new Message.Parcel(items, through, new TreeMap<>(omitted), false);
         Links links = office.links();
         office.send(
                 Optional.empty(),
-                outflow.isDrained() ? through : office.site().store().revision(),
+                outflow.end().orElseGet(office.site().store()::revision),
                 new Message.News(told, parcel, links.marks(), links.heard(office.millis()), links.rallies()));
         omitted.clear();
         told = through;

@@ -13,6 +13,7 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -134,6 +135,11 @@ final class Outflow implements AutoCloseable {
         byte[] part = new byte[Math.min(piece.remaining(), bytesMax)];
         piece.get(part);
         return part;
+    }
+
+    /// Returns the revision at which the last updates were read; empty while more are to be read.
+    OptionalLong end() {
+        return source.isDrained() ? OptionalLong.of(source.through()) : OptionalLong.empty();
     }
 
     /// Whether the last parcel has taken all that there was.

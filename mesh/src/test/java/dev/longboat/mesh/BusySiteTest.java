@@ -10,6 +10,8 @@ import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +26,9 @@ final class BusySiteTest implements Post {
     private final Store store =
             Store.open(new StorePorts(new SimDisk(), new SimClock(), new SimRandomness(1), true), StoreOptions.tiny());
     private final Mesh mesh = new Mesh(SiteStore.begin(store, "ship"), Share.ALL, this, clock, SIZES);
+    private final List<Letter> sent = new ArrayList<>();
     private int unsent;
+    private boolean writesWhileItSends;
 
     @AfterEach
     void stop() {
@@ -73,6 +77,18 @@ final class BusySiteTest implements Post {
         assertThat(unsent).isZero();
     }
 
+    /// The others would otherwise know of a revision that comes only with the next round.
+    @Test
+    void lettersOfARound_nameNoRevisionAfterItsEnd() {
+        put(3 * PUTS_OF_A_LETTER);
+        writesWhileItSends = true;
+        tick();
+        long end = Link.parcel(sent.getLast()).through();
+        assertThat(sent.stream().map(letter -> letter.at().revision()))
+                .hasSizeGreaterThan(2)
+                .containsOnly(end);
+    }
+
     private void becomeBusy() {
         put(PUTS_OF_A_LETTER);
         tick();
@@ -105,6 +121,10 @@ final class BusySiteTest implements Post {
 
     @Override
     public void send(Letter letter) {
+        sent.add(letter);
+        if (writesWhileItSends) {
+            put(1);
+        }
         if (letter.message() instanceof Message.News news) {
             unsent -= news.parcel().items().size();
         }
