@@ -242,6 +242,11 @@ final class Link {
         return next;
     }
 
+    /// Whether news is held back, and none of it follows the mark.
+    boolean hasGap() {
+        return !held.isEmpty() && held.stream().noneMatch(this::follows);
+    }
+
     /// News of an earlier epoch must wait for a pull once updates of a later one have come. It
     /// would otherwise move [Standing#received] back to a mark that does not stand for those.
     private boolean follows(Letter news) {

@@ -213,7 +213,7 @@ final class Mesh implements AutoCloseable {
         Optional<Link> next = links.all().stream()
                 .filter(link -> link.isBehind() && link.isHeard(now) && !isPulling(link))
                 .filter(link -> staying.isEmpty() || link.isNear(now))
-                .filter(link -> link.has().isEmpty() || now - link.movedMillis() >= GRACE_MILLIS)
+                .filter(link -> link.has().isEmpty() || now - link.movedMillis() >= graceMillis(link))
                 .filter(link -> failedMillis(link) <= now - Herald.BEAT_MILLIS)
                 .filter(link -> !link.pause().lasts(now))
                 .min(Comparator.comparingLong(this::failedMillis).thenComparingLong(Link::movedMillis));
@@ -226,6 +226,12 @@ final class Mesh implements AutoCloseable {
             pulls.put(next.get(), Pull.begin(office, next.get(), nextNumber()));
             failedMillis.remove(next.get().name());
         }
+    }
+
+    /// Unless there is a gap, the news that is missing may still be gathered, or be part of a round
+    /// that is under way. That may also be the news of a third site, which this one has left out.
+    private static long graceMillis(Link link) {
+        return link.hasGap() ? GRACE_MILLIS : Herald.GATHER_MILLIS_MAX + GRACE_MILLIS;
     }
 
     /// Returns a number for a pull or a loan.

@@ -2,11 +2,13 @@ package dev.longboat.mesh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longboat.engine.SiteStore;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -111,5 +113,74 @@ final class SlowLineTest {
         world.pass(BACKLOG_MILLIS * 3 / 2);
 
         assertThat(hasAll(ship)).isTrue();
+    }
+
+    /// Oslo's news leaves out what it has from Bergen, and so waits for the end of each round.
+    @Test
+    void gatheredNewsThatTakesItsTime_isNotPulledFromAThirdSite() {
+        stations.forEach(Station::start);
+        world.pass(3000);
+        IdentityHashMap<Letter, Long> dueMillis = new IdentityHashMap<>();
+        air.sieve((letter, receiver) -> {
+            if (letter.message() instanceof Message.Page page) {
+                carriedBytes += page.parcel().size();
+            }
+            if (!letter.from().equals("bergen") || !(letter.message() instanceof Message.News)) {
+                return true;
+            }
+            long due = dueMillis.computeIfAbsent(letter, this::carryNews);
+            world.after(due - world.millis(), () -> receiver.take(letter));
+            return false;
+        });
+
+        for (int i = 0; i < 2 * VALUES; i++) {
+            store(bergen).put("k" + i, "x".repeat(VALUE_BYTES));
+            store(oslo).put("price", "");
+            world.pass(5);
+        }
+        world.pass(2000);
+
+        assertThat(stations).allMatch(SlowLineTest::hasAll);
+        assertThat(carriedBytes).isZero();
+    }
+
+    /// This line is a little faster than Bergen writes.
+    private long carryNews(Letter news) {
+        freeMillis = Math.max(freeMillis, world.millis()) + Link.parcel(news).size() / (VALUE_BYTES / 4);
+        return freeMillis;
+    }
+
+    @Test
+    void gatheredNews_isAwaited_whenAnotherLetterHasNamedItsRevision() {
+        stations.forEach(Station::start);
+        world.pass(3000);
+        store(bergen).put("long", "x".repeat(Sizes.USUAL.newsBytes() / 2));
+        world.pass(Herald.TICK_MILLIS);
+        store(bergen).put("k" + (VALUES - 1), "");
+        SiteStore site = bergen.site().orElseThrow();
+        Mark at = new Mark(site.epoch(), site.store().revision());
+        Message late = new Message.Page(0, 0, 0, Message.Parcel.EMPTY, Message.Outcome.GIVEN_UP);
+        air.sieve((letter, _) -> {
+            assertThat(letter.message()).isInstanceOf(Message.News.class);
+            return true;
+        });
+
+        oslo.take(new Letter("bergen", Optional.of("oslo"), at, 1, 0, Share.ALL, late));
+        world.pass(1000);
+
+        assertThat(stations).allMatch(SlowLineTest::hasAll);
+    }
+
+    @Test
+    void newsWithAGap_isPulledWithoutWaitingForARound() {
+        stations.forEach(Station::start);
+        world.pass(3000);
+        List<Message> heard = new ArrayList<>();
+        air.sieve((letter, _) -> heard.add(letter.message()));
+        store(bergen).put("long", "x".repeat(3 * Sizes.USUAL.newsBytes()));
+
+        world.pass(Herald.GATHER_MILLIS_MAX + Herald.TICK_MILLIS);
+
+        assertThat(heard).anyMatch(Message.Want.class::isInstance);
     }
 }
