@@ -58,7 +58,8 @@ final class Herald {
         return new Outflow(office.site(), source, office.share(), office.sizes().newsBytes());
     }
 
-    /// Returns the newest revision that others may still have to get from here.
+    /// Returns the newest revision that others may still have to get from here. What is being
+    /// gathered has not been looked at, so all of it counts, even what will not be sent.
     long written() {
         return gatherEndMillis.isPresent() ? office.site().store().revision() : written;
     }
@@ -68,22 +69,28 @@ final class Herald {
         nextBeatMillis = Long.MIN_VALUE;
     }
 
-    /// Sends the updates that wait, unless more are being gathered. A site counts as busy if they
-    /// fill half a letter.
+    /// Sends the updates that wait, unless more are being gathered.
     void tick() {
         long now = office.millis();
         if (now >= gatherEndMillis.orElse(now)) {
             long bytes = sendWaiting();
-            int letterBytes = office.sizes().newsBytes();
-            if (bytes >= letterBytes / 2) {
-                long millis = (now - sentMillis) * LETTERS_GATHERED * letterBytes / bytes;
-                gatherEndMillis = OptionalLong.of(now + Math.min(millis, GATHER_MILLIS_MAX));
-            }
+            gatherEndMillis = endOfGathering(bytes, now);
             sentMillis = now;
         }
     }
 
-    /// Sends the updates that wait, and returns about how many bytes they have.
+    /// A site is busy after a round of half a letter or more, even if that was a single value. The
+    /// faster it writes, the sooner it has gathered enough.
+    private OptionalLong endOfGathering(long sentBytes, long now) {
+        int letterBytes = office.sizes().newsBytes();
+        if (sentBytes < letterBytes / 2) {
+            return OptionalLong.empty();
+        }
+        long millis = (now - sentMillis) * LETTERS_GATHERED * letterBytes / sentBytes;
+        return OptionalLong.of(now + Math.min(millis, GATHER_MILLIS_MAX));
+    }
+
+    /// Ends any gathering, sends the updates that wait, and returns about how many bytes they have.
     long sendWaiting() {
         gatherEndMillis = OptionalLong.empty();
         long bytes = 0;
