@@ -16,6 +16,7 @@ public final class DoorStatistics {
     private final LongAdder deletes = new LongAdder();
     private final LongAdder transactions = new LongAdder();
     private final LongAdder watches = new LongAdder();
+    private final ProgressReports progressReports = new ProgressReports();
     private final LongAdder watchEvents = new LongAdder();
     private final LongAdder errors = new LongAdder();
     private final LongAdder leaderChanges = new LongAdder();
@@ -75,6 +76,11 @@ public final class DoorStatistics {
     /// The number of watches that are open now.
     public LongAdder watches() {
         return watches;
+    }
+
+    /// The reports of progress that the open watches ask for.
+    ProgressReports progressReports() {
+        return progressReports;
     }
 
     /// The number of events that watches were told.

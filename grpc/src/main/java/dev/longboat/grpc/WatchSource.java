@@ -14,8 +14,6 @@ import dev.longboat.proto.v1.WatchRequest;
 import dev.longboat.proto.v1.WatchResponse;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// Sends what a watch reports: each batch from the store, in messages of about 64 KiB. Between
@@ -35,7 +33,7 @@ final class WatchSource implements ReplySource {
     private final WatchRequest request;
     private final Runnable signal;
     private final Watch watch;
-    private final ScheduledFuture<?> progress;
+    private final ProgressReports.Series progress;
 
     private @Nullable WatchBatch batch;
     private long batchBytesMax = BATCH_BYTES;
@@ -74,8 +72,7 @@ final class WatchSource implements ReplySource {
         draining.add(signal);
         statistics.watches().increment();
         long everyMs = progressMs == 0 ? PROGRESS_MS : progressMs;
-        this.progress =
-                resources.timer().scheduleWithFixedDelay(this::progress, everyMs, everyMs, TimeUnit.MILLISECONDS);
+        this.progress = statistics.progressReports().begin(resources.timer(), everyMs, this::progress);
     }
 
     private static KeyRange keys(WatchRequest request) {
@@ -217,7 +214,7 @@ final class WatchSource implements ReplySource {
             return;
         }
         closed = true;
-        progress.cancel(false);
+        progress.end();
         statistics.watches().decrement();
         draining.remove(signal);
         watch.close();
