@@ -11,6 +11,7 @@ import java.net.SocketAddress;
 ///
 /// ```
 /// socket
+///   ExtraReads         a socket is not read beyond its turn; not at the text port
 ///   Remainders         decoders keep no more than their unfinished frame
 ///   WaitingHandshake   a handshake waits for its turn
 ///   TlsHandshakes      its memory is counted
@@ -22,7 +23,7 @@ import java.net.SocketAddress;
 /// door
 /// ```
 ///
-/// A connection without TLS has only the first and the last of them. Immutable; holds no state.
+/// A connection without TLS has only the first two and the last. Immutable; holds no state.
 final class Guards {
     private static final AttributeKey<String> WHY_CUT_OFF = AttributeKey.valueOf("dev.longboat.why-cut-off");
 
@@ -43,6 +44,9 @@ final class Guards {
         TlsAnswers.limit(connection);
         TlsRecords.limit(connection);
         connection.pipeline().addFirst(new Remainders());
+        if (protocol != FirstBytes.Protocol.TEXT) { // That door answers a client who has closed its side.
+            connection.pipeline().addFirst(new ExtraReads());
+        }
     }
 
     /// Ends a connection from a guard between its socket and TLS, and has the reason logged.
