@@ -2,7 +2,6 @@ package dev.longboat.web;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.longboat.grpc.Account;
 import io.netty.buffer.ByteBuf;
@@ -21,6 +20,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -76,7 +77,7 @@ final class GreedyVisitorTest {
     void busyConnection_isReadInShortTurns() throws Exception {
         try (Socket socket = web.connect()) {
             AtomicInteger longest = new AtomicInteger();
-            AtomicInteger all = new AtomicInteger();
+            Semaphore readBytes = new Semaphore(0);
             served(socket).pipeline().addFirst(new ChannelInboundHandlerAdapter() {
                 private int turnBytes;
 
@@ -89,7 +90,7 @@ final class GreedyVisitorTest {
                 @Override
                 public void channelReadComplete(ChannelHandlerContext context) {
                     longest.accumulateAndGet(turnBytes, Math::max);
-                    all.addAndGet(turnBytes);
+                    readBytes.release(turnBytes);
                     turnBytes = 0;
                     context.fireChannelReadComplete();
                 }
@@ -97,7 +98,8 @@ final class GreedyVisitorTest {
             String request = "GET /health HTTP/1.1\r\nHost: localhost\r\nTransfer-Encoding: chunked\r\n\r\n"
                     + "1\r\na\r\n".repeat(50_000);
             socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
-            await().until(() -> all.get() == request.length());
+            assertThat(readBytes.tryAcquire(request.length(), 1, TimeUnit.MINUTES))
+                    .isTrue();
             assertThat(longest).hasValueLessThanOrEqualTo(Serving.TURN_BYTES);
         }
     }
