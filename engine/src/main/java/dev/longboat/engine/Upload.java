@@ -3,12 +3,14 @@ package dev.longboat.engine;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.StoreClosedException;
+import dev.longboat.api.StoreException;
 import dev.longboat.api.Value;
 import dev.longboat.rows.Piece;
 import dev.longboat.rows.Stored;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -40,6 +42,7 @@ public final class Upload implements AutoCloseable {
 
     private final Intake intake;
     private final UploadPins pins;
+    private final SpaceGuard space;
     private final long id;
     private final int pieceBytesMax;
     private final int gatheredBytesMax;
@@ -61,13 +64,13 @@ public final class Upload implements AutoCloseable {
     @GuardedBy("this")
     private boolean ended;
 
-    /// @param pins belongs to this upload from now on
     /// @param caller the caller whose turns the pieces take
-    Upload(Intake intake, UploadPins pins, long id, int pieceBytesMax, Compressor compressor, Caller caller) {
+    Upload(Intake intake, OpenStore parts, long id, Compressor compressor, Caller caller) {
         this.intake = intake;
-        this.pins = pins;
+        this.pins = parts.pinUpload();
+        this.space = parts.space();
         this.id = id;
-        this.pieceBytesMax = pieceBytesMax;
+        this.pieceBytesMax = parts.extentBytes();
         this.gatheredBytesMax = Math.min(pieceBytesMax, GATHERED_BYTES_MAX);
         this.compressor = compressor;
         this.caller = caller;
@@ -84,8 +87,8 @@ public final class Upload implements AutoCloseable {
     /// A caller who waits for each piece before adding the next is never refused for lack of
     /// memory. Other callers may have 8 MiB under way, and more only if the store has room for it.
     ///
-    /// @return completes exceptionally with a [dev.longboat.api.StoreException]; the upload can
-    ///     then not be finished. Nor can it be if this call throws because it cannot read the piece
+    /// @return completes exceptionally with a [StoreException]; the upload can then not be
+    ///     finished. Nor can it be if this call throws because it cannot read the piece
     public synchronized CompletableFuture<Void> append(ByteBuffer piece) {
         if (ended) {
             return CompletableFuture.failedFuture(new StoreClosedException("the upload has ended"));
@@ -154,6 +157,13 @@ public final class Upload implements AutoCloseable {
         pieces.add(piece);
         length += content.length();
         return piece;
+    }
+
+    /// Tells why the store would refuse the next piece now, for lack of room on the disk or in its
+    /// quota. An upload that goes slowly should be closed then, because each of its pieces keeps a
+    /// whole segment of the journal, with all the garbage that others have left there.
+    public Optional<StoreException> refusal() {
+        return space.refusal();
     }
 
     /// Ends the upload. The future completes with the value when all pieces are durable. Nothing

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// the room that idle callers hold is then needed. Writes of other callers do not shorten the time,
 /// because a reader that stands still keeps none of them in memory.
 ///
-/// It also ends what callers may not go on with, because their rights have been taken away.
+/// It also ends what callers may not go on with, because their rights have been taken away, or an
+/// upload keeps room that the store needs.
 ///
 /// A caller that is cut off learns the reason as soon as it reads again, and other callers are not
 /// affected. Confined to one thread.

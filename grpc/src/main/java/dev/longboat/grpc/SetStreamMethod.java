@@ -334,7 +334,13 @@ final class SetStreamMethod implements ServerCallHandler<Received<UploadPart>, R
 
         @Override
         public Optional<Failure> forbidden() {
-            return admission.renew();
+            return admission
+                    .renew()
+                    .or(() -> unfinished().flatMap(Upload::refusal).map(Failures::ofWrite));
+        }
+
+        private synchronized Optional<Upload> unfinished() {
+            return Optional.ofNullable(halfClosed ? null : upload);
         }
 
         @Override

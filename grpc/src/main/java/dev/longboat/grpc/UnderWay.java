@@ -36,8 +36,8 @@ public interface UnderWay {
         return false;
     }
 
-    /// Returns why the caller may not go on with it, if their rights have been taken away since it
-    /// began.
+    /// Returns why the caller may not go on with it, as when their rights have been taken away
+    /// since it began.
     default Optional<Failure> forbidden() {
         return Optional.empty();
     }

@@ -38,6 +38,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.function.UnaryOperator;
 
 /// A real store behind the native door, on a free port of the loopback, with a channel to it.
 /// Confined to the test's thread.
@@ -121,8 +122,12 @@ final class OpenDoor implements AutoCloseable {
     }
 
     static OpenDoor keeping(Path directory, Retention retention) {
+        return with(directory, options -> options.retention(retention));
+    }
+
+    static OpenDoor with(Path directory, UnaryOperator<StoreOptions.Builder> options) {
         return new OpenDoor(
-                Store.open(directory, OPTIONS.toBuilder().retention(retention).build()), 320 << 20);
+                Store.open(directory, options.apply(OPTIONS.toBuilder()).build()), 320 << 20);
     }
 
     static OpenDoor ofSite(Path directory, Sites sites) {

@@ -7,6 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
+import dev.longboat.api.Key;
+import dev.longboat.api.ResourceExhaustedException;
+import dev.longboat.api.Retention;
 import dev.longboat.proto.v1.GetRequest;
 import dev.longboat.proto.v1.LongboatGrpc;
 import dev.longboat.proto.v1.Operation;
@@ -30,6 +33,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -37,6 +41,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -253,6 +258,47 @@ final class SilentCallersTest {
     void uploadThatHangs_countsItsKeyTwice() {
         new Unread<>(hog, LongboatGrpc.getSetStreamMethod()).send(head("u".repeat(60_000)));
         await().until(() -> door.held() > 120_000);
+    }
+
+    /// Each of its pieces keeps a whole segment of the journal, with all the garbage in it.
+    @Test
+    void uploadThatDrips_endsWhenTheStoreNeedsTheRoom(@TempDir Path directory) {
+        try (OpenDoor small = OpenDoor.with(
+                directory,
+                options -> options.retention(Retention.newest())
+                        .segmentBytes(10 * MIB)
+                        .quotaBytes(48 * MIB))) {
+            Unread<SetStreamRequest, ?> upload =
+                    new Unread<>(small.channel, LongboatGrpc.getSetStreamMethod()).send(head("u"));
+            upload.send(chunk(MIB));
+            while (takesPuts(small, 10)) {
+                upload.send(chunk(MIB));
+            }
+
+            Patience patience = new Patience(small.resources.budget(), Duration.ofDays(1), Duration.ofSeconds(1));
+            await().until(() -> {
+                patience.look();
+                return upload.ended.isDone();
+            });
+
+            assertThat(upload.read()).startsWith("RESOURCE_EXHAUSTED QUOTA_REACHED");
+            await().until(() -> takesPuts(small, 1));
+        }
+    }
+
+    private static SetStreamRequest chunk(int bytes) {
+        return SetStreamRequest.newBuilder()
+                .setChunk(ByteString.copyFrom(pattern(bytes, 1)))
+                .build();
+    }
+
+    private static boolean takesPuts(OpenDoor door, int count) {
+        try {
+            IntStream.range(0, count).forEach(i -> door.store.put(Key.of("other"), pattern(MIB, i)));
+            return true;
+        } catch (ResourceExhaustedException _) {
+            return false;
+        }
     }
 
     @Test
