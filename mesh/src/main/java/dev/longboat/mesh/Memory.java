@@ -29,9 +29,20 @@ final class Memory {
     ///
     /// @throws EpochEndedException when this site has been set back
     void check(Link link, Message.News news) {
-        Rally rally = link.rally();
         long heard = news.rallies().getOrDefault(office.site().name(), 0L);
-        if (rally.isOutrunBy(heard) && namesAnUnknownEpoch(news.has())) {
+        // A site names its mark of this one only once it has heard it, and that mark may explain a
+        // count that is too high. So the count waits for the next news.
+        boolean isEarly = link.rally().isOutrunBy(heard)
+                && mine(news.has()).isEmpty()
+                && !news.hears().contains(office.site().name())
+                && !link.isDeaf();
+        disownIf((!isEarly && answer(link, heard, news.has())) || hasUnlentMark(link, news.has()), link);
+    }
+
+    /// Answers a count, and returns whether it shows that this site has been set back.
+    private boolean answer(Link link, long heard, Map<String, Mark> has) {
+        Rally rally = link.rally();
+        if (rally.isOutrunBy(heard) && namesAnUnknownEpoch(has)) {
             estranged.add(link.name());
         } else if (heard >= rally.count()) {
             estranged.remove(link.name());
@@ -39,8 +50,7 @@ final class Memory {
         link.rallied(heard);
         // A mark of an unknown epoch is refused when the other site pulls, and it then compares.
         // But that site must hear this one, and not take its letters for repeated ones.
-        boolean isShown = estranged.contains(link.name()) ? link.isDeaf() : rally.isRefutedBy(heard);
-        disownIf(isShown || hasUnlentMark(link, news.has()), link);
+        return estranged.contains(link.name()) ? link.isDeaf() : rally.isRefutedBy(heard);
     }
 
     /// @throws EpochEndedException when this site has been set back

@@ -70,7 +70,7 @@ final class FullSiteTest implements Post {
         try (Store store = Store.open(
                         ports, StoreOptions.tiny().toBuilder().quotaBytes(1).build());
                 Mesh mesh = new Mesh(SiteStore.begin(store, "ship"), Share.ALL, this, clock, Sizes.USUAL)) {
-            Message news = new Message.News(0, Message.Parcel.EMPTY, Map.of(), List.of(), Map.of("ship", 9L));
+            Message news = new Message.News(0, Message.Parcel.EMPTY, Map.of(), List.of("ship"), Map.of("ship", 9L));
             Letter letter = new Letter("bergen", Optional.empty(), new Mark(1, 1), 1, 0, Share.ALL, news);
 
             assertThatThrownBy(() -> mesh.take(letter)).isInstanceOf(EpochEndedException.class);

@@ -170,6 +170,23 @@ final class ResumedSiteTest {
     }
 
     @Test
+    void emptySiteThatARestartedOneRemembers_disownsNothing() {
+        Station oslo = fleet.stations.getLast();
+        fleet.air.cut(oslo);
+        fleet.stations.getFirst().restore();
+        fleet.stations.getFirst().start();
+        write(fleet.stations.getFirst(), "new", 1);
+        fleet.world.pass(10_000);
+
+        fleet.air.mend();
+        oslo.cutPower();
+        oslo.start();
+
+        assertHealedWith("new0");
+        assertThat(fleet.world.story().tally()).doesNotContainKey(DISOWNED);
+    }
+
+    @Test
     void cutLinesAndPowerCuts_areNoSetBack() {
         for (int round = 0; round < 100; round++) {
             Station victim = fleet.world.anyOf(fleet.stations);
