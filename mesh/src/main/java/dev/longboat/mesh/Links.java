@@ -26,6 +26,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 
 /// The links of a site, which it keeps in its store under `m/link/NAME`. They are always saved
 /// together, because the mark of one site may rest on that of another. Confined to the thread
@@ -36,13 +37,16 @@ final class Links {
     /// How many bytes of news all links together may hold back.
     private static final long HELD_BYTES_MAX = 16 << 20;
 
+    /// How long [#trySave] waits. The site is not yet out of reach for the others then.
+    private static final long WAIT_MILLIS = Link.SILENCE_MILLIS - 2 * Herald.BEAT_MILLIS;
+
     private final SiteStore site;
     private final Share share;
     private final Runnable restarted;
     private final SortedMap<String, Link> byName = new TreeMap<>();
     private Optional<Write> underWay = Optional.empty();
 
-    /// A write of links for which nobody has waited yet.
+    /// A write of links whose end has not been noted yet.
     private record Write(CompletableFuture<Commit> commit, Map<Link, Standing> standings) {}
 
     /// @param restarted is run when a link begins anew
@@ -188,26 +192,29 @@ final class Links {
         saveWith(Transaction.of(), Map.of());
     }
 
-    /// Begins to save the links if one needs it, and does not wait. A site must go on sending while
-    /// its writes wait, as they do in a cluster whose followers have no room.
+    /// Saves the links if one needs it, and waits for that only briefly. A site must go on sending
+    /// while its writes wait, as they do in a cluster whose followers have no room.
     ///
+    /// @return false while that write waits, and any other would too
     /// @throws StoreException when this write or the one before has failed
-    void saveSoon() {
+    boolean trySave() {
         endWriteIfDone();
         if (underWay.isEmpty() && all().stream().anyMatch(Link::needsSaving)) {
             Map<Link, Standing> changed = changed(Map.of());
             List<Operation> operations = new ArrayList<>();
             changed.forEach((link, standing) -> operations.add(saving(link, standing)));
-            underWay = Optional.of(new Write(site.store().commitAsync(guarded(operations)), changed));
+            CompletableFuture<Commit> commit = site.store().commitAsync(guarded(operations));
+            underWay = Optional.of(new Write(commit, changed));
             changed.keySet().forEach(Link::beginSaving);
+            var _ = commit.handle((_, _) -> true)
+                    .completeOnTimeout(false, WAIT_MILLIS, TimeUnit.MILLISECONDS)
+                    .join();
             endWriteIfDone();
         }
+        return underWay.isEmpty();
     }
 
-    /// Notes the end of the write that [#saveSoon] has begun, if it has come.
-    ///
-    /// @throws StoreException when it has failed
-    void endWriteIfDone() {
+    private void endWriteIfDone() {
         underWay.filter(write -> write.commit().isDone()).ifPresent(this::end);
     }
 

@@ -6,6 +6,7 @@ import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.Key;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
+import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.Update;
@@ -61,7 +62,13 @@ final class Merger implements AutoCloseable {
     ///
     /// @param at a mark at which the other site held them
     /// @param mark the one that this site has afterwards
+    /// @throws ResourceExhaustedException at once when the writes of the store are known to wait
     void merge(Mark at, List<Item> items, Optional<Mark> mark) {
+        if (!items.isEmpty() && !office.links().trySave()) {
+            throw new ResourceExhaustedException(
+                    ResourceExhaustedException.Reason.OVERLOADED,
+                    "the writes of this site wait, as when too few nodes of its cluster have room");
+        }
         link.receive(at);
         List<Transaction> transactions = transactions(items);
         try {

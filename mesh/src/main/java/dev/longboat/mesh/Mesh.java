@@ -273,15 +273,15 @@ final class Mesh implements AutoCloseable {
                     .filter(link -> link.needsMending(now) && !isPulling(link))
                     .forEach(Link::doubt);
             links.all().stream().filter(link -> !link.isHeard(now)).forEach(Link::rest);
+            boolean writesWait = false;
             try {
-                links.saveSoon();
+                writesWait = !links.trySave();
             } finally { // A store that has no room for the links may get some by tidying.
-                if (office.site().tidy()) {
+                if (!writesWait && office.site().tidy()) {
                     nextTidyMillis = now;
                 }
             }
         }
-        links.endWriteIfDone();
     }
 
     /// Forgets the sites that somebody has removed. One more letter would bring such a site back.

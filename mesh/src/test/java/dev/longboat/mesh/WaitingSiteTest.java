@@ -1,7 +1,11 @@
 package dev.longboat.mesh;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longboat.api.Key;
+import dev.longboat.api.Rank;
+import dev.longboat.api.Update;
 import dev.longboat.engine.SiteStore;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
@@ -56,6 +60,23 @@ final class WaitingSiteTest implements Post {
     }
 
     @Test
+    void updateThatCannotBeMergedYet_isRefused_andKeepsNoPageFromLeaving() {
+        store.put("a", "acknowledged");
+        holdWrites();
+        hear(0);
+        long pull = last(Message.Want.class).pull();
+        Update update = new Update(Key.of("b"), Update.Kind.PUT, new Rank(1, 1000, "oslo", 1), "(oslo)");
+        Message.Parcel parcel = new Message.Parcel(List.of(new Item(update, 1, new byte[0], 0, 0)), 1, Map.of(), false);
+
+        assertThatThrownBy(() -> take(new Message.Page(pull, 1, 0, parcel, Message.Outcome.DONE)))
+                .hasMessageContaining("wait");
+        take(new Message.Want(1, 0, 1000, Map.of(), Optional.empty(), new Message.Follow(0)));
+
+        assertThat(released).isNotDone();
+        assertThat(last(Message.Page.class).parcel().items()).hasSize(1);
+    }
+
+    @Test
     void rallyThatIsBeingSavedAtRest_doesNotMove() {
         hear(0);
         mesh.finish();
@@ -77,13 +98,11 @@ final class WaitingSiteTest implements Post {
     }
 
     private boolean sentCountIs(long count) {
-        return sent.stream()
-                .filter(Message.News.class::isInstance)
-                .map(Message.News.class::cast)
-                .toList()
-                .getLast()
-                .rallies()
-                .equals(Map.of("oslo", count));
+        return last(Message.News.class).rallies().equals(Map.of("oslo", count));
+    }
+
+    private <M extends Message> M last(Class<M> type) {
+        return sent.stream().filter(type::isInstance).map(type::cast).toList().getLast();
     }
 
     private void holdWrites() {
