@@ -39,6 +39,13 @@ public final class SiteStore {
         return store.get(SiteKeys.SELF).map(pair -> Lineage.Epoch.of(pair).site());
     }
 
+    /// Like [#nameOf], as far as this node knows. It asks no other.
+    public static Optional<String> knownNameOf(Store store) {
+        try (Snapshot now = store.localSnapshot(View.NEWEST)) {
+            return now.get(SiteKeys.SELF).map(pair -> Lineage.Epoch.of(pair).site());
+        }
+    }
+
     /// Whether some rows are those of a site. If damage hides this, they may be.
     static boolean mayBeSite(TableSet rows) throws IOException {
         try {

@@ -1,6 +1,5 @@
 package dev.longboat.grpc;
 
-import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.proto.v1.SiteChange;
 import dev.longboat.proto.v1.SiteStatus;
 
@@ -8,34 +7,7 @@ import dev.longboat.proto.v1.SiteStatus;
 /// for concurrent use.
 public interface Sites {
     /// That of a server which is no site.
-    Sites NONE = new Sites() {
-        private static final String NO_SITE = "This server is no site; it becomes one with --site and --mqtt.";
-
-        @Override
-        public SiteStatus status() {
-            return SiteStatus.newBuilder().setVerdict(NO_SITE).build();
-        }
-
-        @Override
-        public SiteStatus.Health health() {
-            return SiteStatus.Health.NO_SITE;
-        }
-
-        @Override
-        public String introduction() {
-            throw refusal();
-        }
-
-        @Override
-        public String change(SiteChange change) {
-            throw refusal();
-        }
-
-        private RefusedException refusal() {
-            return new RefusedException(
-                    Failure.of(ErrorReason.SITE_REFUSED, "this server is no site; start it with --site and --mqtt"));
-        }
-    };
+    Sites NONE = new NoSite("This server is no site; it becomes one with --site and --mqtt.");
 
     /// Tells how this site is. May block on disk, and asks no other node or site.
     SiteStatus status();

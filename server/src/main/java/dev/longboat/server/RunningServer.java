@@ -9,7 +9,6 @@ import dev.longboat.grpc.DoorStatistics;
 import dev.longboat.grpc.Draining;
 import dev.longboat.grpc.Patience;
 import dev.longboat.grpc.SingleServer;
-import dev.longboat.grpc.Sites;
 import dev.longboat.web.CallTimer;
 import io.grpc.ServerInterceptor;
 import java.io.IOException;
@@ -131,7 +130,7 @@ final class RunningServer implements Running {
                 backing.member().isPresent()
                         ? backing.member().get()
                         : new SingleServer(listening.names().getFirst(), version, store::revision),
-                site.isPresent() ? site.get() : Sites.NONE);
+                site.isPresent() ? site.get() : RunningSite.none(store));
         watchPatience(config, resources);
         Optional<TextServer> text = Optional.empty();
         Optional<DoorServer> doors = Optional.empty();

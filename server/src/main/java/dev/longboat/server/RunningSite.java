@@ -8,6 +8,7 @@ import dev.longboat.engine.Conflicts;
 import dev.longboat.engine.SiteStore;
 import dev.longboat.engine.Store;
 import dev.longboat.grpc.Failure;
+import dev.longboat.grpc.NoSite;
 import dev.longboat.grpc.RefusedException;
 import dev.longboat.grpc.Sites;
 import dev.longboat.mesh.Introduction;
@@ -90,6 +91,20 @@ final class RunningSite implements Sites, AutoCloseable {
         } catch (IllegalArgumentException e) {
             throw new ConfigException(List.of("--site: " + e.getMessage()
                     + ". A new site starts with a directory of its own (--data), and fills it from the others"));
+        }
+    }
+
+    /// Returns what a server without `--site` tells about sites. If its store is that of a site,
+    /// the option may have been forgotten, so the log says the same.
+    static Sites none(Store store) {
+        try {
+            Optional<String> verdict = SiteStore.knownNameOf(store)
+                    .map(name -> "This is the store of the site " + name + ", but it exchanges nothing with other"
+                            + " sites until the server is started with --site " + name + " again.");
+            verdict.ifPresent(it -> LOGGER.log(System.Logger.Level.WARNING, it));
+            return verdict.<Sites>map(NoSite::new).orElse(Sites.NONE);
+        } catch (StoreException _) { // Damage must not keep the server from being read.
+            return Sites.NONE;
         }
     }
 

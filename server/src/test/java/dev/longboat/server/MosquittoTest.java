@@ -9,6 +9,7 @@ import dev.longboat.api.Key;
 import dev.longboat.api.Keyspace;
 import dev.longboat.certs.Authority;
 import dev.longboat.certs.Certificates;
+import dev.longboat.client.LongboatClient;
 import dev.longboat.engine.StoreRestore;
 import dev.longboat.proto.v1.NodeState;
 import dev.longboat.proto.v1.SiteChange;
@@ -146,6 +147,13 @@ final class MosquittoTest {
 
     private static SiteStatus status(RunningServer server) {
         return server.site().orElseThrow().status();
+    }
+
+    private static String verdictAtThePortOf(RunningServer server) {
+        try (LongboatClient client =
+                LongboatClient.connect("127.0.0.1:" + server.listening().port())) {
+            return client.sites().status().verdict();
+        }
     }
 
     private static void introduce(RunningServer server, RunningServer other) {
@@ -326,6 +334,7 @@ final class MosquittoTest {
         EnumSet.range(Setting.SITE, Setting.MQTT_KEY).forEach(setting -> plain.put(setting, setting.fallback()));
         RunningServer alone = site("bergen", plain);
         IntStream.range(0, 20).forEach(i -> alone.store().put("alone" + i, ""));
+        assertThat(verdictAtThePortOf(alone)).contains("--site bergen");
         alone.close();
         RunningServer again = site("bergen", Map.of(Setting.DATA, folder + "/copy"));
 

@@ -1,0 +1,33 @@
+package dev.longboat.grpc;
+
+import dev.longboat.proto.v1.ErrorReason;
+import dev.longboat.proto.v1.SiteChange;
+import dev.longboat.proto.v1.SiteStatus;
+
+/// What a server that is no site tells about sites. Immutable.
+public record NoSite(String verdict) implements Sites {
+    @Override
+    public SiteStatus status() {
+        return SiteStatus.newBuilder().setVerdict(verdict).build();
+    }
+
+    @Override
+    public SiteStatus.Health health() {
+        return SiteStatus.Health.NO_SITE;
+    }
+
+    @Override
+    public String introduction() {
+        throw refusal();
+    }
+
+    @Override
+    public String change(SiteChange change) {
+        throw refusal();
+    }
+
+    private static RefusedException refusal() {
+        return new RefusedException(
+                Failure.of(ErrorReason.SITE_REFUSED, "this server is no site; start it with --site and --mqtt"));
+    }
+}
