@@ -6,7 +6,9 @@ import java.util.List;
 /// other. Immutable.
 ///
 /// @param rivals at least two; the winner comes first
-public record Conflict(Key key, List<Rival> rivals) {
+/// @param isReplaced whether the key has been written or deleted since, so that it does not hold
+///     the winner
+public record Conflict(Key key, List<Rival> rivals, boolean isReplaced) {
     public Conflict {
         rivals = List.copyOf(rivals);
     }

@@ -14,7 +14,7 @@ record ConflictTable(ConflictPage page) {
         Records whole = new Records(
                 "rivals", "key", "ordinal", "outcome", "site", "time", "author", "value_bytes", "cut_short", "value");
         for (Conflict conflict : page.conflicts()) {
-            Phrase outcome = Phrase.of("won");
+            Phrase outcome = conflict.isReplaced() ? Phrase.of("won, replaced") : Phrase.of("won");
             for (Conflict.Rival rival : conflict.rivals()) {
                 brief.row(conflict.key(), conflict.ordinal(), outcome, rival.site(), time(rival), shown(rival));
                 whole.row(
@@ -32,9 +32,6 @@ record ConflictTable(ConflictPage page) {
         }
         call.report().records(new Facts(), call.format() == OutputFormat.table ? brief : whole);
         call.paper().flush();
-        if (!page.conflicts().isEmpty() && call.format() == OutputFormat.table) {
-            call.say("a later version may have replaced a winner; lbclient get shows what a key holds now");
-        }
         if (page.more()) {
             call.say("there are more conflicts; a longer prefix finds them");
         } else if (page.conflicts().isEmpty() && call.format() == OutputFormat.table) {

@@ -4,10 +4,12 @@ import java.util.List;
 
 /// Versions of a key that sites wrote without knowing of each other. Immutable.
 ///
-/// @param key     the key
-/// @param ordinal the ordinal that all these versions have
-/// @param rivals  at least two; the winner comes first
-public record Conflict(Key key, long ordinal, List<Rival> rivals) {
+/// @param key        the key
+/// @param ordinal    the ordinal that all these versions have
+/// @param rivals     at least two; the winner comes first
+/// @param isReplaced whether the key has been written or deleted since, so that it does not hold
+///                   the winner
+public record Conflict(Key key, long ordinal, List<Rival> rivals, boolean isReplaced) {
     /// Copies the rivals.
     public Conflict {
         rivals = List.copyOf(rivals);

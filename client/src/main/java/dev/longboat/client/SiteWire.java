@@ -58,7 +58,8 @@ final class SiteWire {
         return new Conflict(
                 Key.of(wire.getKey()),
                 wire.getOrdinal(),
-                wire.getRivalsList().stream().map(SiteWire::rival).toList());
+                wire.getRivalsList().stream().map(SiteWire::rival).toList(),
+                wire.getReplaced());
     }
 
     private static Conflict.Rival rival(Rival wire) {

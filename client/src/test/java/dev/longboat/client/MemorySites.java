@@ -99,6 +99,7 @@ public final class MemorySites extends SitesGrpc.SitesImplBase {
             found.addConflictsBuilder()
                     .setKey(KEY)
                     .setOrdinal(1)
+                    .setReplaced(true)
                     .addRivals(rival("bergen", "ada", 2, "12"))
                     .addRivals(rival("oslo", "eva", 1, "11"));
             found.addConflictsBuilder()

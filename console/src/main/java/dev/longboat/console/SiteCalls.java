@@ -74,7 +74,8 @@ final class SiteCalls {
     private record Conflicts(Rows conflicts, Optional<Boolean> more) {}
 
     /// @param rivals the winner comes first
-    private record ShownConflict(@JsonUnwrapped KeyName name, long ordinal, List<ShownRival> rivals) {}
+    private record ShownConflict(
+            @JsonUnwrapped KeyName name, long ordinal, Optional<Boolean> replaced, List<ShownRival> rivals) {}
 
     private record ShownRival(
             String site,
@@ -98,6 +99,7 @@ final class SiteCalls {
         return new ShownConflict(
                 KeyName.of(conflict.key()),
                 conflict.ordinal(),
+                Json.ifTrue(conflict.isReplaced()),
                 conflict.rivals().stream()
                         .map(rival -> new ShownRival(
                                 rival.rank().site(),

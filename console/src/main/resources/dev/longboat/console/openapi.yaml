@@ -914,6 +914,7 @@ components:
               key: {type: string}
               key_base64: {type: string}
               ordinal: {type: integer, description: The ordinal that these versions share.}
+              replaced: {type: boolean, description: The key has been written or deleted since.}
               rivals: {type: array, items: {$ref: '#/components/schemas/Rival'}, description: The winner comes first.}
         more: {type: boolean, description: There are more conflicts.}
 

@@ -5,6 +5,7 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Order;
 import dev.longboat.api.Rank;
+import dev.longboat.api.View;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -35,7 +36,7 @@ public final class Conflicts {
                 Key key = SiteKeys.owning(contested.key()).key();
                 List<Held> puts =
                         range.contains(key) ? lineage.putsAt(key, SiteKeys.ordinalOf(contested.key())) : List.of();
-                if (puts.size() > 1 && !visitor.test(conflict(key, puts))) {
+                if (puts.size() > 1 && !visitor.test(conflict(key, puts, lineage))) {
                     return;
                 }
             }
@@ -67,13 +68,18 @@ public final class Conflicts {
         return count.get();
     }
 
-    private static Conflict conflict(Key key, List<Held> puts) {
-        return new Conflict(
-                key,
-                puts.stream()
-                        .sorted(Comparator.comparing(Held::rank).reversed())
-                        .map(put -> new Conflict.Rival(
-                                put.rank(), put.update().author(), put.value().orElseThrow()))
-                        .toList());
+    private static Conflict conflict(Key key, List<Held> puts, Lineage lineage) throws IOException {
+        List<Conflict.Rival> rivals = puts.stream()
+                .sorted(Comparator.comparing(Held::rank).reversed())
+                .map(put -> new Conflict.Rival(
+                        put.rank(), put.update().author(), put.value().orElseThrow()))
+                .toList();
+        Rank winner = rivals.getFirst().rank();
+        boolean isHeld = lineage.topRow(key, View.NEWEST)
+                .filter(Held::isPut)
+                .filter(newest -> newest.rank().equals(winner)
+                        || Reprise.originalOf(newest.update()).equals(Optional.of(winner)))
+                .isPresent();
+        return new Conflict(key, rivals, !isHeld);
     }
 }

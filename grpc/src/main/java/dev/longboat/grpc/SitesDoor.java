@@ -27,10 +27,13 @@ import dev.longboat.proto.v1.SiteStatusRequest;
 import dev.longboat.proto.v1.SitesGrpc;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /// Implements the service `longboat.v1.Sites`. Its work runs on the reader pool, so its handlers
 /// never block. Safe for concurrent use.
@@ -140,6 +143,7 @@ public final class SitesDoor implements BindableService {
         return dev.longboat.proto.v1.Conflict.newBuilder()
                 .setKey(ByteString.copyFrom(conflict.key().bytes()))
                 .setOrdinal(conflict.ordinal())
+                .setReplaced(conflict.isReplaced())
                 .addAllRivals(conflict.rivals().stream()
                         .map(rival -> Rival.newBuilder()
                                 .setSite(rival.rank().site())
@@ -172,12 +176,25 @@ public final class SitesDoor implements BindableService {
                 && (ordinal == 0 || rank.ordinal() == ordinal)
                 && stampMs.orElse(rank.stampMs()) == rank.stampMs();
         KeyVersion made = store.bringBack(key, fits)
-                .orElseThrow(() -> new RefusedException(
-                        Failure.of(ErrorReason.SITE_REFUSED, "no conflict of this key has such a version")));
+                .orElseThrow(() -> new RefusedException(Failure.of(ErrorReason.SITE_REFUSED, whyNone(store, key))));
         return BroughtBack.newBuilder()
                 .setRevision(made.revision())
                 .setOrdinal(made.ordinal())
                 .build();
+    }
+
+    private static String whyNone(GuardedStore store, Key key) {
+        List<Conflict> newest = new ArrayList<>();
+        store.conflicts(KeyRange.only(key), conflict -> !newest.add(conflict));
+        return newest.stream()
+                .findFirst()
+                .map(conflict -> "the key has no such version in a conflict; its newest conflict has the ordinal "
+                        + conflict.ordinal() + ", and versions of "
+                        + conflict.rivals().stream()
+                                .map(rival -> rival.rank().site())
+                                .distinct()
+                                .collect(Collectors.joining(" and ")))
+                .orElse("the key has no conflict");
     }
 
     private static <M extends Message> ReceivedMarshaller<M> received(Parser<M> parser) {

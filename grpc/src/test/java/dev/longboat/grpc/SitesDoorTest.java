@@ -1,6 +1,7 @@
 package dev.longboat.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.longboat.access.Grant;
@@ -145,6 +146,26 @@ final class SitesDoorTest {
                 ALL.toBuilder().setKey(OpenDoor.bytes("k")).setLimit(1).build());
 
         assertThat(first.getConflicts(0).getOrdinal()).isEqualTo(2);
+    }
+
+    @Test
+    void conflict_tellsWhetherItsWinnerHasBeenReplaced() {
+        contest(door, "yard/a", new byte[0]);
+
+        door.store.put("shop/a", "later");
+        door.store.delete("vault/a");
+
+        assertThat(anybody.conflicts(ALL).getConflictsList())
+                .map(conflict -> conflict.getKey().toStringUtf8() + " " + conflict.getReplaced())
+                .containsExactlyInAnyOrder("shop/a true", "vault/a true", "yard/a false");
+    }
+
+    @Test
+    void bringBack_ofAMistypedSite_namesThoseThatWouldDo() {
+        assertThatThrownBy(() -> anybody.bringBack(
+                        back("shop/a", 0).toBuilder().setSite("olso").build()))
+                .hasMessageContaining("its newest conflict has the ordinal 1, and versions of bergen and oslo");
+        assertThatThrownBy(() -> anybody.bringBack(back("shop/b", 0))).hasMessageContaining("has no conflict");
     }
 
     /// A site that has been restored writes against its own lost versions.

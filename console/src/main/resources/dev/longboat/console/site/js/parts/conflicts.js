@@ -22,11 +22,11 @@ export function Conflicts({ of }) {
             ${of === undefined && html`<th>${words.key}</th>`}
             <th>${words.won}</th><th>${words.lost}</th><td />
           </tr></thead>
-          <tbody>${conflicts.flatMap(({ key, ordinal, rivals: [winner, ...losers] }) => losers.map((loser) => html`
+          <tbody>${conflicts.flatMap(({ key, ordinal, replaced, rivals: [winner, ...losers] }) => losers.map((loser) => html`
             <tr>
               ${of === undefined && html`
                 <td><a href=${linkTo('history', { key, at: '' })}><${KeyName} name=${key} /></a></td>`}
-              <${Rival} rival=${winner} head=${words.won} />
+              <${Rival} rival=${winner} head=${words.won} isReplaced=${replaced} />
               <${Rival} rival=${loser} head=${words.lost} />
               <td class="action number">
                 <${Button} icon="back" onClick=${() => bringBack(key, loser, ordinal)}>${words.bringBack}</>
@@ -37,11 +37,12 @@ export function Conflicts({ of }) {
     </section>`;
 }
 
-const Rival = ({ rival, head }) => html`
+const Rival = ({ rival, head, isReplaced }) => html`
   <td class="rival" data-head=${head}>
     <span class="preview">${preview(rival)}</span>
     <div class="quiet">
       ${rival.by ?? rival.site} · <${When} time=${rival.stamp_ms}>${format.moment(rival.stamp_ms, true)}</>
+      ${isReplaced && ` · ${text.conflicts.replaced}`}
     </div>
   </td>`;
 

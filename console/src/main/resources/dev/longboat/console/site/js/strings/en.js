@@ -294,6 +294,7 @@ export default {
     more: 'Only the first ones are shown.',
     key: 'Key',
     won: 'Won',
+    replaced: 'replaced since',
     lost: 'Lost',
     bringBack: 'Bring back',
     broughtBack: (site) => `What ${site} wrote is the newest version now.`,

@@ -304,6 +304,7 @@ export default {
     more: 'Solo se muestran los primeros.',
     key: 'Clave',
     won: 'Ganó',
+    replaced: 'reemplazada después',
     lost: 'Perdió',
     bringBack: 'Recuperar',
     broughtBack: (site) => `Lo que escribió ${site} es ahora la versión más reciente.`,

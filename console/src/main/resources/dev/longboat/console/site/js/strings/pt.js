@@ -301,6 +301,7 @@ export default {
     more: 'Só os primeiros são mostrados.',
     key: 'Chave',
     won: 'Venceu',
+    replaced: 'substituída depois',
     lost: 'Perdeu',
     bringBack: 'Recuperar',
     broughtBack: (site) => `O que ${site} escreveu agora é a versão mais recente.`,
