@@ -36,6 +36,9 @@ final class SiteCostExperiment implements Callable<Integer> {
     /// site sends its last updates within 0.6 s.
     private static final Duration AFTERMATH = Duration.ofMillis(700);
 
+    /// An update in a letter has more than this besides its value.
+    private static final int UPDATE_BYTES_MIN = 100;
+
     @Option(names = "--clients", paramLabel = "N", description = "Clients at once (default ${DEFAULT-VALUE}).")
     private int clients = 8;
 
@@ -56,11 +59,17 @@ final class SiteCostExperiment implements Callable<Integer> {
 
     private final LiveLine line = LiveLine.here();
 
-    private record Slice(long puts, double seconds, Usage usage) {}
+    /// @param sentBytes what the broker has got meanwhile
+    private record Slice(long puts, double seconds, Usage usage, long sentBytes) {}
 
-    private record Side(String name, ServerProcess server, List<Slice> slices) {
-        Side(String name, ServerProcess server) {
-            this(name, server, new ArrayList<>());
+    /// @param broker that of a site
+    private record Side(String name, ServerProcess server, Optional<Mosquitto> broker, List<Slice> slices) {
+        Side(String name, ServerProcess server, Optional<Mosquitto> broker) {
+            this(name, server, broker, new ArrayList<>());
+        }
+
+        long sentBytes() throws IOException {
+            return broker.isPresent() ? broker.get().bytesRead() : 0;
         }
 
         double sum(ToDoubleFunction<Slice> figure) {
@@ -95,10 +104,10 @@ final class SiteCostExperiment implements Callable<Integer> {
             fleet.awaitInStep();
             single.awaitInStep();
             List<Side> sides = List.of(
-                    new Side("plain", plain),
-                    new Side("plain again", again),
-                    new Side("site", site),
-                    new Side("site beside its listener", heard));
+                    new Side("plain", plain, Optional.empty()),
+                    new Side("plain again", again, Optional.empty()),
+                    new Side("site", site, Optional.of(single.broker())),
+                    new Side("site beside its listener", heard, Optional.of(fleet.broker())));
             for (int round = 0; round < warmUp + slices; round++) {
                 round(round, sides, workload, fleet);
             }
@@ -134,18 +143,28 @@ final class SiteCostExperiment implements Callable<Integer> {
             try (Clients writers =
                     new Clients(side.server(), "", workload.withSeed(round).withOperations(puts))) {
                 Usage before = Usage.of(side.server());
+                long sentBefore = side.sentBytes();
                 Measured measured = writers.run(i == 0 ? Duration.ofSeconds(seconds) : SLICE_MAX, line);
                 Thread.sleep(AFTERMATH);
                 fleet.awaitInStep();
                 puts = measured.operations();
                 if (round >= warmUp) {
-                    side.slices()
-                            .add(new Slice(
-                                    puts,
-                                    measured.seconds(),
-                                    Usage.of(side.server()).since(before)));
+                    Usage usage = Usage.of(side.server()).since(before);
+                    Slice slice = new Slice(puts, measured.seconds(), usage, side.sentBytes() - sentBefore);
+                    checkSent(side, slice, workload);
+                    side.slices().add(slice);
                 }
             }
+        }
+    }
+
+    /// A site that leaves updates to the pulls of others would look cheap where nobody pulls.
+    private static void checkSent(Side side, Slice slice, Workload workload) throws IOException {
+        if (side.broker().isPresent()
+                && slice.sentBytes() < slice.puts() * (workload.valueBytes() + UPDATE_BYTES_MIN)) {
+            throw new IOException(("the %s has sent only %d bytes for %d puts, so its cost would be too low. A site"
+                            + " only announces long values; try a shorter --value-bytes")
+                    .formatted(side.name(), slice.sentBytes(), slice.puts()));
         }
     }
 
@@ -157,7 +176,8 @@ final class SiteCostExperiment implements Callable<Integer> {
                 "processor us/put",
                 "beside plain (least, median, most of the slices)",
                 "written B/put",
-                "beside plain (least, median, most of the slices)");
+                "beside plain (least, median, most of the slices)",
+                "sent B/put");
         new Grid(header, sides.stream().map(side -> row(side, sides.getFirst())).toList()).print();
     }
 
@@ -172,7 +192,8 @@ final class SiteCostExperiment implements Callable<Integer> {
                 Tables.number(side.sum(micros) / puts),
                 beside(side, plain, micros),
                 Tables.number(side.sum(written) / puts),
-                beside(side, plain, written));
+                beside(side, plain, written),
+                Tables.number(side.sum(Slice::sentBytes) / puts));
     }
 
     /// Says how much more a server has used than the plain one: in all, and slice by slice.
