@@ -430,7 +430,7 @@ public final class Store implements AutoCloseable {
     /// uploads each of them has.
     public Upload upload(Caller caller) {
         checkOpen();
-        return new Upload(intake, parts, nextUpload.getAndIncrement(), compressor, caller);
+        return new Upload(intake, parts, nextUpload.getAndIncrement(), parts.extentBytes(), compressor, caller);
     }
 
     /// Returns the newest version of a key. May block on disk.

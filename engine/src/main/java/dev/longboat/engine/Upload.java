@@ -65,12 +65,12 @@ public final class Upload implements AutoCloseable {
     private boolean ended;
 
     /// @param caller the caller whose turns the pieces take
-    Upload(Intake intake, OpenStore parts, long id, Compressor compressor, Caller caller) {
+    Upload(Intake intake, OpenStore parts, long id, int pieceBytesMax, Compressor compressor, Caller caller) {
         this.intake = intake;
         this.pins = parts.pinUpload();
         this.space = parts.space();
         this.id = id;
-        this.pieceBytesMax = parts.extentBytes();
+        this.pieceBytesMax = pieceBytesMax;
         this.gatheredBytesMax = Math.min(pieceBytesMax, GATHERED_BYTES_MAX);
         this.compressor = compressor;
         this.caller = caller;
