@@ -185,7 +185,10 @@ public final class SitesDoor implements BindableService {
 
     private static String whyNone(GuardedStore store, Key key) {
         List<Conflict> newest = new ArrayList<>();
-        store.conflicts(KeyRange.only(key), conflict -> !newest.add(conflict));
+        store.conflicts(KeyRange.only(key), conflict -> {
+            newest.add(conflict);
+            return false;
+        });
         return newest.stream()
                 .findFirst()
                 .map(conflict -> "the key has no such version in a conflict; its newest conflict has the ordinal "
