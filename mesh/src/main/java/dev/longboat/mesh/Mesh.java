@@ -25,7 +25,7 @@ final class Mesh implements AutoCloseable {
     private final Office office;
     private final Links links;
     private final Herald herald;
-    private final Memory memory;
+    private final SetBacks setBacks;
     private final Map<Asker, Loan> loans = new LinkedHashMap<>();
 
     /// A site pulls from one lender at a time, since that one usually has what the others have too.
@@ -47,7 +47,7 @@ final class Mesh implements AutoCloseable {
         this.links = new Links(site, share, this::dropOmissions);
         this.office = new Office(site, share, links, post, clock, sizes, new AtomicLong());
         this.herald = new Herald(office);
-        this.memory = new Memory(office);
+        this.setBacks = new SetBacks(office);
         this.lastNumber = site.epoch(); // Random, so no loan takes a new pull for an old one.
     }
 
@@ -63,7 +63,7 @@ final class Mesh implements AutoCloseable {
         link.heard(letter, office.millis(), office.clock().wallMillis());
         switch (letter.message()) {
             case Message.News news -> {
-                memory.check(link, news);
+                setBacks.check(link, news);
                 acknowledge(link, news.has());
                 if (news.hears().contains(office.site().name())) {
                     link.answered(office.millis());
@@ -71,7 +71,7 @@ final class Mesh implements AutoCloseable {
                 links.hold(link, letter);
             }
             case Message.Want want -> {
-                memory.check(link, want);
+                setBacks.check(link, want);
                 acknowledge(link, want.has());
                 lend(link, letter.at().epoch(), want);
             }

@@ -5,9 +5,9 @@
 /// [Gate] checks. The [Herald] tells all sites what this one writes. What a site has missed, a
 /// [Pull] fetches from a [Loan] at another site, the *lender*. Herald and loan read a [Source]
 /// through an [Outflow]; at the receiver, a [Merger] commits the updates. A [Link] has the [Mark]
-/// that says how much of another site is here. Without a mark, sites compare [Digest]s. The
-/// [Memory] of a site learns from marks and from each [Rally] that it has been set back while it
-/// ran. Who wins is the business of `SiteStore` in the room `engine`.
+/// that says how much of another site is here. Without a mark, sites compare [Digest]s. Marks
+/// and each [Rally] show [SetBacks], which return a running site to an earlier state of its own.
+/// Who wins is the business of `SiteStore` in the room `engine`.
 ///
 /// **Files.** None. The [Links] and the [Keyring] are keys of the store.
 ///

@@ -32,7 +32,7 @@ enum SiteBug implements Runnable {
     // Restores
     COUNTER_IS_REUSED_AFTER_A_RESTORE(Mutation.dropped("engine.SiteStore", "begin", "Randomness.nextLong")),
     LOST_UPDATES_ARE_NOT_PASSED_ON(Mutation.replaced("mesh.Link", "restart", "Standing.first")),
-    RESUMED_SITE_GOES_UNNOTICED(Mutation.dropped("mesh.Mesh", "take", "Memory.check"));
+    RESUMED_SITE_GOES_UNNOTICED(Mutation.dropped("mesh.Mesh", "take", "SetBacks.check"));
 
     private static final int SEEDS_MAX = 2000;
 

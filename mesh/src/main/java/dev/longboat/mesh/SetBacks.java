@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Compares what other sites remember of this one with what it remembers itself. If they know more,
-/// it has been set back, and must disown its epochs (ME3). Confined to the thread `mesh`.
-final class Memory {
+/// Notices that this site has been set back: other sites remember more of it than it does itself.
+/// It must then disown its epochs (ME3). Confined to the thread `mesh`.
+final class SetBacks {
     private static final System.Logger LOGGER = System.getLogger("dev.longboat.mesh");
 
     private final Office office;
@@ -21,7 +21,7 @@ final class Memory {
     /// Once this is known, each letter tries to note it in the store, which may refuse.
     private boolean isSetBack;
 
-    Memory(Office office) {
+    SetBacks(Office office) {
         this.office = office;
     }
 
