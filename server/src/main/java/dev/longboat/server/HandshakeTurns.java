@@ -10,11 +10,11 @@ import java.util.SequencedSet;
 /// The handshakes of TLS that wait for one event loop. Together they get one turn in each round of
 /// the loop, and the machines from which they come follow each other. Confined to the event loop.
 final class HandshakeTurns {
-    private final Turns turns;
+    private final LoopTurns turns;
     private final SequencedMap<String, SequencedSet<Runnable>> ofMachines = new LinkedHashMap<>();
 
     HandshakeTurns(EventExecutor loop) {
-        this.turns = new Turns(loop);
+        this.turns = new LoopTurns(loop);
     }
 
     /// Runs the next step of a handshake, in this turn or a later one.

@@ -42,7 +42,7 @@ final class Http2Streams implements StreamControl {
     private final FrameCopies copies;
     private final Backlogs backlogs;
     private final Brake brake;
-    private final Turns turns;
+    private final LoopTurns turns;
 
     /// The bytes that waited for the socket at the last count. Confined to the event loop.
     private long unsentCounted;
@@ -55,7 +55,7 @@ final class Http2Streams implements StreamControl {
         this.context = context;
         this.handler = handler;
         this.brake = context.pipeline().get(Brake.class);
-        this.turns = new Turns(context.executor());
+        this.turns = new LoopTurns(context.executor());
         this.grants = new Grants(handler.connection(), handler.decoder().frameListener());
         this.ended = new EndedCalls(handler, backlogs, brake, new HttpErrors(grants));
         this.copies = new FrameCopies(handler.connection(), ended);

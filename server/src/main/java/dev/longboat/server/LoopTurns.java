@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 /// A turn is over when its time has passed, whether or not it was used. That needs no timer while
 /// nothing happens, and makes rare work wait for one round of the loop. Safe for concurrent use;
 /// its state is confined to the event loop.
-final class Turns {
+final class LoopTurns {
     private final EventExecutor loop;
 
     /// The work for later turns. While there is any, the next turn is scheduled or running.
@@ -20,7 +20,7 @@ final class Turns {
     private boolean isScheduled;
     private long begunNanos;
 
-    Turns(EventExecutor loop) {
+    LoopTurns(EventExecutor loop) {
         this.loop = loop;
         this.begunNanos = loop.ticker().nanoTime();
     }
