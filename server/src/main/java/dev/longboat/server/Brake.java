@@ -5,8 +5,6 @@ import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.Ticker;
-import java.util.ArrayDeque;
-import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 
 /// Keeps a connection from holding its event loop. Its bytes are passed on in slices, and when they
@@ -36,9 +34,7 @@ final class Brake extends ChannelDuplexHandler {
     static final long TURN_NANOS = 2_000_000;
 
     private final Slices slices;
-
-    /// What has been read and not passed on yet.
-    private final Queue<ByteBuf> waiting = new ArrayDeque<>(2);
+    private final HeldReads waiting = new HeldReads();
 
     private volatile boolean isRefused;
 
@@ -49,9 +45,6 @@ final class Brake extends ChannelDuplexHandler {
 
     /// How long the present turn has taken so far.
     private long turnNanos;
-
-    /// What the [ReadSizes] have counted of the buffers that wait.
-    private long keptBytes;
 
     /// Cuts the bytes of a connection into slices that take little time.
     interface Slices {
@@ -106,24 +99,14 @@ final class Brake extends ChannelDuplexHandler {
                 rest(context, 1);
             }
         }
-        countKept(context);
-    }
-
-    private void countKept(ChannelHandlerContext context) {
-        long bytes = waiting.isEmpty()
-                ? 0
-                : waiting.stream().mapToLong(ByteBuf::capacity).sum();
-        if (bytes != keptBytes && context.channel().config().getRecvByteBufAllocator() instanceof ReadSizes sizes) {
-            sizes.count(bytes - keptBytes);
-            keptBytes = bytes;
-        }
+        waiting.count(context.channel());
     }
 
     private ByteBuf nextSlice() {
-        ByteBuf first = waiting.element();
+        ByteBuf first = waiting.first();
         int all = first.readableBytes();
         int bytes = slices.next(first, isRefused || probationBytes > 0 ? Math.min(all, SLICE_BYTES) : all);
-        return bytes < all ? first.readRetainedSlice(bytes) : waiting.remove();
+        return bytes < all ? first.readRetainedSlice(bytes) : waiting.takeFirst();
     }
 
     private void rest(ChannelHandlerContext context, long nanos) {
@@ -152,9 +135,7 @@ final class Brake extends ChannelDuplexHandler {
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        waiting.forEach(ByteBuf::release);
-        waiting.clear();
-        countKept(context);
+        waiting.takeAll(context.channel()).forEach(ByteBuf::release);
         context.fireChannelInactive();
     }
 }
