@@ -151,7 +151,9 @@ final class SiteCostExperiment implements Callable<Integer> {
                 if (round >= warmUp) {
                     Usage usage = Usage.of(side.server()).since(before);
                     Slice slice = new Slice(puts, measured.seconds(), usage, side.sentBytes() - sentBefore);
-                    checkSent(side, slice, workload);
+                    if (side.broker().isPresent()) {
+                        checkSent(slice.sentBytes(), puts, workload.valueBytes());
+                    }
                     side.slices().add(slice);
                 }
             }
@@ -159,12 +161,11 @@ final class SiteCostExperiment implements Callable<Integer> {
     }
 
     /// A site that leaves updates to the pulls of others would look cheap where nobody pulls.
-    private static void checkSent(Side side, Slice slice, Workload workload) throws IOException {
-        if (side.broker().isPresent()
-                && slice.sentBytes() < slice.puts() * (workload.valueBytes() + UPDATE_BYTES_MIN)) {
-            throw new IOException(("the %s has sent only %d bytes for %d puts, so its cost would be too low. A site"
-                            + " only announces long values; try a shorter --value-bytes")
-                    .formatted(side.name(), slice.sentBytes(), slice.puts()));
+    static void checkSent(long sentBytes, long puts, int valueBytes) {
+        if (sentBytes < puts * (valueBytes + UPDATE_BYTES_MIN)) {
+            throw new IllegalArgumentException(("a site has sent only %d bytes for %d puts, so its cost would be too"
+                            + " low. It only announces long values; try a shorter --value-bytes")
+                    .formatted(sentBytes, puts));
         }
     }
 
