@@ -69,6 +69,23 @@ final class FullDiskTest {
     }
 
     @Test
+    void uploadUnderWay_isToldOfAFullDisk_withoutSendingAPiece() {
+        disk.capacityBytes(CAPACITY);
+        try (Store store = open();
+                Upload upload = store.upload()) {
+            assertThat(upload.refusal()).isEmpty();
+
+            fill(store);
+
+            assertThat(upload.refusal())
+                    .get()
+                    .isInstanceOfSatisfying(
+                            ResourceExhaustedException.class,
+                            it -> assertThat(it.reason()).isEqualTo(ResourceExhaustedException.Reason.DISK_FULL));
+        }
+    }
+
+    @Test
     void fullDisk_letsEverythingElseGoOn() {
         disk.capacityBytes(CAPACITY);
         try (Store store = open()) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.longboat.api.Conflict;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyRange;
@@ -90,15 +91,17 @@ final class SiteStoreTest {
         return store.get(KEY, view).map(pair -> pair.value().text()).orElse("none");
     }
 
+    private static List<Conflict> conflicts(Store store) {
+        List<Conflict> conflicts = new ArrayList<>();
+        Conflicts.visit(store, KeyRange.all(), conflicts::add);
+        return conflicts;
+    }
+
     private static List<String> rivals(Store store) {
-        List<String> rivals = new ArrayList<>();
-        Conflicts.visit(
-                store,
-                KeyRange.all(),
-                conflict -> rivals.addAll(conflict.rivals().stream()
-                        .map(rival -> rival.value().text() + " " + rival.author())
-                        .toList()));
-        return rivals;
+        return conflicts(store).stream()
+                .flatMap(conflict -> conflict.rivals().stream())
+                .map(rival -> rival.value().text() + " " + rival.author())
+                .toList();
     }
 
     @Test
@@ -111,6 +114,21 @@ final class SiteStoreTest {
             assertThat(valueIn(store, View.NEWEST.ordinalMax(1))).isEqualTo("one");
             assertThat(rivals(store)).containsExactly("one (oslo)", "1 (bergen)");
         });
+    }
+
+    @Test
+    void winnerThatAnEraseBringsBack_isNoLongerReplaced() {
+        put(bergen, "1", "2");
+        long second = bergen.store().revision();
+        put(oslo, "one");
+        send(oslo, bergen);
+        assertThat(conflicts(bergen.store())).map(Conflict::isReplaced).containsExactly(true);
+
+        bergen.store().commit(Transaction.of(new Operation.Erase(KEY, second)));
+        var _ = bergen.tidy();
+
+        assertThat(bergen.store().get(KEY).orElseThrow().version().author()).isEqualTo("version 1 again (oslo)");
+        assertThat(conflicts(bergen.store())).map(Conflict::isReplaced).containsExactly(false);
     }
 
     @Test

@@ -119,6 +119,16 @@ final class TablePreloadTest {
     }
 
     @Test
+    void loadNew_whereTheDiskFails_doesNotFailTheFlushOrMerge() {
+        disk.plan(Fault.nth(CallKind.READ, 1, FaultEffect.inputOutput()));
+        TableSet set = store.parts.state().hold();
+        store.parts.preload().loadNew(set.tables());
+        store.parts.state().release(set);
+        assertThat(entries()).isEqualTo(entriesOnceOpen);
+        assertThat(store.get(Key.of("k05"))).isPresent();
+    }
+
+    @Test
     void run_onAStoreThatWasClosed_isSilent() {
         store.close();
         store.parts.preload().run();

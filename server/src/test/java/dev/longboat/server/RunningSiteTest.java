@@ -1,16 +1,21 @@
 package dev.longboat.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longboat.api.CorruptionException;
 import dev.longboat.api.StoreException;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.SiteStore;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.engine.StorePorts;
+import dev.longboat.grpc.Sites;
 import dev.longboat.testkit.CrashChoice;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
+import java.nio.charset.StandardCharsets;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -49,6 +54,26 @@ final class RunningSiteTest {
 
         try (Store store = open(copy)) {
             assertThat(SiteStore.begin(store, "ship").hasPassed(epoch, lost)).isFalse();
+        }
+    }
+
+    @Test
+    void storeWhoseNameIsDamaged_isServedAsNoSite() {
+        SimDisk disk = new SimDisk();
+        try (Store store = open(disk)) {
+            SiteStore.begin(store, "ship");
+            IntStream.range(0, 100).forEach(i -> store.put("key" + i, "x".repeat(100)));
+        }
+        for (String file : disk.atRest().files()) {
+            int name = new String(disk.atRest().bytes(file), StandardCharsets.ISO_8859_1).indexOf("ship");
+            if (name >= 0) {
+                disk.atRest().flipBit(file, 8L * name);
+            }
+        }
+
+        try (Store store = open(disk)) {
+            assertThatThrownBy(() -> SiteStore.knownNameOf(store)).isInstanceOf(CorruptionException.class);
+            assertThat(RunningSite.none(store)).isSameAs(Sites.NONE);
         }
     }
 

@@ -9,6 +9,8 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.Future;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -23,6 +25,7 @@ final class TlsRecordsTest {
     private static final byte[] ONE_MORE_BYTE = {0x16, 3, 3, 0, 1, 0};
 
     private final EmbeddedChannel channel = new EmbeddedChannel();
+    private final List<String> logged = new ArrayList<>();
     private boolean isHandshakeDone;
 
     @BeforeEach
@@ -37,7 +40,7 @@ final class TlsRecordsTest {
         };
         tls.setHandshakeTimeoutMillis(0);
         channel.freezeTime();
-        channel.pipeline().addLast(new FirstBytes(true, FirstBytes.Protocol.TEXT, new SparseLog()), tls);
+        channel.pipeline().addLast(new FirstBytes(true, FirstBytes.Protocol.TEXT, new SparseLog(logged::add)), tls);
         channel.writeInbound(Unpooled.wrappedBuffer(BEGINNING));
     }
 
@@ -53,6 +56,12 @@ final class TlsRecordsTest {
         assertThat(channel.isOpen()).isFalse();
         assertThat(flood.readerIndex()).isLessThan(500 * ONE_MORE_BYTE.length);
         assertThat(flood.release()).isTrue();
+    }
+
+    @Test
+    void connectionThatIsCutOff_isLoggedWithItsReason_andNotAsAFailedHandshake() {
+        channel.writeInbound(records(10_000));
+        assertThat(logged).singleElement().asString().contains("was cut off", "records");
     }
 
     @Test
