@@ -58,6 +58,11 @@ final class Merger implements AutoCloseable {
         return offset;
     }
 
+    /// Whether a value that is not complete keeps room while the store is full.
+    boolean keepsNeededRoom() {
+        return offset != 0 && uploads.getLast().refusal().isPresent();
+    }
+
     /// Merges items, and waits until they are durable.
     ///
     /// @param at a mark at which the other site held them

@@ -228,8 +228,8 @@ final class Mesh implements AutoCloseable {
         }
     }
 
-    /// Unless there is a gap, the news that is missing may still be gathered, or be part of a round
-    /// that is under way. That may also be the news of a third site, which this one has left out.
+    /// Unless there is a gap, the news that is missing may still be gathered, or be part of a burst
+    /// that is under way. That may also be the news of a third site, which the sender has left out.
     private static long graceMillis(Link link) {
         return link.hasGap() ? GRACE_MILLIS : Herald.GATHER_MILLIS_MAX + GRACE_MILLIS;
     }
@@ -253,7 +253,7 @@ final class Mesh implements AutoCloseable {
         if (now >= nextTickMillis) {
             nextTickMillis = now + Herald.TICK_MILLIS;
             herald.tick();
-            endPulls(pull -> !pull.repeatIfLost(), false);
+            endPulls(pull -> pull.isInTheWay() || !pull.repeatIfLost(), false);
             pullIfBehind();
             keepHouse(now);
         }

@@ -128,6 +128,12 @@ final class Pull implements AutoCloseable {
         return hasArrived || (isStuck() && !hasMuchToLose);
     }
 
+    /// Whether the pull is stuck in a long value whose room the store needs. If it moved, its next
+    /// page would be refused.
+    boolean isInTheWay() {
+        return isStuck() && merger.keepsNeededRoom();
+    }
+
     /// Whether the last page has come so slowly that the next one is no longer.
     boolean isSlow() {
         return isSlow;

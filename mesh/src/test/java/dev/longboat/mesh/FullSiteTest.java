@@ -103,6 +103,38 @@ final class FullSiteTest implements Post {
     }
 
     @Test
+    void halfOfAValue_givesItsRoomBack_whileTheLineIsDown() {
+        try (Wire wire = new Wire()) {
+            Store bergen = wire.open(StoreOptions.tiny());
+            Store ship = wire.open(
+                    StoreOptions.tiny().toBuilder().quotaBytes(6 << 20).build());
+            var _ = wire.start("bergen", bergen);
+            var _ = wire.start("ship", ship);
+            wire.pass(3);
+            wire.cutAfter(1_500_000);
+            bergen.put(A, new byte[4_000_000]);
+            wire.pass(3);
+            int taken = 0;
+            while (takes(ship, "own" + taken)) {
+                taken++;
+            }
+
+            wire.pass(10);
+
+            assertThat(takes(ship, "one more")).isTrue();
+        }
+    }
+
+    private static boolean takes(Store store, String key) {
+        try {
+            store.put(Key.of(key), new byte[50_000]);
+            return true;
+        } catch (ResourceExhaustedException _) {
+            return false;
+        }
+    }
+
+    @Test
     void comparisonThatHasMoved_isTriedAgainSoon() {
         try (Wire wire = new Wire()) {
             Store bergen = wire.open(StoreOptions.tiny());

@@ -18,14 +18,15 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 
-/// A line without faults between sites whose stores may refuse. Unlike a [Station], each goes on
-/// after a failure, as under a [SiteDriver]. Confined to the test's thread.
+/// A simple line between sites whose stores may refuse. Unlike a [Station], each goes on after a
+/// failure, as under a [SiteDriver]. Confined to the test's thread.
 final class Wire implements Post, AutoCloseable {
     private final SimClock clock = new SimClock();
     private final List<Store> stores = new ArrayList<>();
     private final Map<String, Speaker> speakers = new TreeMap<>();
     private final Deque<Letter> letters = new ArrayDeque<>();
     private int refusals;
+    private long pageBytesLeft = Long.MAX_VALUE;
 
     /// Who speaks for a site.
     record Speaker(String name, Store store, Mesh mesh) {}
@@ -55,6 +56,11 @@ final class Wire implements Post, AutoCloseable {
     /// How many steps and letters have failed because a store has refused.
     int refusals() {
         return refusals;
+    }
+
+    /// Cuts the line for good once its pages have carried this many bytes.
+    void cutAfter(long pageBytes) {
+        pageBytesLeft = pageBytes;
     }
 
     void pass(int seconds) {
@@ -93,7 +99,13 @@ final class Wire implements Post, AutoCloseable {
 
     @Override
     public void send(Letter letter) {
-        letters.addLast(letter);
+        if (pageBytesLeft > 0) {
+            letters.addLast(letter);
+        }
+        if (letter.message() instanceof Message.Page page) {
+            pageBytesLeft -=
+                    page.parcel().items().stream().mapToLong(Item::size).sum();
+        }
     }
 
     @Override
