@@ -79,7 +79,7 @@ final class Herald {
         }
     }
 
-    /// A site is busy after a round of half a letter or more, even if that was a single value. The
+    /// A site is busy after a burst of half a letter or more, even if that was a single value. The
     /// faster it writes, the sooner it has gathered enough.
     private OptionalLong endOfGathering(long sentBytes, long now) {
         int letterBytes = office.sizes().newsBytes();
@@ -134,7 +134,7 @@ final class Herald {
 
     /// While more waits, the news goes with a later revision than it reaches. It may lack versions
     /// whose removal comes only with a later letter, so its mark is not whole ([Standing#isWhole]).
-    /// That revision is never after the end of the round, or the others would be left behind.
+    /// That revision is the end of the burst. Only a burst that is cut short leaves others behind.
     private void send(List<Item> items, long through) {
         Message.Parcel parcel = new Message.Parcel(items, through, new TreeMap<>(omitted), false);
         Links links = office.links();

@@ -30,13 +30,19 @@ final class SetBacks {
     /// @throws EpochEndedException when this site has been set back
     void check(Link link, Message.News news) {
         long heard = news.rallies().getOrDefault(office.site().name(), 0L);
-        // A site names its mark of this one only once it has heard it, and that mark may explain a
-        // count that is too high. So the count waits for the next news.
-        boolean isEarly = link.rally().isOutrunBy(heard)
-                && mine(news.has()).isEmpty()
+        boolean isShown = false;
+        if (!link.rally().isOutrunBy(heard) || !mayNameItsMarkLater(link, news)) {
+            isShown = answer(link, heard, news.has());
+        }
+        disownIf(isShown || hasUnlentMark(link, news.has()), link);
+    }
+
+    /// A site names its mark of this one only once it has heard it, and that mark may explain a
+    /// count that is too high.
+    private boolean mayNameItsMarkLater(Link link, Message.News news) {
+        return mine(news.has()).isEmpty()
                 && !news.hears().contains(office.site().name())
                 && !link.isDeaf();
-        disownIf((!isEarly && answer(link, heard, news.has())) || hasUnlentMark(link, news.has()), link);
     }
 
     /// Answers a count, and returns whether it shows that this site has been set back.

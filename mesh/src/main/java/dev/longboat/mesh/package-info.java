@@ -5,8 +5,8 @@
 /// [Gate] checks. The [Herald] tells all sites what this one writes. What a site has missed, a
 /// [Pull] fetches from a [Loan] at another site, the *lender*. Herald and loan read a [Source]
 /// through an [Outflow]; at the receiver, a [Merger] commits the updates. A [Link] has the [Mark]
-/// that says how much of another site is here. Without a mark, sites compare [Digest]s. Marks
-/// and each [Rally] show [SetBacks], which return a running site to an earlier state of its own.
+/// that says how much of another site is here. Without a mark, sites compare [Digest]s.
+/// [SetBacks] tells from marks and from each [Rally] that this site has lost a part of its past.
 /// Who wins is the business of `SiteStore` in the room `engine`.
 ///
 /// **Files.** None. The [Links] and the [Keyring] are keys of the store.
