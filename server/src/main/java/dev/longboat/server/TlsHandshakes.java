@@ -9,13 +9,16 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.AttributeKey;
 import io.netty.util.concurrent.EventExecutor;
-import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.ExtendedSSLSession;
 import javax.net.ssl.SNIServerName;
@@ -43,11 +46,20 @@ final class TlsHandshakes {
     private static final AttributeKey<TlsHandshakes> KEY = AttributeKey.valueOf("dev.longboat.tls-handshakes");
 
     private final long bytesMax;
+    private final long machineBytesMax;
     private final Map<EventExecutor, HandshakeTurns> turns = new ConcurrentHashMap<>();
 
-    /// The bytes of each handshake that is under way, the oldest first.
+    /// The machines whose handshakes have any memory.
     @GuardedBy("this")
-    private final SequencedMap<Counter, Long> underWay = new LinkedHashMap<>();
+    private final Map<String, Machine> machines = new HashMap<>();
+
+    /// The same machines. The last has most under way, and for longest if others have as much.
+    @GuardedBy("this")
+    private final NavigableSet<Machine> ranking = new TreeSet<>(
+            Comparator.<Machine>comparingLong(it -> it.underWayBytes).thenComparingLong(it -> -it.number));
+
+    @GuardedBy("this")
+    private long lastNumber;
 
     @GuardedBy("this")
     private long underWayBytes;
@@ -56,11 +68,23 @@ final class TlsHandshakes {
     @GuardedBy("this")
     private long heldBytes;
 
-    @GuardedBy("this")
-    private final Map<String, Long> heldByMachine = new HashMap<>();
+    /// The handshakes of one machine. Guarded by the lock of all handshakes.
+    private static final class Machine {
+        /// The bytes of each handshake that is under way, the oldest first.
+        private final SequencedMap<Counter, Long> underWay = new LinkedHashMap<>();
+
+        private final long number;
+        private long underWayBytes;
+        private long heldBytes;
+
+        Machine(long number) {
+            this.number = number;
+        }
+    }
 
     TlsHandshakes(long bytesMax) {
         this.bytesMax = bytesMax;
+        this.machineBytesMax = bytesMax / 4 * 3;
     }
 
     /// Notes that the handshake of a new connection belongs to these.
@@ -83,14 +107,15 @@ final class TlsHandshakes {
     }
 
     private synchronized boolean tryTake(Counter handshake, long bytes) {
-        long ofMachine = heldByMachine.getOrDefault(handshake.machine, 0L) + bytes;
-        if (heldBytes + bytes > bytesMax || ofMachine > bytesMax / 4 * 3) {
+        Machine machine = machines.getOrDefault(handshake.machine, new Machine(++lastNumber));
+        if (heldBytes + bytes > bytesMax || machine.heldBytes + bytes > machineBytesMax) {
             return false;
         }
+        machines.put(handshake.machine, machine);
+        machine.heldBytes += bytes;
         heldBytes += bytes;
-        heldByMachine.put(handshake.machine, ofMachine);
-        underWayBytes += bytes;
-        underWay.merge(handshake, bytes, Long::sum);
+        machine.underWay.merge(handshake, bytes, Long::sum);
+        countUnderWay(machine, bytes);
         return true;
     }
 
@@ -99,28 +124,32 @@ final class TlsHandshakes {
         if (underWayBytes <= bytesMax / 2) {
             return Optional.empty();
         }
-        Map<String, Long> ofMachines = new HashMap<>();
-        underWay.forEach((each, bytes) -> ofMachines.merge(each.machine, bytes, Long::sum));
-        long most = Collections.max(ofMachines.values());
-        Optional<Counter> oldest = underWay.keySet().stream()
-                .filter(each -> ofMachines.getOrDefault(each.machine, 0L) == most)
-                .findFirst();
-        oldest.ifPresent(this::stop);
-        return oldest;
-    }
-
-    /// Notes that a handshake is no longer under way.
-    private synchronized void stop(Counter handshake) {
-        underWayBytes -= underWay.getOrDefault(handshake, 0L);
-        underWay.remove(handshake);
+        Machine most = ranking.last();
+        Map.Entry<Counter, Long> oldest = most.underWay.pollFirstEntry();
+        countUnderWay(most, -oldest.getValue());
+        return Optional.of(oldest.getKey());
     }
 
     /// Notes that the memory of a handshake is free.
     private synchronized void free(Counter handshake, long bytes) {
-        stop(handshake);
+        Machine machine = machines.get(handshake.machine);
+        if (machine == null) {
+            return;
+        }
+        countUnderWay(machine, -Objects.requireNonNullElse(machine.underWay.remove(handshake), 0L));
+        machine.heldBytes -= bytes;
         heldBytes -= bytes;
-        heldByMachine.merge(handshake.machine, -bytes, Long::sum);
-        heldByMachine.remove(handshake.machine, 0L);
+        if (machine.heldBytes == 0) {
+            machines.remove(handshake.machine);
+            ranking.remove(machine);
+        }
+    }
+
+    private synchronized void countUnderWay(Machine machine, long bytes) {
+        ranking.remove(machine);
+        machine.underWayBytes += bytes;
+        underWayBytes += bytes;
+        ranking.add(machine);
     }
 
     private static boolean hasLongLists(ExtendedSSLSession session) {
