@@ -18,7 +18,7 @@ final class ExtraReads extends ChannelInboundHandlerAdapter {
     public void channelRead(ChannelHandlerContext context, Object message) {
         if (reads > 0 && !mayReadOn(context.channel().config())) {
             ReferenceCountUtil.release(message);
-            var _ = context.close();
+            Guards.cutOff(context, "it has closed its side of the connection before its requests were read");
         } else {
             reads++;
             context.fireChannelRead(message);

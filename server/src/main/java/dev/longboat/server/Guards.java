@@ -29,8 +29,8 @@ final class Guards {
 
     private Guards() {}
 
-    /// Gives a connection its guards, before any of its bytes have been passed on. Each stands next
-    /// to TLS at first, and later ones push it outwards.
+    /// Gives a connection its guards, before any of its bytes have been passed on. A guard of TLS
+    /// stands next to it at first, and later ones push it outwards.
     ///
     /// @param first the handler that gets those bytes from the socket
     /// @param log is told why the connection has failed or was cut off
@@ -49,18 +49,14 @@ final class Guards {
         }
     }
 
-    /// Ends a connection from a guard between its socket and TLS, and has the reason logged.
+    /// Ends a connection from one of its guards, and has the reason logged.
     static void cutOff(ChannelHandlerContext guard, String why) {
         guard.channel().attr(WHY_CUT_OFF).setIfAbsent(why);
         var _ = guard.close();
     }
 
-    /// Tells the log if TLS fails or is cut off, because nobody else on this side does.
+    /// Tells the log if the connection is cut off or TLS fails, because nobody else here does.
     private static void explainEnd(Channel connection, SparseLog log) {
-        SslHandler tls = connection.pipeline().get(SslHandler.class);
-        if (tls == null) {
-            return;
-        }
         SocketAddress client = connection.remoteAddress();
         var _ = connection.closeFuture().addListener(_ -> {
             if (connection.hasAttr(WHY_CUT_OFF)) {
@@ -68,6 +64,10 @@ final class Guards {
                         + connection.attr(WHY_CUT_OFF).get());
             }
         });
+        SslHandler tls = connection.pipeline().get(SslHandler.class);
+        if (tls == null) {
+            return;
+        }
         var _ = tls.handshakeFuture().addListener(handshake -> {
             if (!handshake.isSuccess() && !connection.hasAttr(WHY_CUT_OFF)) {
                 log.warn("a client at " + client + " did not finish the handshake of TLS (" + handshake.cause()

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.embedded.EmbeddedChannel;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -12,6 +14,7 @@ import org.junit.jupiter.api.Test;
 /// Method: reads follow each other without an end of the round, as they do with epoll then.
 final class ExtraReadsTest {
     private final EmbeddedChannel connection = new EmbeddedChannel();
+    private final List<String> logged = new ArrayList<>();
 
     @AfterEach
     void close() {
@@ -32,6 +35,7 @@ final class ExtraReadsTest {
         readInARow(10);
         assertThat(connection.inboundMessages()).hasSize(1);
         assertThat(connection.isOpen()).isFalse();
+        assertThat(logged).singleElement().asString().contains("has closed its side");
     }
 
     @Test
@@ -48,7 +52,7 @@ final class ExtraReadsTest {
     private void open(FirstBytes.Protocol protocol, int readsMax) {
         connection.freezeTime();
         connection.config().setRecvByteBufAllocator(new AdaptiveRecvByteBufAllocator().maxMessagesPerRead(readsMax));
-        connection.pipeline().addLast(new FirstBytes(false, protocol, new SparseLog()));
+        connection.pipeline().addLast(new FirstBytes(false, protocol, new SparseLog(logged::add)));
         connection.writeInbound(Unpooled.buffer().writeByte('P'));
         connection.releaseInbound();
     }
