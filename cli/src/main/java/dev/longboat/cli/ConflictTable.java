@@ -12,11 +12,23 @@ record ConflictTable(ConflictPage page) {
     void show(Call call) throws IOException {
         Records brief = new Records("rivals", "key", "ordinal", "outcome", "site", "time", "value");
         Records whole = new Records(
-                "rivals", "key", "ordinal", "outcome", "site", "time", "author", "value_bytes", "cut_short", "value");
+                "rivals",
+                "key",
+                "ordinal",
+                "outcome",
+                "site",
+                "time",
+                "author",
+                "value_bytes",
+                "cut_short",
+                "value",
+                "replaced");
         for (Conflict conflict : page.conflicts()) {
-            Phrase outcome = conflict.isReplaced() ? Phrase.of("won, replaced") : Phrase.of("won");
+            Phrase outcome = Phrase.of("won");
+            boolean isReplaced = conflict.isReplaced();
             for (Conflict.Rival rival : conflict.rivals()) {
-                brief.row(conflict.key(), conflict.ordinal(), outcome, rival.site(), time(rival), shown(rival));
+                Phrase told = isReplaced ? Phrase.of("won, replaced") : outcome;
+                brief.row(conflict.key(), conflict.ordinal(), told, rival.site(), time(rival), shown(rival));
                 whole.row(
                         conflict.key(),
                         conflict.ordinal(),
@@ -26,8 +38,10 @@ record ConflictTable(ConflictPage page) {
                         rival.author(),
                         rival.valueBytes(),
                         isCut(rival),
-                        rival.beginning());
+                        rival.beginning(),
+                        isReplaced);
                 outcome = Phrase.of("lost");
+                isReplaced = false;
             }
         }
         call.report().records(new Facts(), call.format() == OutputFormat.table ? brief : whole);
