@@ -349,7 +349,7 @@ public final class BatchedMethod<Q> implements ServerCallHandler<Received<Q>, Re
         }
 
         @Override
-        public Optional<Failure> forbidden() {
+        public Optional<Failure> reasonToEnd() {
             GuardedStore begun;
             synchronized (this) {
                 begun = batchStore;

@@ -291,9 +291,9 @@ final class CallMeter extends ServerStreamTracer implements UnderWay {
     }
 
     @Override
-    public Optional<Failure> forbidden() {
+    public Optional<Failure> reasonToEnd() {
         UnderWay handled = call;
-        return handled == null || over || isLeaving() ? Optional.empty() : handled.forbidden();
+        return handled == null || over || isLeaving() ? Optional.empty() : handled.reasonToEnd();
     }
 
     @Override

@@ -226,7 +226,7 @@ public final class ForeignCalls {
         }
 
         @Override
-        public Optional<Failure> forbidden() {
+        public Optional<Failure> reasonToEnd() {
             return admission.renewWhole();
         }
 

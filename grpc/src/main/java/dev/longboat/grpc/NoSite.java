@@ -26,8 +26,7 @@ public record NoSite(String verdict) implements Sites {
         throw refusal();
     }
 
-    private static RefusedException refusal() {
-        return new RefusedException(
-                Failure.of(ErrorReason.SITE_REFUSED, "this server is no site; start it with --site and --mqtt"));
+    private RefusedException refusal() {
+        return new RefusedException(Failure.of(ErrorReason.SITE_REFUSED, verdict));
     }
 }

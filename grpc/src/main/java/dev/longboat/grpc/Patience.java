@@ -16,8 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// the room that idle callers hold is then needed. Writes of other callers do not shorten the time,
 /// because a reader that stands still keeps none of them in memory.
 ///
-/// It also ends what callers may not go on with, because their rights have been taken away, or an
-/// upload keeps room that the store needs.
+/// It also ends calls whose rights have been taken away, and uploads when the store is full.
 ///
 /// A caller that is cut off learns the reason as soon as it reads again, and other callers are not
 /// affected. Confined to one thread.
@@ -60,9 +59,9 @@ public final class Patience {
             for (int i = 0; i < begun.length(); i++) {
                 UnderWay what = begun.getAcquire(i);
                 long position = what == null ? UnderWay.OVER : what.position();
-                Optional<Failure> forbidden = position == UnderWay.OVER ? Optional.empty() : what.forbidden();
-                if (forbidden.isPresent()) {
-                    cutOff(what, forbidden.get());
+                Optional<Failure> reason = position == UnderWay.OVER ? Optional.empty() : what.reasonToEnd();
+                if (reason.isPresent()) {
+                    cutOff(what, reason.get());
                 } else if (what != null && position >= 0) {
                     Stand now = Stand.after(standing.get(what), position);
                     if (isTooLong(what, now, share)) {

@@ -311,7 +311,7 @@ final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Re
         }
 
         @Override
-        public Optional<Failure> forbidden() {
+        public Optional<Failure> reasonToEnd() {
             return admission.renew();
         }
 

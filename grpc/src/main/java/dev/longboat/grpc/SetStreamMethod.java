@@ -333,7 +333,7 @@ final class SetStreamMethod implements ServerCallHandler<Received<UploadPart>, R
         }
 
         @Override
-        public Optional<Failure> forbidden() {
+        public Optional<Failure> reasonToEnd() {
             return admission
                     .renew()
                     .or(() -> unfinished().flatMap(Upload::refusal).map(Failures::ofWrite));

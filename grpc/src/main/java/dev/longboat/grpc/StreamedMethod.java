@@ -218,7 +218,7 @@ public final class StreamedMethod<Q> implements ServerCallHandler<Received<Q>, R
         }
 
         @Override
-        public Optional<Failure> forbidden() {
+        public Optional<Failure> reasonToEnd() {
             return admission.renewWhole();
         }
 

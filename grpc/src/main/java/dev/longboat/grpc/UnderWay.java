@@ -38,7 +38,7 @@ public interface UnderWay {
 
     /// Returns why the caller may not go on with it, as when their rights have been taken away
     /// since it began.
-    default Optional<Failure> forbidden() {
+    default Optional<Failure> reasonToEnd() {
         return Optional.empty();
     }
 

@@ -209,7 +209,7 @@ final class AdmissionTest {
         await().until(() -> underWay.position() == UnderWay.UNREAD);
 
         door.access.putRole(root, new Role("writer", List.of(new Grant(Right.WRITE, KeyRange.prefix("a/")))));
-        underWay.forbidden().ifPresent(underWay::cutOff);
+        underWay.reasonToEnd().ifPresent(underWay::cutOff);
         call.ready = true;
         listener.onReady();
 

@@ -96,7 +96,7 @@ final class RunningSite implements Sites, AutoCloseable {
 
     /// Returns what a server without `--site` tells about sites. If its store is that of a site,
     /// the option may have been forgotten, so the log says the same.
-    static Sites none(Store store) {
+    static Sites warnIfForgotten(Store store) {
         try {
             Optional<String> verdict = SiteStore.knownNameOf(store)
                     .map(name -> "This is the store of the site " + name + ", but it exchanges nothing with other"
