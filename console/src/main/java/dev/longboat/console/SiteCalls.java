@@ -45,13 +45,17 @@ final class SiteCalls {
     /// Somebody on the topic who is ignored.
     record Stranger(Optional<String> name, String why) {}
 
-    /// Returns how the site is; empty if the server is none. May block on disk.
+    /// Returns how the site is; empty if the store is that of none. Without `--site`, a site is cut
+    /// off. May block on disk.
     static Optional<Here> site(Sites sites) {
         return Optional.of(sites.status())
-                .filter(status -> status.getHealth() != SiteStatus.Health.NO_SITE)
+                .filter(status -> !status.getName().isEmpty())
                 .map(status -> new Here(
                         status.getName(),
-                        Json.word(status.getHealth()),
+                        Json.word(
+                                status.getHealth() == SiteStatus.Health.NO_SITE
+                                        ? SiteStatus.Health.CUT_OFF
+                                        : status.getHealth()),
                         status.getVerdict(),
                         status.getBroker(),
                         status.getConflicts(),

@@ -882,7 +882,7 @@ components:
           enum: [healthy, degraded, cut_off, elsewhere]
           description: A node that does not lead its cluster says `elsewhere`, because only the leader knows.
         verdict: {type: string, description: The same in an English sentence.}
-        broker: {type: string}
+        broker: {type: string, description: Empty if the store of a site is served without `--site`.}
         conflicts: {type: integer, description: It counts no further than 1000.}
         others:
           type: array

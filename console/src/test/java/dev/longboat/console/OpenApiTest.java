@@ -199,7 +199,7 @@ final class OpenApiTest {
 
     /// Makes the store a site with more conflicts than an answer has, and brings a loser back.
     private void conflicts(Caller root) {
-        SiteStatus.Builder status = SiteStatus.newBuilder().setHealth(SiteStatus.Health.HEALTHY);
+        SiteStatus.Builder status = SiteStatus.newBuilder().setName("bergen").setHealth(SiteStatus.Health.HEALTHY);
         status.addSitesBuilder().setName("oslo").addShare("");
         status.addStrangersBuilder().setName("pirate").setWhy("nobody has introduced it");
         console.sites.status = status.build();

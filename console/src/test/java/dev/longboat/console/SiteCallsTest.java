@@ -7,13 +7,14 @@ import dev.longboat.access.Right;
 import dev.longboat.access.Role;
 import dev.longboat.api.KeyRange;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.grpc.NoSite;
 import dev.longboat.proto.v1.SiteStatus;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Only those who may read everything are told about the sites (I1).
+/// Shows what is told about the sites, and that only those who may read everything learn it (I1).
 final class SiteCallsTest {
     @Test
     void site_isToldOnlyToThoseWhoMayReadEverything(@TempDir Path directory) {
@@ -24,11 +25,23 @@ final class SiteCallsTest {
             Caller ada = console.user(root.principal(), "ada", "shop");
             assertThat(root.get("/cluster").document().has("site")).isFalse();
 
-            console.sites.status =
-                    SiteStatus.newBuilder().setHealth(SiteStatus.Health.CUT_OFF).build();
+            console.sites.status = SiteStatus.newBuilder()
+                    .setName("bergen")
+                    .setHealth(SiteStatus.Health.CUT_OFF)
+                    .build();
 
             assertThat(root.get("/cluster").document().has("site")).isTrue();
             assertThat(ada.get("/cluster").document().has("site")).isFalse();
+        }
+    }
+
+    @Test
+    void storeOfASiteThatIsServedWithoutTheOption_isShownAsCutOff(@TempDir Path directory) {
+        try (OpenConsole console = new OpenConsole(directory, StoreOptions.tiny())) {
+            console.sites.status = new NoSite("bergen", "It exchanges nothing.").status();
+
+            assertThat(console.root().get("/cluster").document().get("site").toString())
+                    .contains("cut_off", "It exchanges nothing.");
         }
     }
 }

@@ -5,10 +5,12 @@ import dev.longboat.proto.v1.SiteChange;
 import dev.longboat.proto.v1.SiteStatus;
 
 /// What a server that is no site tells about sites. Immutable.
-public record NoSite(String verdict) implements Sites {
+///
+/// @param name that of the site whose store it serves; empty if there is none
+public record NoSite(String name, String verdict) implements Sites {
     @Override
     public SiteStatus status() {
-        return SiteStatus.newBuilder().setVerdict(verdict).build();
+        return SiteStatus.newBuilder().setName(name).setVerdict(verdict).build();
     }
 
     @Override

@@ -7,7 +7,7 @@ import dev.longboat.proto.v1.SiteStatus;
 /// for concurrent use.
 public interface Sites {
     /// That of a server which is no site.
-    Sites NONE = new NoSite("This server is no site; it becomes one with --site and --mqtt.");
+    Sites NONE = new NoSite("", "This server is no site; it becomes one with --site and --mqtt.");
 
     /// Tells how this site is. May block on disk, and asks no other node or site.
     SiteStatus status();

@@ -98,14 +98,18 @@ final class RunningSite implements Sites, AutoCloseable {
     /// the option may have been forgotten, so the log says the same.
     static Sites warnIfForgotten(Store store) {
         try {
-            Optional<String> verdict = SiteStore.knownNameOf(store)
-                    .map(name -> "This is the store of the site " + name + ", but it exchanges nothing with other"
-                            + " sites until the server is started with --site " + name + " again.");
-            verdict.ifPresent(it -> LOGGER.log(System.Logger.Level.WARNING, it));
-            return verdict.<Sites>map(NoSite::new).orElse(Sites.NONE);
+            return SiteStore.knownNameOf(store).map(RunningSite::warnOf).orElse(Sites.NONE);
         } catch (StoreException _) { // Damage must not keep the server from being read.
             return Sites.NONE;
         }
+    }
+
+    private static Sites warnOf(String name) {
+        String verdict = "This is the store of the site " + name + ", but it exchanges nothing with other sites."
+                + " Start the server with --site " + name
+                + " again, unless this is a copy and the site runs elsewhere.";
+        LOGGER.log(System.Logger.Level.WARNING, verdict);
+        return new NoSite(name, verdict);
     }
 
     /// Ends the last epoch of a site whose store is served without `--site`. If the directory is an

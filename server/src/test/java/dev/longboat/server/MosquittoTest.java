@@ -334,7 +334,7 @@ final class MosquittoTest {
         EnumSet.range(Setting.SITE, Setting.MQTT_KEY).forEach(setting -> plain.put(setting, setting.fallback()));
         RunningServer alone = site("bergen", plain);
         IntStream.range(0, 20).forEach(i -> alone.store().put("alone" + i, ""));
-        assertThat(verdictAtThePortOf(alone)).contains("--site bergen");
+        assertThat(verdictAtThePortOf(alone)).contains("--site bergen", "unless this is a copy");
         alone.close();
         RunningServer again = site("bergen", Map.of(Setting.DATA, folder + "/copy"));
 

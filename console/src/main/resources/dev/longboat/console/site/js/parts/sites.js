@@ -8,7 +8,7 @@ const tones = { in_step: 'well', out_of_reach: 'ill' };
 export const Sites = ({ site, title }) => html`
   <section class="sites">
     <h2>${title}</h2>
-    <p class="quiet">${text.sites.hint} <span class="mono">${site.broker}</span></p>
+    ${site.broker && html`<p class="quiet">${text.sites.hint} <span class="mono">${site.broker}</span></p>`}
     ${(hasReason(site) || hasRemarks(site)) && html`<p class="trouble" lang="en">${site.verdict}</p>`}
     ${site.others.length > 0 && html`
       <table>
