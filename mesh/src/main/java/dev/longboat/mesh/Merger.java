@@ -69,7 +69,7 @@ final class Merger implements AutoCloseable {
     /// @param mark the one that this site has afterwards
     /// @throws ResourceExhaustedException at once when the writes of the store are known to wait
     void merge(Mark at, List<Item> items, Optional<Mark> mark) {
-        if (!items.isEmpty() && !office.links().trySave()) {
+        if (!items.isEmpty() && writesWait()) {
             throw new ResourceExhaustedException(
                     ResourceExhaustedException.Reason.OVERLOADED,
                     "the writes of this site wait, as when too few nodes of its cluster have room");
@@ -85,6 +85,15 @@ final class Merger implements AutoCloseable {
         mark.ifPresent(it -> link.advance(it, office.millis()));
         while (uploads.size() > (offset == 0 ? 0 : 1)) {
             uploads.removeFirst().close();
+        }
+    }
+
+    /// A refusal of the links says nothing about the merge: a full store takes them with a removal.
+    private boolean writesWait() {
+        try {
+            return !office.links().trySave();
+        } catch (StoreException _) {
+            return false;
         }
     }
 

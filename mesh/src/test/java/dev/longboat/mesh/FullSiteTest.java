@@ -135,6 +135,30 @@ final class FullSiteTest implements Post {
     }
 
     @Test
+    void purgeOfAnotherSite_arrives_althoughALinkCannotBeSaved() {
+        try (Wire wire = new Wire()) {
+            Store bergen = wire.open(StoreOptions.tiny());
+            var _ = wire.start("bergen", bergen);
+            bergen.put("a", "takes room");
+            try (Store ship = Store.open(ports, StoreOptions.tiny())) {
+                Wire.Speaker speaker = wire.start("ship", ship);
+                wire.pass(3);
+                speaker.mesh().finish();
+                assertThat(ship.get(A)).isPresent();
+            }
+            bergen.commit(Transaction.of(new Operation.Purge(KeyRange.only(A))));
+
+            try (Store ship = Store.open(
+                    ports, StoreOptions.tiny().toBuilder().quotaBytes(1).build())) {
+                var _ = wire.start("ship", ship);
+                wire.pass(10);
+
+                assertThat(ship.get(A)).isEmpty();
+            }
+        }
+    }
+
+    @Test
     void comparisonThatHasMoved_isTriedAgainSoon() {
         try (Wire wire = new Wire()) {
             Store bergen = wire.open(StoreOptions.tiny());
