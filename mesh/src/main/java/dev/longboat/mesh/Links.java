@@ -37,14 +37,19 @@ final class Links {
     /// How many bytes of news all links together may hold back.
     private static final long HELD_BYTES_MAX = 16 << 20;
 
-    /// How long [#trySave] waits. The site is not yet out of reach for the others then.
+    /// How long [#trySave] waits at first. The site is not yet out of reach for the others then.
     private static final long WAIT_MILLIS = Link.SILENCE_MILLIS - 2 * Herald.BEAT_MILLIS;
+
+    private static final long WAIT_MILLIS_MAX = 8 * WAIT_MILLIS;
 
     private final SiteStore site;
     private final Share share;
     private final Runnable restarted;
     private final SortedMap<String, Link> byName = new TreeMap<>();
     private Optional<Write> underWay = Optional.empty();
+
+    /// Doubles with each write that takes longer, or a store that is only slow might never merge.
+    private long waitMillis = WAIT_MILLIS;
 
     /// A write of links whose end has not been noted yet.
     private record Write(CompletableFuture<Commit> commit, Map<Link, Standing> standings) {}
@@ -206,12 +211,20 @@ final class Links {
             CompletableFuture<Commit> commit = site.store().commitAsync(guarded(operations));
             underWay = Optional.of(new Write(commit, changed));
             changed.keySet().forEach(Link::beginSaving);
-            var _ = commit.handle((_, _) -> true)
-                    .completeOnTimeout(false, WAIT_MILLIS, TimeUnit.MILLISECONDS)
-                    .join();
+            if (endsWithin(commit, WAIT_MILLIS)) {
+                waitMillis = WAIT_MILLIS;
+            } else if (!endsWithin(commit, waitMillis - WAIT_MILLIS)) {
+                waitMillis = Math.min(2 * waitMillis, WAIT_MILLIS_MAX);
+            }
             endWriteIfDone();
         }
         return underWay.isEmpty();
+    }
+
+    private static boolean endsWithin(CompletableFuture<Commit> commit, long millis) {
+        return commit.handle((_, _) -> true)
+                .completeOnTimeout(false, millis, TimeUnit.MILLISECONDS)
+                .join();
     }
 
     private void endWriteIfDone() {

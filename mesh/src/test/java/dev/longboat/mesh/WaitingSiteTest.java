@@ -2,6 +2,7 @@ package dev.longboat.mesh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.Rank;
@@ -28,6 +29,9 @@ import org.junit.jupiter.api.Test;
 
 /// A site whose writes wait, as they do in a cluster whose followers have no room.
 final class WaitingSiteTest implements Post {
+    private static final Item B = new Item(
+            new Update(Key.of("b"), Update.Kind.PUT, new Rank(1, 1000, "oslo", 1), "(oslo)"), 1, new byte[0], 0, 0);
+
     private final SimClock clock = new SimClock();
     private final SimDisk disk = new SimDisk();
     private final Store store = Store.open(
@@ -64,16 +68,33 @@ final class WaitingSiteTest implements Post {
         store.put("a", "acknowledged");
         holdWrites();
         hear(0);
-        long pull = last(Message.Want.class).pull();
-        Update update = new Update(Key.of("b"), Update.Kind.PUT, new Rank(1, 1000, "oslo", 1), "(oslo)");
-        Message.Parcel parcel = new Message.Parcel(List.of(new Item(update, 1, new byte[0], 0, 0)), 1, Map.of(), false);
 
-        assertThatThrownBy(() -> take(new Message.Page(pull, 1, 0, parcel, Message.Outcome.DONE)))
-                .hasMessageContaining("wait");
+        assertThatThrownBy(() -> take(page(List.of(B)))).hasMessageContaining("wait");
         take(new Message.Want(1, 0, 1000, Map.of(), Optional.empty(), new Message.Follow(0)));
 
         assertThat(released).isNotDone();
         assertThat(last(Message.Page.class).parcel().items()).hasSize(1);
+    }
+
+    @Test
+    void storeThatIsOnlySlow_takesUpdates_althoughAnotherLinkAlwaysNeedsSaving() {
+        take("bergen", 1, new Message.News(0, Message.Parcel.EMPTY, Map.of(), List.of(), Map.of()));
+        take("bergen", 1, page(List.of()));
+        store.put("a", "opens the journal");
+        disk.plan(Fault.nth(CallKind.WRITE, 1, new FaultEffect.Delay(this::dawdle))
+                .forGood());
+
+        for (int round = 0; round < 4 && store.get("b").isEmpty(); round++) {
+            long after = 1 + 1000L * round;
+            Message.Parcel unshared = new Message.Parcel(List.of(), after + 1000, Map.of(), false);
+            clock.advance(Duration.ofMinutes(1));
+            take("bergen", after + 1000, new Message.News(after, unshared, Map.of(), List.of(), Map.of()));
+            hear(0);
+            var _ = catchThrowable(() -> take(page(List.of(B))));
+            store.put("a", "follows the link");
+        }
+
+        assertThat(store.get("b")).isPresent();
     }
 
     @Test
@@ -105,6 +126,16 @@ final class WaitingSiteTest implements Post {
         return sent.stream().filter(type::isInstance).map(type::cast).toList().getLast();
     }
 
+    /// Returns the only page for the last want.
+    private Message.Page page(List<Item> items) {
+        Message.Parcel parcel = new Message.Parcel(items, 1, Map.of(), false);
+        return new Message.Page(last(Message.Want.class).pull(), 1, 0, parcel, Message.Outcome.DONE);
+    }
+
+    private void dawdle() {
+        released.copy().completeOnTimeout(null, 2, TimeUnit.SECONDS).join();
+    }
+
     private void holdWrites() {
         var _ = released.completeOnTimeout(null, 30, TimeUnit.SECONDS);
         disk.plan(Fault.nth(CallKind.WRITE, 1, new FaultEffect.Delay(released::join))
@@ -116,7 +147,11 @@ final class WaitingSiteTest implements Post {
     }
 
     private void take(Message message) {
-        mesh.take(new Letter("oslo", Optional.empty(), new Mark(1, 1), 1, 0, Share.ALL, message));
+        take("oslo", 1, message);
+    }
+
+    private void take(String from, long revision, Message message) {
+        mesh.take(new Letter(from, Optional.empty(), new Mark(1, revision), 1, 0, Share.ALL, message));
     }
 
     private void pass(int seconds) {
