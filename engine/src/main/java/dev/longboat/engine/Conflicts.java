@@ -74,12 +74,22 @@ public final class Conflicts {
                 .map(put -> new Conflict.Rival(
                         put.rank(), put.update().author(), put.value().orElseThrow()))
                 .toList();
-        Rank winner = rivals.getFirst().rank();
-        boolean isHeld = lineage.topRow(key, View.NEWEST)
-                .filter(Held::isPut)
-                .filter(newest -> newest.rank().equals(winner)
-                        || Reprise.originalOf(newest.update()).equals(Optional.of(winner)))
-                .isPresent();
-        return new Conflict(key, rivals, !isHeld);
+        return new Conflict(key, rivals, !holds(key, rivals.getFirst().rank(), lineage));
+    }
+
+    /// The winner has just been read, so a newest row that is damaged is a later one.
+    private static boolean holds(Key key, Rank winner, Lineage lineage) throws IOException {
+        try {
+            return UnreadableException.unlessDamaged(() -> lineage.topRow(key, View.NEWEST))
+                    .filter(Held::isPut)
+                    .filter(newest -> newest.rank().equals(winner)
+                            || Reprise.originalOf(newest.update()).equals(Optional.of(winner)))
+                    .isPresent();
+        } catch (UnreadableException e) {
+            if (!e.isRot()) {
+                throw e;
+            }
+            return false;
+        }
     }
 }

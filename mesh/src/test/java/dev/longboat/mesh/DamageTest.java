@@ -286,6 +286,27 @@ final class DamageTest {
     }
 
     @Test
+    void conflict_isListed_althoughTheAuthorOfALaterVersionIsLost() {
+        bergen.start();
+        store(bergen).put("a", "winner");
+        merge("a", Update.Kind.PUT, 1, "loser");
+        IntStream.range(0, KEYS).forEach(i -> store(bergen).put(key(i), "sound"));
+        for (int i = 0; i < KEYS / 4; i++) {
+            boolean isLost = i == KEYS / 8;
+            store(bergen)
+                    .commit(Transaction.of(Operation.put(isLost ? "a" : "b" + i, "later"))
+                            .by(isLost ? "rotten" : "user " + i));
+        }
+        IntStream.range(0, KEYS).forEach(i -> store(bergen).put(key(i), "sound"));
+        bergen.cutPower();
+        bergen.rot("rotten");
+        bergen.start();
+
+        assertThat(store(bergen).get("a")).isPresent();
+        assertThat(Conflicts.count(store(bergen), 2)).isOne();
+    }
+
+    @Test
     void soundSiteThatLacksUpdates_saysSo() {
         bergen.start();
         fillAndRot();
