@@ -33,6 +33,9 @@ public final class SiteDriver implements AutoCloseable {
     /// What a letter takes in the inbox besides its bytes.
     private static final int OVERHEAD_BYTES = 1024;
 
+    /// How long [#close] waits for the thread.
+    private static final long CLOSE_SECONDS = 10;
+
     private final SiteOptions options;
     private final Keyring keyring;
     private final Clock clock = Clock.system();
@@ -199,11 +202,17 @@ public final class SiteDriver implements AutoCloseable {
         return keyring.remove(Rank.checkSite(site));
     }
 
-    /// Sends what is left if it can, and ends the thread.
+    /// Sends what is left if it can, and ends the thread. If that waits for a write, as in a
+    /// cluster whose followers have no room, it is left to end with the store.
     @Override
     public void close() {
         isClosing = true;
         inbox.add(new byte[0]);
-        ended.join();
+        var _ = ended.copy()
+                .completeOnTimeout(null, CLOSE_SECONDS, TimeUnit.SECONDS)
+                .join();
+        if (!ended.isDone()) {
+            LOGGER.log(System.Logger.Level.WARNING, "the site still waits for its store, and the stop goes on");
+        }
     }
 }

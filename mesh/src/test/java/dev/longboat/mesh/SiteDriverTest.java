@@ -10,18 +10,23 @@ import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// Tries the thread of a site that cannot start.
+/// Tries the thread of a site that cannot start, or cannot go on.
 @Timeout(120)
 final class SiteDriverTest {
-    /// Counts how often the site is about to start.
-    private record Counting(CountDownLatch starts) implements SiteOptions.Surroundings {
+    private static final BrokerOptions BROKER =
+            new BrokerOptions("127.0.0.1", 1, "longboat", Optional.empty(), Optional.empty());
+
+    /// Tells when the site is about to start, or to make a step.
+    private record Watching(Runnable asked) implements SiteOptions.Surroundings {
         @Override
         public boolean speaks() {
-            starts.countDown();
+            asked.run();
             return true;
         }
 
@@ -37,14 +42,31 @@ final class SiteDriverTest {
     }
 
     @Test
+    void siteWhoseThreadWaits_canBeClosed() throws InterruptedException {
+        StorePorts ports = new StorePorts(new SimDisk(), Clock.system(), new SimRandomness(1), true);
+        CompletableFuture<Void> released = new CompletableFuture<Void>().completeOnTimeout(null, 60, TimeUnit.SECONDS);
+        CountDownLatch waits = new CountDownLatch(1);
+        Watching holding = new Watching(() -> {
+            waits.countDown();
+            released.join();
+        });
+
+        try (Store store = Store.open(ports, StoreOptions.tiny());
+                SiteDriver _ = SiteDriver.start(store, new SiteOptions("bergen", Share.ALL, BROKER, holding))) {
+            waits.await();
+        }
+
+        assertThat(released.complete(null)).isTrue();
+    }
+
+    @Test
     void siteWithoutRoomForItsKey_beginsOnlyOneEpoch() throws InterruptedException {
         StorePorts ports = new StorePorts(new SimDisk(), Clock.system(), new SimRandomness(1), true);
         try (Store store = Store.open(ports, StoreOptions.tiny())) {
             store.put("a", "x".repeat(5000));
         }
         CountDownLatch starts = new CountDownLatch(5);
-        BrokerOptions broker = new BrokerOptions("127.0.0.1", 1, "longboat", Optional.empty(), Optional.empty());
-        SiteOptions options = new SiteOptions("bergen", Share.ALL, broker, new Counting(starts));
+        SiteOptions options = new SiteOptions("bergen", Share.ALL, BROKER, new Watching(starts::countDown));
 
         try (Store full =
                 Store.open(ports, StoreOptions.tiny().toBuilder().quotaBytes(1).build())) {
