@@ -46,6 +46,11 @@ public final class GuardedSnapshot implements AutoCloseable {
         return snapshot.revision();
     }
 
+    /// See [Snapshot#isInTheWay].
+    public boolean isInTheWay() {
+        return snapshot.isInTheWay();
+    }
+
     /// See [Snapshot#within].
     public GuardedSnapshot within(View.Bound bound) {
         return new GuardedSnapshot(snapshot.within(bound), store);

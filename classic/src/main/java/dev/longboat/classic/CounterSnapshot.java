@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class CounterSnapshot implements ReplySource {
     private final GuardedStore store;
     private final View view;
-    private @Nullable GuardedSnapshot moment;
+    private volatile @Nullable GuardedSnapshot moment;
     private @Nullable KeyCursor cursor;
     private boolean begun;
 
@@ -58,6 +58,12 @@ final class CounterSnapshot implements ReplySource {
         if (cursor != null) {
             cursor.dropAhead();
         }
+    }
+
+    @Override
+    public boolean isInTheWay() {
+        GuardedSnapshot held = moment;
+        return held != null && held.isInTheWay();
     }
 
     @Override

@@ -159,7 +159,7 @@ public final class TimestampDoor {
                                     Texts.key(request.getKeyBytes()).flatMap(moment::get));
                         })
                         .iterator(),
-                moment::close);
+                moment);
     }
 
     private void put(KeyValueRequest request, Responder responder) {

@@ -25,6 +25,9 @@ final class TimestampRange implements ReplySource {
     /// The snapshots and cursors that [#close()] closes, the newest first.
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
 
+    /// Null until the first answer is asked for.
+    private volatile @Nullable GuardedSnapshot moment;
+
     /// Stands at the next key that has a version within the bound. Null until the first answer is
     /// asked for.
     private @Nullable Walk withinBound;
@@ -66,6 +69,7 @@ final class TimestampRange implements ReplySource {
 
     private void open() {
         GuardedSnapshot now = pinned(store.snapshot());
+        moment = now;
         GuardedSnapshot within = pinned(now.within(bound));
         withinBound = new Walk(pinned(within.range(range, Order.ASCENDING)));
         if (!bound.equals(new View.Unbounded())) {
@@ -98,6 +102,12 @@ final class TimestampRange implements ReplySource {
         if (withinBound != null) {
             withinBound.cursor.dropAhead();
         }
+    }
+
+    @Override
+    public boolean isInTheWay() {
+        GuardedSnapshot held = moment;
+        return held != null && held.isInTheWay();
     }
 
     @Override

@@ -140,6 +140,11 @@ final class JoinedWatch implements AutoCloseable {
         return parts.stream().allMatch(Part::isTold);
     }
 
+    /// See [Watch#isInTheWay()].
+    boolean isInTheWay() {
+        return parts.stream().anyMatch(part -> part.watch.isInTheWay());
+    }
+
     /// Waits a while for something to happen, unless something may have happened already.
     void await(long patienceMillis) throws InterruptedException {
         boolean isQuiet = isTold() && parts.stream().noneMatch(part -> part.batch.more());

@@ -84,7 +84,8 @@ record WatchCall(DoorResources resources) {
         }
     }
 
-    /// Tells events until the client leaves or may not read these keys any more.
+    /// Tells events until the client leaves or may not read these keys any more, or until the store
+    /// needs the room of the files that keep them.
     private void tell(Question question, List<KeyRange> ranges, Place begin, Answer.Sink sink)
             throws InterruptedException {
         Visitor visitor = question.request().visitor();
@@ -93,6 +94,9 @@ record WatchCall(DoorResources resources) {
             Lines lines = new Lines(watch, begin);
             while (sink.pause(0)) {
                 watch.releaseTold();
+                if (watch.isInTheWay()) {
+                    return;
+                }
                 List<Line> next = visitor.reading().take(watch.isTold() ? LINES_BYTES_MAX : 0, lines::next);
                 if (!question.mayStillRead(ranges)) {
                     return;

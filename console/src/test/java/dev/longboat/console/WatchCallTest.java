@@ -2,12 +2,19 @@ package dev.longboat.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import dev.longboat.api.Key;
+import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
+import dev.longboat.api.ResourceExhaustedException;
+import dev.longboat.api.Retention;
 import dev.longboat.api.Transaction;
 import dev.longboat.backup.BackupDirectory;
 import dev.longboat.backup.BackupPart;
 import dev.longboat.backup.BackupSource;
+import dev.longboat.engine.Snapshot;
+import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.engine.StoreRestore;
 import dev.longboat.grpc.RefusedException;
@@ -15,6 +22,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -51,6 +59,42 @@ final class WatchCallTest {
             events.addAll(again.follow("/watch", 5 - cut, "from_revision", 2));
             assertThat(events).extracting(event -> event.text("value")).containsExactly("1", "2", "3", "4", "");
             assertThat(events).extracting(Event::id).containsExactly("2", "3.1", "3.2", "3", "4");
+        }
+    }
+
+    @Test
+    void watcherWithinARevision_isLetGo_whenTheStoreNeedsItsFiles(@TempDir Path directory) throws Exception {
+        StoreOptions options = StoreOptions.defaults().withMemoryBytes(32 << 20).toBuilder()
+                .retention(Retention.newest())
+                .segmentBytes(10 << 20)
+                .quotaBytes(48 << 20)
+                .build();
+        try (OpenConsole small = new OpenConsole(directory.resolve("small"), options)) {
+            List<Key> keys =
+                    IntStream.range(0, 30).mapToObj(i -> Key.of("r" + i)).toList();
+            Operation[] puts = keys.stream()
+                    .map(key -> new Operation.Put(key, NewValue.of(new byte[1 << 20])))
+                    .toArray(Operation[]::new);
+            long revision = small.store.commit(Transaction.of(puts)).revision();
+            AtomicInteger pauses = new AtomicInteger();
+            EventSink slow = new EventSink(30, () -> {
+                if (pauses.incrementAndGet() == 2) {
+                    fillAndDelete(small.store, keys);
+                }
+            });
+
+            assertThat(small.anybody().follow(slow, "/watch", "from_revision", revision, "prefix", "r"))
+                    .hasSizeLessThan(5);
+        }
+    }
+
+    /// Fills the store, deletes the keys, and waits until a merge has dropped them.
+    private static void fillAndDelete(Store store, List<Key> keys) {
+        assertThatThrownBy(() -> IntStream.range(0, 50).forEach(i -> store.put(Key.of("f" + i), new byte[1 << 20])))
+                .isInstanceOf(ResourceExhaustedException.class);
+        try (Snapshot likeTheWatch = store.snapshot()) {
+            keys.forEach(store::delete);
+            await().until(likeTheWatch::isInTheWay);
         }
     }
 

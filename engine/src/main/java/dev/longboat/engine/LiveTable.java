@@ -118,6 +118,10 @@ final class LiveTable {
         retired = true;
     }
 
+    boolean isRetired() {
+        return retired;
+    }
+
     void release() throws IOException {
         if (holders.decrementAndGet() != 0) {
             return;

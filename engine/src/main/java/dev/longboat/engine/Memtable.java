@@ -158,6 +158,11 @@ final class Memtable {
         segments.close();
     }
 
+    /// Whether its rows are in a table that a merge has replaced.
+    boolean isRetired() {
+        return place instanceof Place.Flushed(LiveTable table) && table.isRetired();
+    }
+
     Place place() {
         return place;
     }

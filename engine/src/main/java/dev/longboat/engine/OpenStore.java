@@ -76,12 +76,12 @@ record OpenStore(
 
     Snapshot snapshot(View view) {
         Beginning read = begin(view);
-        return new Snapshot(read, view, values);
+        return new Snapshot(read, view, values, space);
     }
 
     /// Does what [Store#localSnapshot] says.
     Snapshot localSnapshot(View view) {
-        return new Snapshot(beginHere(view), view, values);
+        return new Snapshot(beginHere(view), view, values, space);
     }
 
     /// The state in which a read begins. The table set is held for the read.

@@ -36,6 +36,7 @@ public final class Snapshot implements AutoCloseable {
     private final View view;
     private final VersionReader reader;
     private final ValueReader values;
+    private final SpaceGuard space;
     private final long revision;
 
     /// The number of users of the table set: the snapshot itself, its cursors, and calls in
@@ -45,18 +46,25 @@ public final class Snapshot implements AutoCloseable {
     private final AtomicBoolean closed = new AtomicBoolean();
 
     /// @param read its table set is already held by the caller on behalf of this snapshot
-    Snapshot(OpenStore.Beginning read, View view, ValueReader values) {
+    Snapshot(OpenStore.Beginning read, View view, ValueReader values, SpaceGuard space) {
         this.read = read;
         this.set = read.set();
         this.view = view;
         this.reader = new VersionReader(set, read.reach(), read.revision(), view);
         this.values = values;
+        this.space = space;
         this.revision = view.revision() == 0 ? read.revision() : view.revision();
     }
 
     /// The revision that this snapshot shows.
     public long revision() {
         return revision;
+    }
+
+    /// Returns whether the store refuses new values for lack of room, while this snapshot or one of
+    /// its cursors keeps files that the store would otherwise delete.
+    public boolean isInTheWay() {
+        return holders.get() > 0 && space.isHinderedBy(set);
     }
 
     /// Returns another snapshot of the same moment that sees only versions within a bound. It must
@@ -67,7 +75,7 @@ public final class Snapshot implements AutoCloseable {
             if (!set.tryHold()) {
                 throw new IllegalStateException("a set that is held has gone");
             }
-            return new Snapshot(read, view.within(bound), values);
+            return new Snapshot(read, view.within(bound), values, space);
         } finally {
             release();
         }

@@ -197,6 +197,11 @@ final class SpaceGuard {
         return reserve instanceof Reserve.Spent || quota.isExceeded();
     }
 
+    /// Whether new values are refused while the holder of this set keeps files from being deleted.
+    boolean isHinderedBy(TableSet set) {
+        return isPressed() && set.hasRetiredTables();
+    }
+
     /// Starts housekeeping if space is pressed, or if the ballast is missing and could be made.
     /// Cheap when neither is so.
     void nudge() {

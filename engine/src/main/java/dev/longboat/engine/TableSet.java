@@ -76,6 +76,13 @@ final class TableSet implements RowSource {
                 || tables().stream().anyMatch(table -> table.entry().history().removals() > 0);
     }
 
+    /// Whether it keeps tables that merges have replaced, and with them the segments of the journal
+    /// to which they refer.
+    boolean hasRetiredTables() {
+        return memtables().stream().anyMatch(Memtable::isRetired)
+                || tables().stream().anyMatch(LiveTable::isRetired);
+    }
+
     /// Keeps the set readable until [#release()].
     ///
     /// @return false when the set has already been released; then there is a newer one

@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 /// }
 /// ```
 ///
-/// Confined to one thread at a time, except [#close()]. Lifetime: batches stay usable until they
-/// are closed themselves.
+/// Confined to one thread at a time, except [#close()] and [#isInTheWay()]. Lifetime: batches stay
+/// usable until they are closed themselves.
 public final class Watch implements AutoCloseable {
     /// A batch ends after the revision with which it reaches one of these limits.
     private static final int EVENTS_MAX = 1024;
@@ -70,6 +70,9 @@ public final class Watch implements AutoCloseable {
     /// The read that began an unfinished revision. All parts are taken from it, so that no trim or
     /// purge takes away half a revision.
     private final AtomicReference<OpenStore.@Nullable Beginning> unfinished = new AtomicReference<>();
+
+    /// The read of the newest batch, until that is closed.
+    private final AtomicReference<OpenStore.@Nullable Beginning> lent = new AtomicReference<>();
 
     /// The size of the part that is asked for; 0 as long as only whole revisions have been.
     private long partBytes;
@@ -142,6 +145,16 @@ public final class Watch implements AutoCloseable {
                 + (ahead == null ? 0 : WatchBatch.EVENT_BYTES + ahead.key().size());
     }
 
+    /// Returns whether the store refuses new values for lack of room, while the newest batch or an
+    /// unfinished revision keeps files that the store would otherwise delete.
+    public boolean isInTheWay() {
+        return isInTheWay(lent.get()) || isInTheWay(unfinished.get());
+    }
+
+    private boolean isInTheWay(OpenStore.@Nullable Beginning read) {
+        return read != null && parts.space().isHinderedBy(read.set());
+    }
+
     private WatchBatch batch() {
         woken.drainPermits();
         checkOpen();
@@ -153,7 +166,7 @@ public final class Watch implements AutoCloseable {
             boolean more = feed.read(follower, next);
             long told = Math.min(next - 1, read.revision());
             kept = !events.isEmpty();
-            return new WatchBatch(events, told, more, kept ? () -> release(read) : () -> {});
+            return new WatchBatch(events, told, more, kept ? lend(read) : () -> {});
         } catch (IOException e) {
             throw Failures.ofRead(e);
         } finally {
@@ -165,6 +178,15 @@ public final class Watch implements AutoCloseable {
                 endRevision();
             }
         }
+    }
+
+    /// Gives a read to a batch, and returns what takes it back.
+    private Runnable lend(OpenStore.Beginning read) {
+        lent.set(read);
+        return () -> {
+            lent.compareAndSet(read, null);
+            release(read);
+        };
     }
 
     private OpenStore.Beginning beginRead() {

@@ -357,6 +357,11 @@ public final class BatchedMethod<Q> implements ServerCallHandler<Received<Q>, Re
             return begun == null ? admission.renew() : admission.renewWhole(begun);
         }
 
+        @Override
+        public boolean isInTheWay() {
+            return pump.isInTheWay();
+        }
+
         /// Ends the call. If a batch is being carried out, the caller gets its answers first,
         /// unless it does not read them.
         @Override

@@ -297,6 +297,12 @@ final class CallMeter extends ServerStreamTracer implements UnderWay {
     }
 
     @Override
+    public boolean isInTheWay() {
+        UnderWay handled = call;
+        return handled != null && handled.isInTheWay();
+    }
+
+    @Override
     public void cutOff(Failure why) {
         UnderWay handled = call;
         Connection from = connection;

@@ -17,11 +17,16 @@ import org.jspecify.annotations.Nullable;
 /// because a reader that stands still keeps none of them in memory.
 ///
 /// It also ends calls whose rights have been taken away, and uploads when the store is full.
+/// An answer that keeps room which a full store needs has a tenth of the normal time to end,
+/// however steadily it is read.
 ///
 /// A caller that is cut off learns the reason as soon as it reads again, and other callers are not
 /// affected. Confined to one thread.
 public final class Patience {
     private static final int LOOKS_MIN = 5;
+
+    /// The least part of the normal time that a caller gets.
+    private static final double SHARE_MIN = 0.1;
 
     /// The bytes on their way to a caller for which it gets one more look.
     private static final int BYTES_A_LOOK = 32 << 10;
@@ -30,6 +35,9 @@ public final class Patience {
     private final int looksMax;
     private final long secondsMax;
     private Map<UnderWay, Stand> standing = new HashMap<>();
+
+    /// For each answer that is in the way of the store, how many looks in a row have found it so.
+    private Map<UnderWay, Integer> inTheWay = new HashMap<>();
 
     /// @param most how long a caller may stand still
     /// @param betweenLooks how often [#look()] is called
@@ -52,16 +60,22 @@ public final class Patience {
 
     /// Looks at everything that is under way, and ends what has stood still for too long.
     public void look() {
-        double share = Math.clamp((double) budget.bytesFree() / budget.bytesMax(), 0.1, 1);
+        double share = Math.clamp((double) budget.bytesFree() / budget.bytesMax(), SHARE_MIN, 1);
         Map<UnderWay, Stand> seen = new HashMap<>();
+        Map<UnderWay, Integer> seenInTheWay = new HashMap<>();
         for (Account account : budget.accounts()) {
             AtomicReferenceArray<UnderWay> begun = account.begun();
             for (int i = 0; i < begun.length(); i++) {
                 UnderWay what = begun.getAcquire(i);
                 long position = what == null ? UnderWay.OVER : what.position();
                 Optional<Failure> reason = position == UnderWay.OVER ? Optional.empty() : what.reasonToEnd();
+                if (position != UnderWay.OVER && what.isInTheWay()) {
+                    seenInTheWay.put(what, inTheWay.getOrDefault(what, 0) + 1);
+                }
                 if (reason.isPresent()) {
                     cutOff(what, reason.get());
+                } else if (position >= 0 && seenInTheWay.getOrDefault(what, 0) > looksInTheWayMax()) {
+                    cutOff(what, tooSlow());
                 } else if (what != null && position >= 0) {
                     Stand now = Stand.after(standing.get(what), position);
                     if (isTooLong(what, now, share)) {
@@ -73,6 +87,11 @@ public final class Patience {
             }
         }
         standing = seen;
+        inTheWay = seenInTheWay;
+    }
+
+    private double looksInTheWayMax() {
+        return Math.max(LOOKS_MIN, looksMax * SHARE_MIN);
     }
 
     private boolean isTooLong(UnderWay what, Stand now, double share) {
@@ -88,6 +107,14 @@ public final class Patience {
         } catch (RuntimeException e) {
             var _ = Failures.incident(e);
         }
+    }
+
+    private Failure tooSlow() {
+        return Failure.of(
+                ErrorReason.CALLER_SILENT,
+                "the store is full, and needs the room of the files that this answer kept while it was being read",
+                "seconds_max",
+                secondsMax);
     }
 
     private Failure silent() {

@@ -28,7 +28,7 @@ final class RangeSource implements ReplySource {
     private final Runnable signal;
     private final Runnable whenWhole;
 
-    private @Nullable GuardedSnapshot snapshot;
+    private volatile @Nullable GuardedSnapshot snapshot;
     private @Nullable KeyCursor cursor;
 
     /// The rest of the value that the last chunk could not hold.
@@ -181,6 +181,12 @@ final class RangeSource implements ReplySource {
                         .setCount(count)
                         .setMore(more))
                 .build());
+    }
+
+    @Override
+    public boolean isInTheWay() {
+        GuardedSnapshot held = snapshot;
+        return held != null && held.isInTheWay();
     }
 
     @Override

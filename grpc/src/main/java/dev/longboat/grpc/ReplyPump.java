@@ -130,6 +130,12 @@ final class ReplyPump {
         return blocked && source != null ? UnderWay.UNREAD : UnderWay.AT_REST;
     }
 
+    /// Returns whether the source keeps files whose room the store needs.
+    boolean isInTheWay() {
+        ReplySource from = source;
+        return from != null && from.isInTheWay();
+    }
+
     /// Sends one message that belongs to no source. No source may be open.
     void send(Reply reply) {
         account.take(reply.bytes());

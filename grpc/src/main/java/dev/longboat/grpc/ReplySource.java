@@ -1,7 +1,9 @@
 package dev.longboat.grpc;
 
+import dev.longboat.access.GuardedSnapshot;
 import java.util.Iterator;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /// The messages of a streamed answer, made one by one as they are asked for, on the [ReaderPool].
 /// Confined to one thread at a time.
@@ -47,6 +49,12 @@ public interface ReplySource extends AutoCloseable {
         return false;
     }
 
+    /// Returns whether the source keeps files whose room the store needs. Unlike the other methods,
+    /// this may be called on any thread.
+    default boolean isInTheWay() {
+        return false;
+    }
+
     /// Closes what the source keeps open.
     @Override
     void close();
@@ -55,17 +63,25 @@ public interface ReplySource extends AutoCloseable {
     ///
     /// @param pinned runs when the source is closed
     static ReplySource of(Iterator<Reply> replies, Runnable pinned) {
-        return of(replies, false, pinned);
+        return of(replies, false, pinned, () -> false);
+    }
+
+    /// Returns a source of the replies that an iterator reads from a snapshot.
+    ///
+    /// @param moment is closed with the source
+    static ReplySource of(Iterator<Reply> replies, GuardedSnapshot moment) {
+        return of(replies, false, moment::close, moment::isInTheWay);
     }
 
     /// Returns a source of the replies of an iterator that reports work that is done.
     ///
     /// @param pinned runs when the source is closed
     static ReplySource ofDoneWork(Iterator<Reply> replies, Runnable pinned) {
-        return of(replies, true, pinned);
+        return of(replies, true, pinned, () -> false);
     }
 
-    private static ReplySource of(Iterator<Reply> replies, boolean doneWork, Runnable pinned) {
+    private static ReplySource of(
+            Iterator<Reply> replies, boolean doneWork, Runnable pinned, BooleanSupplier inTheWay) {
         return new ReplySource() {
             @Override
             public Optional<Reply> next() {
@@ -75,6 +91,11 @@ public interface ReplySource extends AutoCloseable {
             @Override
             public boolean reportsDoneWork() {
                 return doneWork;
+            }
+
+            @Override
+            public boolean isInTheWay() {
+                return inTheWay.getAsBoolean();
             }
 
             @Override

@@ -223,6 +223,11 @@ public final class StreamedMethod<Q> implements ServerCallHandler<Received<Q>, R
         }
 
         @Override
+        public boolean isInTheWay() {
+            return pump.isInTheWay();
+        }
+
+        @Override
         public void cutOff(Failure why) {
             if (begun.getAndSet(true)) {
                 pump.cutOff(why);
@@ -319,6 +324,11 @@ public final class StreamedMethod<Q> implements ServerCallHandler<Received<Q>, R
             @Override
             public boolean reportsDoneWork() {
                 return source.reportsDoneWork();
+            }
+
+            @Override
+            public boolean isInTheWay() {
+                return source.isInTheWay();
             }
 
             @Override

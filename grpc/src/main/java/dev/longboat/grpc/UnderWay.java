@@ -42,6 +42,12 @@ public interface UnderWay {
         return Optional.empty();
     }
 
+    /// Returns whether it keeps files whose room the store needs, so that its caller has little
+    /// time to finish.
+    default boolean isInTheWay() {
+        return false;
+    }
+
     /// Ends it, because its caller stood still for too long or may not go on, or there is no room
     /// for it.
     void cutOff(Failure why);

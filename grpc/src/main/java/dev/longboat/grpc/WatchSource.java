@@ -209,6 +209,11 @@ final class WatchSource implements ReplySource {
     }
 
     @Override
+    public boolean isInTheWay() {
+        return watch.isInTheWay();
+    }
+
+    @Override
     public void close() {
         if (closed) {
             return;

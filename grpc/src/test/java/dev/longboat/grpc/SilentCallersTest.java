@@ -8,8 +8,10 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import dev.longboat.api.Key;
+import dev.longboat.api.NewValue;
 import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.api.Retention;
+import dev.longboat.engine.Snapshot;
 import dev.longboat.proto.v1.GetRequest;
 import dev.longboat.proto.v1.LongboatGrpc;
 import dev.longboat.proto.v1.Operation;
@@ -41,6 +43,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -263,11 +266,7 @@ final class SilentCallersTest {
     /// Each of its pieces keeps a whole segment of the journal, with all the garbage in it.
     @Test
     void uploadThatDrips_endsWhenTheStoreNeedsTheRoom(@TempDir Path directory) {
-        try (OpenDoor small = OpenDoor.with(
-                directory,
-                options -> options.retention(Retention.newest())
-                        .segmentBytes(10 * MIB)
-                        .quotaBytes(48 * MIB))) {
+        try (OpenDoor small = withQuota(directory)) {
             Unread<SetStreamRequest, ?> upload =
                     new Unread<>(small.channel, LongboatGrpc.getSetStreamMethod()).send(head("u"));
             upload.send(chunk(MIB));
@@ -286,6 +285,62 @@ final class SilentCallersTest {
         }
     }
 
+    @Test
+    void rangeThatIsReadSlowly_endsWhenTheStoreNeedsItsFiles(@TempDir Path directory) {
+        endsWhenTheStoreNeedsItsFiles(directory, this::range);
+    }
+
+    @Test
+    void watchThatIsReadSlowly_endsWhenTheStoreNeedsItsFiles(@TempDir Path directory) {
+        WatchRequest request = WatchRequest.newBuilder()
+                .setPrefix(bytes("r"))
+                .setFromRevision(1)
+                .build();
+        endsWhenTheStoreNeedsItsFiles(
+                directory,
+                channel -> new Unread<>(channel, LongboatGrpc.getWatchMethod())
+                        .send(request)
+                        .half());
+    }
+
+    /// The reader never stands still for as long as the patience allows, which is 600 looks.
+    private static void endsWhenTheStoreNeedsItsFiles(Path directory, Function<ManagedChannel, Unread<?, ?>> reading) {
+        try (OpenDoor small = withQuota(directory)) {
+            small.store.commit(dev.longboat.api.Transaction.of(IntStream.range(0, 30)
+                    .mapToObj(i -> new dev.longboat.api.Operation.Put(Key.of("r" + i), NewValue.of(pattern(MIB, i))))
+                    .toArray(dev.longboat.api.Operation[]::new)));
+            Unread<?, ?> reader = reading.apply(small.channel);
+            await().until(() -> small.held() >= MIB);
+            for (int i = 0; takesPut(small, "filler" + i); i++) {
+                assertThat(i).isLessThan(50);
+            }
+            try (Snapshot likeTheReader = small.store.snapshot()) {
+                IntStream.range(0, 30).forEach(i -> small.store.delete(Key.of("r" + i)));
+                await().until(likeTheReader::isInTheWay);
+            }
+            assertThat(takesPuts(small, 1)).isFalse();
+
+            Patience patience = new Patience(small.resources.budget(), Duration.ofMinutes(10), Duration.ofSeconds(1));
+            AtomicInteger looks = new AtomicInteger();
+            await().until(() -> {
+                for (int i = 0; i < 10 && looks.incrementAndGet() < 400; i++) {
+                    patience.look();
+                }
+                return takesPuts(small, 1);
+            });
+
+            assertThat(reader.read()).startsWith("UNAVAILABLE CALLER_SILENT");
+        }
+    }
+
+    private static OpenDoor withQuota(Path directory) {
+        return OpenDoor.with(
+                directory,
+                options -> options.retention(Retention.newest())
+                        .segmentBytes(10 * MIB)
+                        .quotaBytes(48 * MIB));
+    }
+
     private static SetStreamRequest chunk(int bytes) {
         return SetStreamRequest.newBuilder()
                 .setChunk(ByteString.copyFrom(pattern(bytes, 1)))
@@ -293,8 +348,12 @@ final class SilentCallersTest {
     }
 
     private static boolean takesPuts(OpenDoor door, int count) {
+        return IntStream.range(0, count).allMatch(_ -> takesPut(door, "other"));
+    }
+
+    private static boolean takesPut(OpenDoor door, String key) {
         try {
-            IntStream.range(0, count).forEach(i -> door.store.put(Key.of("other"), pattern(MIB, i)));
+            door.store.put(Key.of(key), pattern(MIB, 1));
             return true;
         } catch (ResourceExhaustedException _) {
             return false;
