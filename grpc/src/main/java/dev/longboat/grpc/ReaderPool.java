@@ -118,6 +118,13 @@ public final class ReaderPool {
         askForAThread();
     }
 
+    /// Like [#execute], for a step that will probably take milliseconds. However many of these
+    /// wait, they leave half of the threads to other work.
+    void executeLengthy(Account account, Runnable work) {
+        turns.addLengthy(account, work);
+        askForAThread();
+    }
+
     /// Runs work of a connection that never has more than one piece of work here.
     public void executeAlone(Runnable work) {
         turns.add(new Object(), work);

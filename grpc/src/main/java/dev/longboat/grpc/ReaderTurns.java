@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.SequencedMap;
 
 /// The work of a [ReaderPool], and whose turn is next.
 ///
@@ -15,13 +16,24 @@ import java.util.Queue;
 /// see, and a login waits for its commit. So while all usual threads are taken, the turns are
 /// looked at now and then. One that two looks have met is long, and there is always one thread more
 /// than long turns, as far as [SpareReaders] go. A connection with a long turn gets no spare
-/// thread, so it holds up only itself. Safe for concurrent use.
+/// thread, so it holds up only itself.
+///
+/// The further steps of lengthy answers wait in a line of their own. Otherwise each short read
+/// would wait for one of them from every connection. While work waits in both lines, they
+/// alternate, and the lengthy one gets at most half of the usual threads. Safe for concurrent use.
 final class ReaderTurns {
     private final SpareReaders spares;
 
     /// The work that waits, by connection. The connection whose turn is next stands first.
     @GuardedBy("this")
     private final LinkedHashMap<Object, Queue<Runnable>> waiting = new LinkedHashMap<>();
+
+    /// The same for the further steps of lengthy answers.
+    @GuardedBy("this")
+    private final LinkedHashMap<Object, Queue<Runnable>> lengthy = new LinkedHashMap<>();
+
+    @GuardedBy("this")
+    private boolean lastWasLengthy;
 
     @GuardedBy("this")
     private int waitingCount;
@@ -41,12 +53,14 @@ final class ReaderTurns {
     static final class Turn {
         private final Object connection;
         private final Runnable work;
+        private final boolean isLengthy;
         private boolean isSeen;
         private boolean isLong;
 
-        private Turn(Object connection, Runnable work) {
+        private Turn(Object connection, Runnable work, boolean isLengthy) {
             this.connection = connection;
             this.work = work;
+            this.isLengthy = isLengthy;
         }
 
         void run() {
@@ -64,6 +78,12 @@ final class ReaderTurns {
         waitingCount++;
     }
 
+    /// Like [#add], for a further step of a lengthy answer.
+    synchronized void addLengthy(Object connection, Runnable work) {
+        lengthy.computeIfAbsent(connection, _ -> new ArrayDeque<>()).add(work);
+        waitingCount++;
+    }
+
     /// Returns how much work of all connections waits.
     synchronized int waiting() {
         return waitingCount;
@@ -72,7 +92,8 @@ final class ReaderTurns {
     /// Returns how much work of a connection waits.
     synchronized int waiting(Object connection) {
         Queue<Runnable> own = waiting.get(connection);
-        return own == null ? 0 : own.size();
+        Queue<Runnable> ownLengthy = lengthy.get(connection);
+        return (own == null ? 0 : own.size()) + (ownLengthy == null ? 0 : ownLengthy.size());
     }
 
     /// Takes the first work of the connection whose turn it is. The connection then stands last.
@@ -80,22 +101,42 @@ final class ReaderTurns {
     ///
     /// @return empty if only those wait who get no spare thread
     synchronized Optional<Turn> begin() {
-        for (Object connection : waiting.keySet()) {
+        boolean lengthyFirst = !lengthy.isEmpty()
+                && !lastWasLengthy
+                && 2 * running.stream().filter(turn -> turn.isLengthy).count() < spares.usual();
+        Optional<Turn> turn = begin(lengthyFirst);
+        if (turn.isEmpty()) {
+            turn = begin(!lengthyFirst);
+        }
+        if (turn.isEmpty()) {
+            postponed++;
+        }
+        return turn;
+    }
+
+    @GuardedBy("this")
+    private Optional<Turn> begin(boolean isLengthy) {
+        for (Object connection : line(isLengthy).keySet()) {
             if (running.size() < spares.usual() || !hasLongTurn(connection)) {
-                return Optional.of(begin(connection));
+                return Optional.of(begin(isLengthy, connection));
             }
         }
-        postponed++;
         return Optional.empty();
     }
 
     @GuardedBy("this")
-    private Turn begin(Object connection) {
-        Queue<Runnable> own = Objects.requireNonNull(waiting.remove(connection));
-        Turn turn = new Turn(connection, own.remove());
+    private SequencedMap<Object, Queue<Runnable>> line(boolean isLengthy) {
+        return isLengthy ? lengthy : waiting;
+    }
+
+    @GuardedBy("this")
+    private Turn begin(boolean isLengthy, Object connection) {
+        Queue<Runnable> own = Objects.requireNonNull(line(isLengthy).remove(connection));
+        Turn turn = new Turn(connection, own.remove(), isLengthy);
         if (!own.isEmpty()) {
-            waiting.putLast(connection, own);
+            line(isLengthy).putLast(connection, own);
         }
+        lastWasLengthy = isLengthy;
         waitingCount--;
         running.add(turn);
         if (!isWatched && running.size() >= spares.usual()) {

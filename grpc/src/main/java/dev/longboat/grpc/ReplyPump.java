@@ -25,6 +25,9 @@ final class ReplyPump {
     /// The time after which it does so too, because a short message may take long to make.
     private static final int TURN_MILLIS = 20;
 
+    /// After a turn that took this long, the next one of the call waits among the lengthy work.
+    private static final int LENGTHY_MILLIS = 2;
+
     private final ServerCall<?, Reply> call;
     private final DoorResources resources;
     private final Account account;
@@ -165,8 +168,14 @@ final class ReplyPump {
 
     private void run() {
         int seen = signals.get();
-        boolean more = step();
-        if (more || signals.addAndGet(-seen) != 0) {
+        long begunMillis = resources.statistics().uptimeMillis();
+        boolean more = step(begunMillis);
+        if (!more && signals.addAndGet(-seen) == 0) {
+            return;
+        }
+        if (resources.statistics().uptimeMillis() - begunMillis >= LENGTHY_MILLIS) {
+            resources.readers().executeLengthy(account, this::run);
+        } else {
             resources.readers().execute(account, this::run);
         }
     }
@@ -174,7 +183,7 @@ final class ReplyPump {
     /// Sends the messages for which there is room.
     ///
     /// @return whether there is room for more, but others have a turn first
-    private boolean step() {
+    private boolean step(long begunMillis) {
         ReplySource from = source;
         if (from == null) {
             outbox.signalWhenEmpty();
@@ -194,7 +203,7 @@ final class ReplyPump {
             return false;
         }
         try {
-            boolean more = send(from);
+            boolean more = send(from, begunMillis);
             if (from.equals(source)) {
                 rest(from);
             }
@@ -206,9 +215,8 @@ final class ReplyPump {
         }
     }
 
-    private boolean send(ReplySource from) {
+    private boolean send(ReplySource from, long begunMillis) {
         int bytes = 0;
-        long begunMillis = resources.statistics().uptimeMillis();
         while (!ended && mayMakeAnother(from)) {
             from.noteRoom(account.room());
             Optional<Reply> next = from.next();

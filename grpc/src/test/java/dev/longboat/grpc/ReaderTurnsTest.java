@@ -3,6 +3,8 @@ package dev.longboat.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Queue;
 import org.junit.jupiter.api.Test;
 
@@ -37,6 +39,22 @@ final class ReaderTurnsTest {
         assertThat(threads).isEqualTo(2);
         look(1);
         assertThat(looks).as("an idle pool wakes nobody").isEmpty();
+    }
+
+    @Test
+    void lengthyWork_keepsHalfOfTheThreads_besideOtherWork() {
+        List<String> order = new ArrayList<>();
+        for (int i = 0; i < 3; i++) {
+            turns.addLengthy(budget.open(), () -> order.add("lengthy"));
+            turns.add(budget.open(), () -> order.add("short"));
+        }
+        turns.begin().orElseThrow().run(); // It does not end.
+        while (turns.waiting() > 0) {
+            ReaderTurns.Turn turn = turns.begin().orElseThrow();
+            turn.run();
+            turns.end(turn);
+        }
+        assertThat(order).containsExactly("lengthy", "short", "short", "short", "lengthy", "lengthy");
     }
 
     @Test

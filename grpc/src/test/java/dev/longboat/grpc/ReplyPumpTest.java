@@ -112,12 +112,10 @@ final class ReplyPumpTest {
         assertThat(account.bytesHeld()).isEqualTo(chunk.bytes() + Outbox.MESSAGE_BYTES);
     }
 
-    @Test
-    void sourceOfShortMessagesThatTakeLong_letsOthersUseItsThread() {
-        SimClock clock = new SimClock();
-        Queue<Runnable> turns = new ArrayDeque<>();
+    /// Returns resources whose time and threads the test stands in for.
+    private DoorResources simulated(SimClock clock, Queue<Runnable> turns) {
         DoorResources usual = door.resources;
-        DoorResources resources = new DoorResources(
+        return new DoorResources(
                 usual.access(),
                 new DoorStatistics(clock),
                 new ReaderPool(turns::add, 100),
@@ -127,7 +125,11 @@ final class ReplyPumpTest {
                 usual.memoryBytes(),
                 usual.serverVersion(),
                 usual.membership());
-        RecordedCall<String> call = new RecordedCall<>(usual.budget().open());
+    }
+
+    /// Begins three short messages on a new connection, each of which takes a second to make.
+    private static RecordedCall<String> slowCall(DoorResources resources, SimClock clock) {
+        RecordedCall<String> call = new RecordedCall<>(resources.budget().open());
         ReplySource slow = ReplySource.of(
                 Stream.generate(() -> {
                             clock.advance(Duration.ofSeconds(1));
@@ -138,6 +140,34 @@ final class ReplyPumpTest {
                 () -> {});
         assertThat(new ReplyPump(call, resources, () -> {}, _ -> {}).start(slow))
                 .isEmpty();
+        return call;
+    }
+
+    @Test
+    void newRead_doesNotWaitForATurnOfEachLengthyAnswer() {
+        SimClock clock = new SimClock();
+        Queue<Runnable> turns = new ArrayDeque<>();
+        DoorResources resources = simulated(clock, turns);
+        for (int i = 0; i < 20; i++) {
+            slowCall(resources, clock);
+        }
+        for (int i = 0; i < 40; i++) {
+            turns.remove().run();
+        }
+
+        AtomicBoolean read = new AtomicBoolean();
+        resources.readers().execute(resources.budget().open(), () -> read.set(true));
+        turns.remove().run();
+        turns.remove().run();
+
+        assertThat(read).isTrue();
+    }
+
+    @Test
+    void sourceOfShortMessagesThatTakeLong_letsOthersUseItsThread() {
+        SimClock clock = new SimClock();
+        Queue<Runnable> turns = new ArrayDeque<>();
+        RecordedCall<String> call = slowCall(simulated(clock, turns), clock);
 
         for (int sent = 1; sent <= 3; sent++) {
             turns.remove().run();
