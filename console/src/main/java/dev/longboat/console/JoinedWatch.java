@@ -36,6 +36,7 @@ final class JoinedWatch implements AutoCloseable {
         Part(Watch watch, Account account) {
             this.watch = watch;
             this.account = account;
+            watch.belongsTo(account.caller());
         }
 
         boolean isTold() {

@@ -2,6 +2,7 @@ package dev.longboat.engine;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,8 +40,13 @@ final class ChangeFeed {
     @GuardedBy("this")
     private List<Follower> due = new ArrayList<>();
 
+    /// The followers that are in a pass over older revisions, and whose each of them is.
     @GuardedBy("this")
-    private int passes;
+    private final Map<Follower, Object> passes = new HashMap<>();
+
+    /// The number of passes of each owner who has any.
+    @GuardedBy("this")
+    private final Map<Object, Integer> passesByOwner = new HashMap<>();
 
     /// @param bytesMax the memory for the newest revisions; passes over older ones may take as much
     ///     again
@@ -164,20 +170,32 @@ final class ChangeFeed {
         return changed;
     }
 
-    /// Begins a pass over older revisions.
+    /// Begins a pass over older revisions. The less memory passes have, the more of them a watch
+    /// needs. So the only pass of an owner shares the memory with the other owners, however many
+    /// passes these have.
     ///
+    /// @param owner stands for whoever reads, and may do so by many followers
     /// @return how many bytes of memory the pass may take
-    synchronized long beginPass() {
-        passes++;
-        return passBytes();
+    synchronized long beginPass(Follower follower, Object owner) {
+        endPass(follower); // Another thread may be closing the watch, and not have come to this yet.
+        passes.put(follower, owner);
+        boolean isAlone = passesByOwner.merge(owner, 1, Integer::sum) == 1;
+        return isAlone ? shareAmong(passesByOwner.size()) : passBytes();
     }
 
     /// Returns how many bytes of memory a pass may take now.
     synchronized long passBytes() {
-        return Math.min(PASS_BYTES_MAX, passesBytes / Math.clamp(passes, 1, PASSES_MAX));
+        return shareAmong(passes.size());
     }
 
-    synchronized void endPass() {
-        passes--;
+    private long shareAmong(int count) {
+        return Math.min(PASS_BYTES_MAX, passesBytes / Math.clamp(count, 1, PASSES_MAX));
+    }
+
+    synchronized void endPass(Follower follower) {
+        Object owner = passes.remove(follower);
+        if (owner != null) {
+            passesByOwner.computeIfPresent(owner, (_, count) -> count == 1 ? null : count - 1);
+        }
     }
 }

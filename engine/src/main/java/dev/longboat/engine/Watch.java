@@ -80,6 +80,9 @@ public final class Watch implements AutoCloseable {
     /// The pass over older revisions, while the next ones are too old for the feed.
     private final AtomicReference<@Nullable CatchUp> catchUp = new AtomicReference<>();
 
+    /// Stands for whoever reads this watch, and perhaps others.
+    private Object owner = this;
+
     private volatile boolean closed;
 
     /// Does what [Store#watch(WatchQuery, Runnable)] says.
@@ -109,6 +112,12 @@ public final class Watch implements AutoCloseable {
             signal.run();
         });
         feed.register(follower);
+    }
+
+    /// Says whose watch this is. Watches of the past share the store's memory, and are slower with
+    /// less of it. The many watches of one caller take no more from another than one would.
+    public void belongsTo(Caller caller) {
+        owner = caller;
     }
 
     /// Returns the events that can be reported now; the batch is empty when there are none. May
@@ -273,10 +282,10 @@ public final class Watch implements AutoCloseable {
         long first = feed.first();
         if (pass == null && next < first) {
             long through = Math.min(revision, first - 1);
+            long bytesMax = feed.beginPass(follower, owner);
             pass = partBytes == 0
-                    ? new CatchUp(follower, next, through, feed.beginPass())
-                    : CatchUp.inParts(
-                            follower, next, nextSubRevision, nextSubRevision == 0 ? through : next, feed.beginPass());
+                    ? new CatchUp(follower, next, through, bytesMax)
+                    : CatchUp.inParts(follower, next, nextSubRevision, nextSubRevision == 0 ? through : next, bytesMax);
             catchUp.set(pass);
         }
         return pass == null ? recent(reader, revision) : past(reader, pass, read.set());
@@ -382,7 +391,7 @@ public final class Watch implements AutoCloseable {
 
     private void endPass() {
         if (catchUp.getAndSet(null) != null) {
-            feed.endPass();
+            feed.endPass(follower);
         }
     }
 

@@ -138,6 +138,28 @@ final class StoreWatchTest {
         }
     }
 
+    /// Each further pass reads all rows again.
+    @Test
+    void manyWatchesOfThePast_leaveAnotherCallerHalfOfTheMemory() {
+        try (Store store = openForLargeRevisions()) {
+            for (int i = 0; i < 3000; i++) {
+                store.put("k".repeat(200) + i, "v");
+            }
+            Caller greedy = new Caller();
+            List<Watch> many = new ArrayList<>();
+            for (int i = 0; i < 100; i++) {
+                many.add(store.watch(WatchQuery.of(ALL).from(2)));
+                many.getLast().belongsTo(greedy);
+                many.getLast().pollPart(1).close();
+            }
+            try (Watch other = store.watch(WatchQuery.of(ALL).from(2));
+                    WatchBatch batch = other.poll()) {
+                assertThat(batch.events()).hasSizeGreaterThan(400);
+            }
+            many.forEach(Watch::close);
+        }
+    }
+
     @Test
     void watch_fromNow_tellsWhatComes() {
         try (Store store = open()) {

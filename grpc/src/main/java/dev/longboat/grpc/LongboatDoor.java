@@ -125,7 +125,7 @@ public final class LongboatDoor implements BindableService {
                 .method(
                         LongboatGrpc.getWatchMethod(),
                         received(WatchRequest.parser()),
-                        new StreamedMethod<>(resources, (request, store, _, signal) -> watch(request, store, signal)))
+                        new StreamedMethod<>(resources, this::watch))
                 .method(
                         LongboatGrpc.getGetStreamMethod(),
                         received(GetRequest.parser()),
@@ -148,8 +148,8 @@ public final class LongboatDoor implements BindableService {
                 store, query, signal, (query.byPrefix() ? statistics.prefixes() : statistics.ranges())::increment);
     }
 
-    private ReplySource watch(WatchRequest request, GuardedStore store, Runnable signal) {
-        return new WatchSource(resources, store, request, signal);
+    private ReplySource watch(WatchRequest request, GuardedStore store, Account account, Runnable signal) {
+        return new WatchSource(resources, store, account, request, signal);
     }
 
     private <Q> UnaryMethod<Q> unary(UnaryMethod.Handler<Q> handler) {

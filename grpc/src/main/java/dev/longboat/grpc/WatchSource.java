@@ -46,7 +46,7 @@ final class WatchSource implements ReplySource {
     /// Whether the last message ended within a revision. One without events would seem to end it.
     private boolean partial;
 
-    WatchSource(DoorResources resources, GuardedStore store, WatchRequest request, Runnable signal) {
+    WatchSource(DoorResources resources, GuardedStore store, Account account, WatchRequest request, Runnable signal) {
         this.draining = resources.draining();
         this.statistics = resources.statistics();
         this.request = request;
@@ -69,6 +69,7 @@ final class WatchSource implements ReplySource {
                         !request.getNoPuts(),
                         !request.getNoDeletes()),
                 signal);
+        watch.belongsTo(account.caller());
         draining.add(signal);
         statistics.watches().increment();
         long everyMs = progressMs == 0 ? PROGRESS_MS : progressMs;
