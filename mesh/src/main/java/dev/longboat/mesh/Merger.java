@@ -72,7 +72,7 @@ final class Merger implements AutoCloseable {
         if (!items.isEmpty() && writesWait()) {
             throw new ResourceExhaustedException(
                     ResourceExhaustedException.Reason.OVERLOADED,
-                    "the writes of this site wait, as when too few nodes of its cluster have room");
+                    "the writes of this site wait, because a disk is slow or too few nodes of a cluster have room");
         }
         link.receive(at);
         List<Transaction> transactions = transactions(items);

@@ -13,8 +13,9 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
-/// Keeps a site in step with the others. It has no thread, no socket and no clock of its own, so a
-/// simulation can run it. Confined to the thread `mesh`.
+/// Keeps a site in step with the others. It has no thread and no socket, and only the wait of
+/// [Links#trySave] for a slow write takes real time. So a simulation can run it.
+/// Confined to the thread `mesh`.
 final class Mesh implements AutoCloseable {
     /// How long a site waits for late news before it pulls.
     private static final long GRACE_MILLIS = 250;

@@ -11,9 +11,9 @@
 ///
 /// **Files.** None. The [Links] and the [Keyring] are keys of the store.
 ///
-/// **Threads.** `mesh` does the work. Only the public methods of [SiteDriver] run on the caller's
-/// thread, and `start` makes the first tenure there. The MQTT library has one thread for the line,
-/// and some for its callbacks.
+/// **Threads.** `mesh` does the work, and blocks while it commits. Only the public methods of
+/// [SiteDriver] run on the caller's thread, and `start` makes the first tenure there. The MQTT
+/// library has one thread for the line, and some for its callbacks.
 ///
 /// **Invariants.**
 /// - ME1. No letter is needed. Whatever is lost, repeated or late, sites that can hear each other
