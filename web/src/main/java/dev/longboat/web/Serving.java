@@ -297,7 +297,15 @@ final class Serving {
         } finally {
             var _ = reply.channel().closeFuture().removeListener(leaving);
             body.release();
+            endOnLoop(reply, end);
+        }
+    }
+
+    private static void endOnLoop(Reply reply, Runnable end) {
+        try {
             reply.channel().eventLoop().execute(end);
+        } catch (RejectedExecutionException _) {
+            // The server has stopped while the work waited for the store.
         }
     }
 

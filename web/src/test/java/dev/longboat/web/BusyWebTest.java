@@ -2,6 +2,7 @@ package dev.longboat.web;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import java.io.IOException;
 import java.net.Socket;
@@ -9,9 +10,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -56,6 +62,28 @@ final class BusyWebTest {
         socket.getOutputStream().write(REQUEST.getBytes(UTF_8));
         assertThat(begun.tryAcquire(20, TimeUnit.SECONDS)).isTrue();
         return socket;
+    }
+
+    @Test
+    void requestThatOutlastsTheServer_endsQuietly(@TempDir Path directory) throws Exception {
+        BlockingQueue<Runnable> held = new LinkedBlockingQueue<>();
+        ExecutorService holding = new ThreadPoolExecutor(0, 1, 0, TimeUnit.SECONDS, new SynchronousQueue<>()) {
+            @Override
+            public void execute(Runnable request) {
+                held.add(request);
+            }
+        };
+        Site empty = _ -> new Answer.Bytes(200, "text/plain", new byte[0], Map.of());
+        Runnable request;
+        try (OpenWeb stopping = new OpenWeb(
+                        directory.resolve("other"), Map.of("/", empty), 100 << 20, WebTimes.USUAL, holding);
+                Socket socket = stopping.connect()) {
+            socket.getOutputStream().write(REQUEST.getBytes(UTF_8));
+            held.take().run(); // The door prepares itself at the first connection.
+            request = held.take();
+        }
+
+        assertThatNoException().isThrownBy(request::run);
     }
 
     /// Tests invariant W7.
