@@ -141,6 +141,11 @@ final class JoinedWatch implements AutoCloseable {
         return parts.stream().allMatch(Part::isTold);
     }
 
+    /// See [Watch#isInThePast()].
+    boolean isInThePast() {
+        return parts.stream().anyMatch(part -> part.watch.isInThePast());
+    }
+
     /// See [Watch#isInTheWay()].
     boolean isInTheWay() {
         return parts.stream().anyMatch(part -> part.watch.isInTheWay());

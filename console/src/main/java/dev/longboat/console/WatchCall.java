@@ -10,6 +10,7 @@ import dev.longboat.api.View;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.grpc.DoorResources;
 import dev.longboat.web.Answer;
+import dev.longboat.web.Turns;
 import dev.longboat.web.Visitor;
 import java.util.ArrayList;
 import java.util.List;
@@ -97,7 +98,8 @@ record WatchCall(DoorResources resources) {
                 if (watch.isInTheWay()) {
                     return;
                 }
-                List<Line> next = visitor.reading().take(watch.isTold() ? LINES_BYTES_MAX : 0, lines::next);
+                Turns turns = watch.isInThePast() ? visitor.longWork() : visitor.reading();
+                List<Line> next = turns.take(watch.isTold() ? LINES_BYTES_MAX : 0, lines::next);
                 if (!question.mayStillRead(ranges)) {
                     return;
                 }

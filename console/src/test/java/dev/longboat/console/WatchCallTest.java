@@ -18,10 +18,12 @@ import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.engine.StoreRestore;
 import dev.longboat.grpc.RefusedException;
+import dev.longboat.web.WebThreads;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -60,6 +62,22 @@ final class WatchCallTest {
             assertThat(events).extracting(event -> event.text("value")).containsExactly("1", "2", "3", "4", "");
             assertThat(events).extracting(Event::id).containsExactly("2", "3.1", "3.2", "3", "4");
         }
+    }
+
+    @Test
+    void watchOfThePast_leavesTheThreadsForShortReadsToOthers() throws Exception {
+        IntStream.range(0, 50)
+                .forEach(i -> console.store.put(i + "long".repeat(15_000), "pushes others out of memory"));
+        AtomicInteger shortTurns = new AtomicInteger();
+        Executor reading = work -> {
+            shortTurns.incrementAndGet();
+            work.run();
+        };
+        WebThreads threads = new WebThreads(Runnable::run, reading, Runnable::run, Runnable::run);
+        Caller historian = new Caller(console, page.account(), page.headers(), threads);
+
+        assertThat(historian.follow("/watch", 1, "from_revision", 2)).hasSize(1);
+        assertThat(shortTurns).describedAs("the turn that checks the request").hasValue(1);
     }
 
     @Test

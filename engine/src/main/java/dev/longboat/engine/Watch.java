@@ -154,6 +154,12 @@ public final class Watch implements AutoCloseable {
                 + (ahead == null ? 0 : WatchBatch.EVENT_BYTES + ahead.key().size());
     }
 
+    /// Returns whether the next events are too old to be in memory. A poll then searches the whole
+    /// range for them, which takes milliseconds for each batch.
+    public boolean isInThePast() {
+        return next < feed.first();
+    }
+
     /// Returns whether the store refuses new values for lack of room, while the newest batch or an
     /// unfinished revision keeps files that the store would otherwise delete.
     public boolean isInTheWay() {

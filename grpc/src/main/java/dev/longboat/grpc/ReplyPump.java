@@ -61,6 +61,9 @@ final class ReplyPump {
     /// Written by the pump alone.
     private boolean headersSent;
 
+    /// Whether the next turn waits among the lengthy work.
+    private volatile boolean isLengthy;
+
     /// @param whenEmpty runs when a source has been sent and closed, even if the call has ended;
     ///     another source may be started then
     /// @param whenFailed runs instead if a source failed
@@ -81,6 +84,7 @@ final class ReplyPump {
             opened.close();
             return Optional.of(account.refusal());
         }
+        isLengthy = opened.beginsWithLengthyWork();
         source = opened;
         signal();
         return Optional.empty();
@@ -108,6 +112,14 @@ final class ReplyPump {
     /// Tells the pump that there may be room, or something to send.
     void signal() {
         if (signals.getAndIncrement() == 0) {
+            askForATurn();
+        }
+    }
+
+    private void askForATurn() {
+        if (isLengthy) {
+            resources.readers().executeLengthy(account, this::run);
+        } else {
             resources.readers().execute(account, this::run);
         }
     }
@@ -170,13 +182,9 @@ final class ReplyPump {
         int seen = signals.get();
         long begunMillis = resources.statistics().uptimeMillis();
         boolean more = step(begunMillis);
-        if (!more && signals.addAndGet(-seen) == 0) {
-            return;
-        }
-        if (resources.statistics().uptimeMillis() - begunMillis >= LENGTHY_MILLIS) {
-            resources.readers().executeLengthy(account, this::run);
-        } else {
-            resources.readers().execute(account, this::run);
+        isLengthy = resources.statistics().uptimeMillis() - begunMillis >= LENGTHY_MILLIS;
+        if (more || signals.addAndGet(-seen) != 0) {
+            askForATurn();
         }
     }
 

@@ -49,6 +49,11 @@ public interface ReplySource extends AutoCloseable {
         return false;
     }
 
+    /// Returns whether even the first message will probably take milliseconds to make.
+    default boolean beginsWithLengthyWork() {
+        return false;
+    }
+
     /// Returns whether the source keeps files whose room the store needs. Unlike the other methods,
     /// this may be called on any thread.
     default boolean isInTheWay() {

@@ -327,6 +327,11 @@ public final class StreamedMethod<Q> implements ServerCallHandler<Received<Q>, R
             }
 
             @Override
+            public boolean beginsWithLengthyWork() {
+                return source.beginsWithLengthyWork();
+            }
+
+            @Override
             public boolean isInTheWay() {
                 return source.isInTheWay();
             }

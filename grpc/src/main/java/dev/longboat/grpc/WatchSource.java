@@ -210,6 +210,11 @@ final class WatchSource implements ReplySource {
     }
 
     @Override
+    public boolean beginsWithLengthyWork() {
+        return watch.isInThePast();
+    }
+
+    @Override
     public boolean isInTheWay() {
         return watch.isInTheWay();
     }

@@ -5,19 +5,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.CodedOutputStream;
+import dev.longboat.access.GuardedStore;
 import dev.longboat.api.Key;
 import dev.longboat.proto.v1.GetRequest;
 import dev.longboat.proto.v1.GetStreamResponse;
 import dev.longboat.proto.v1.RangeRequest;
+import dev.longboat.proto.v1.WatchRequest;
 import dev.longboat.testkit.SimClock;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -161,6 +166,37 @@ final class ReplyPumpTest {
         turns.remove().run();
 
         assertThat(read).isTrue();
+    }
+
+    @Test
+    void newRead_doesNotWaitForTheFirstTurnOfEachWatchOfThePast() {
+        IntStream.range(0, 50).forEach(i -> door.store.put(i + "long".repeat(15_000), "pushes others out of memory"));
+        Queue<Runnable> turns = new ArrayDeque<>();
+        DoorResources resources = simulated(new SimClock(), turns);
+        WatchRequest past = WatchRequest.newBuilder()
+                .setPrefix(OpenDoor.bytes(""))
+                .setFromRevision(2)
+                .build();
+        List<ReplyPump> pumps = new ArrayList<>();
+        for (int i = 0; i < 20; i++) {
+            Account account = resources.budget().open();
+            ReplyPump pump = new ReplyPump(new RecordedCall<>(account), resources, () -> {}, _ -> {});
+            GuardedStore store = door.access.withoutCredentials();
+            assertThat(pump.start(new WatchSource(resources, store, account, past, () -> {})))
+                    .isEmpty();
+            pumps.add(pump);
+        }
+
+        AtomicBoolean read = new AtomicBoolean();
+        resources.readers().execute(resources.budget().open(), () -> read.set(true));
+        turns.remove().run();
+        turns.remove().run();
+
+        assertThat(read).isTrue();
+        pumps.forEach(ReplyPump::end);
+        while (!turns.isEmpty()) {
+            turns.remove().run();
+        }
     }
 
     @Test
