@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /// Merges the updates of another site into the store. Those of one revision become one transaction,
@@ -79,8 +80,8 @@ final class Merger implements AutoCloseable {
         try {
             commitQuickly(transactions, mark);
         } catch (StoreException | CompletionException _) { // Perhaps it was only too much at once.
-            office.links().save();
-            transactions.forEach(this::commitPatiently);
+            Consumer<Transaction> commit = saveLinksFirst();
+            transactions.forEach(transaction -> commitPatiently(transaction, commit));
         }
         mark.ifPresent(it -> link.advance(it, office.millis()));
         while (uploads.size() > (offset == 0 ? 0 : 1)) {
@@ -124,21 +125,32 @@ final class Merger implements AutoCloseable {
         underWay.forEach(CompletableFuture::join);
     }
 
-    /// Only a transaction that is itself too much for this store, or meets damage, is taken apart.
-    private void commitPatiently(Transaction transaction) {
+    /// Saves the links alone, so that they make no transaction too long, and returns how to commit
+    /// then. A full store takes them only together with a removal.
+    private Consumer<Transaction> saveLinksFirst() {
         try {
-            var _ = store.commit(transaction);
+            office.links().save();
+            return store::commit;
+        } catch (ResourceExhaustedException _) {
+            return transaction -> office.links().saveWith(transaction, Map.of());
+        }
+    }
+
+    /// Only a transaction that is itself too much for this store, or meets damage, is taken apart.
+    private void commitPatiently(Transaction transaction, Consumer<Transaction> commit) {
+        try {
+            commit.accept(transaction);
         } catch (InvalidRequestException | CorruptionException _) {
             for (Operation merge : transaction.then()) {
-                commitAlone((Operation.Merge) merge, transaction.author());
+                commitAlone((Operation.Merge) merge, transaction.author(), commit);
             }
         }
     }
 
     /// The update need not wait for an ordinal, as those before it have been merged or passed by.
-    private void commitAlone(Operation.Merge merge, String author) {
+    private void commitAlone(Operation.Merge merge, String author, Consumer<Transaction> commit) {
         try {
-            var _ = store.commit(Transaction.of(new Operation.Merge(merge.update(), merge.value(), 0))
+            commit.accept(Transaction.of(new Operation.Merge(merge.update(), merge.value(), 0))
                     .by(author));
         } catch (CorruptionException e) {
             office.site().passBy(e);

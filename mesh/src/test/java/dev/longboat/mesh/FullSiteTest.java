@@ -159,6 +159,39 @@ final class FullSiteTest implements Post {
     }
 
     @Test
+    void purgeThatMustBeTakenApart_arrives_althoughALinkCannotBeSaved() {
+        try (Wire wire = new Wire()) {
+            Store bergen = wire.open(StoreOptions.tiny().toBuilder()
+                    .segmentBytes(4 << 20)
+                    .frameBytesMax(1 << 20)
+                    .build());
+            var _ = wire.start("bergen", bergen);
+            List<Key> keys = IntStream.range(0, 100)
+                    .mapToObj(i -> Key.of(i + "x".repeat(500)))
+                    .toList();
+            keys.forEach(key -> bergen.put(key, new byte[1]));
+            try (Store ship = Store.open(ports, StoreOptions.tiny())) {
+                Wire.Speaker speaker = wire.start("ship", ship);
+                wire.pass(3);
+                speaker.mesh().finish();
+                assertThat(keys).allMatch(key -> ship.get(key).isPresent());
+            }
+            bergen.commit(Transaction.of(new Operation.Purge(KeyRange.all())));
+
+            try (Store ship = Store.open(
+                    ports, StoreOptions.tiny().toBuilder().quotaBytes(1).build())) {
+                var _ = wire.start("ship", ship);
+                wire.pass(10);
+
+                assertThat(keys.stream()
+                                .filter(key -> ship.get(key).isPresent())
+                                .count())
+                        .isZero();
+            }
+        }
+    }
+
+    @Test
     void comparisonThatHasMoved_isTriedAgainSoon() {
         try (Wire wire = new Wire()) {
             Store bergen = wire.open(StoreOptions.tiny());
