@@ -61,6 +61,17 @@ final class SitesTest {
     }
 
     @Test
+    void forgottenOption_isShown(@TempDir Path directory) throws IOException {
+        fill(directory.resolve("data"), stampMs -> stampMs - 5000);
+        try (Workplace workplace = Workplace.on(directory.resolve("data"))) {
+            workplace.page().open("cluster");
+
+            workplace.page().sees("h1", "Site bergen: cut off from the broker.");
+            workplace.page().sees(".sites .trouble", "Start the server with --site bergen again");
+        }
+    }
+
+    @Test
     void remarkOfTheVerdict_isShown(@TempDir Path directory) throws IOException {
         var _ = Installed.program("mosquitto", "mosquitto");
         Path oslo = Files.createDirectory(directory.resolve("oslo")).resolve("data");
