@@ -6,6 +6,7 @@ import dev.longboat.grpc.Failures;
 import dev.longboat.grpc.Reply;
 import dev.longboat.grpc.Responder;
 import dev.longboat.proto.v1.ErrorReason;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -35,7 +36,9 @@ final class AnswerSender {
     /// @param bytes the approximate length of the answer
     /// @param reply makes the answer when it can leave
     /// @param sent runs when the transport has the answer, or the request has failed
-    void send(Responder responder, long bytes, Supplier<Reply> reply, Runnable sent) {
+    /// @param isInTheWay whether the answer keeps files whose room the store needs; it does not
+    ///     wait long then
+    void send(Responder responder, long bytes, Supplier<Reply> reply, Runnable sent, BooleanSupplier isInTheWay) {
         Consumer<Runnable> passing = left -> passSoon(responder, reply, left, sent);
         boolean waits = false;
         try {
@@ -45,7 +48,7 @@ final class AnswerSender {
                 responder.answer(reply.get());
             } else if (gate.enter(responder.account(), bytes, passing)) {
                 waits = true;
-                responder.whenGivenUp(() -> withdraw(responder, passing, sent));
+                responder.whenGivenUp(() -> withdraw(responder, passing, sent), isInTheWay);
             } else {
                 responder.fail(gate.refusal());
             }
@@ -56,10 +59,13 @@ final class AnswerSender {
         }
     }
 
+    /// A caller who has given up does not hear the failure.
     private void withdraw(Responder responder, Consumer<Runnable> passing, Runnable sent) {
         if (gate.withdraw(passing)) {
             resources.readers().execute(responder.account(), () -> {
-                responder.fail(gate.refusal()); // Nobody hears it.
+                responder.fail(Failure.of(
+                        ErrorReason.OVERLOADED,
+                        "the store is full, and needs the room of the files that this answer kept while it waited"));
                 sent.run();
             });
         }

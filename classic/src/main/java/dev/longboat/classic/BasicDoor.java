@@ -125,7 +125,8 @@ public final class BasicDoor implements BindableService {
                             isFound(),
                             new Reply.Read(
                                     GetResponse.VALUE_FIELD_NUMBER, found.get().value())),
-                    () -> {});
+                    () -> {},
+                    () -> false);
         }
     }
 
@@ -147,7 +148,7 @@ public final class BasicDoor implements BindableService {
                     request.getPrefix().getBytes(StandardCharsets.UTF_8),
                     request.getMaxResults(),
                     sender.bytesMax());
-            sender.send(responder, answer.bytes(), answer::reply, answer::close);
+            sender.send(responder, answer.bytes(), answer::reply, answer::close, answer.moment()::isInTheWay);
         });
     }
 

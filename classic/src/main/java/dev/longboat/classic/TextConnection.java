@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /// the order of the commands (N2). Input is read only while few commands wait, and only while
 /// none waits if the account has no room.
 ///
-/// Confined to its event loop, except that [#stop] may be called on any thread.
+/// Confined to its event loop, except that [#stop] and [#isInTheWay] may be called on any thread.
 final class TextConnection extends ChannelInboundHandlerAdapter {
     private static final int QUIET_MS = 5;
 
@@ -69,7 +69,7 @@ final class TextConnection extends ChannelInboundHandlerAdapter {
 
     private @Nullable ChannelHandlerContext context;
     private @Nullable ScheduledFuture<?> quiet;
-    private @Nullable TextDump dump;
+    private volatile @Nullable TextDump dump;
     private boolean dumpMoves;
     private int bytesWaiting;
     private int bytesCounted;
@@ -119,9 +119,15 @@ final class TextConnection extends ChannelInboundHandlerAdapter {
                 account,
                 () -> reads.bytesRead() + writes,
                 () -> isIdle() && framing.hasPart(),
+                this::isInTheWay,
                 why -> cutOff(ctx, why)));
         door.opened(this);
         advance();
+    }
+
+    private boolean isInTheWay() {
+        TextDump open = dump;
+        return open != null && open.isInTheWay();
     }
 
     @Override

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Makes one JSON object of all pairs at one moment, chunk by chunk. Of each value, only one piece
 /// is in memory. What is kept between chunks is counted, or released if there is no room for it.
-/// Confined to one thread at a time.
+/// Confined to one thread at a time, except for [#isInTheWay()].
 final class TextDump implements AutoCloseable {
     private static final int CHUNK_CHARS = 64 << 10;
 
@@ -25,7 +25,7 @@ final class TextDump implements AutoCloseable {
     private final GuardedStore store;
     private final Account account;
     private final JsonText text = new JsonText();
-    private @Nullable GuardedSnapshot moment;
+    private volatile @Nullable GuardedSnapshot moment;
     private @Nullable KeyCursor cursor;
 
     /// The rest of the key that is being written.
@@ -126,6 +126,12 @@ final class TextDump implements AutoCloseable {
             cursor = opened;
         }
         return opened;
+    }
+
+    /// Returns whether it keeps files whose room the store needs.
+    boolean isInTheWay() {
+        GuardedSnapshot held = moment;
+        return held != null && held.isInTheWay();
     }
 
     @Override

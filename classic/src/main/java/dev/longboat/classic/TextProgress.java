@@ -21,6 +21,7 @@ final class TextProgress implements UnderWay {
     private final Account account;
     private final LongSupplier moves;
     private final BooleanSupplier awaitsRest;
+    private final BooleanSupplier inTheWay;
     private final Consumer<Failure> end;
     private volatile Sight sight = new Sight(0, 0, AT_REST);
 
@@ -29,18 +30,25 @@ final class TextProgress implements UnderWay {
     /// @param bytesUnsent how much waited for the socket
     private record Sight(long moves, long bytesUnsent, long position) {}
 
-    /// All three functions are called on the event loop.
+    /// All functions but `inTheWay` are called on the event loop.
     ///
     /// @param moves grows when bytes arrive and when answers are written
     /// @param awaitsRest whether the connection has nothing to do but to wait for the rest of a
     ///     command
+    /// @param inTheWay whether its answer keeps files whose room the store needs
     /// @param end ends the connection
     TextProgress(
-            Channel channel, Account account, LongSupplier moves, BooleanSupplier awaitsRest, Consumer<Failure> end) {
+            Channel channel,
+            Account account,
+            LongSupplier moves,
+            BooleanSupplier awaitsRest,
+            BooleanSupplier inTheWay,
+            Consumer<Failure> end) {
         this.channel = channel;
         this.account = account;
         this.moves = moves;
         this.awaitsRest = awaitsRest;
+        this.inTheWay = inTheWay;
         this.end = end;
     }
 
@@ -63,10 +71,15 @@ final class TextProgress implements UnderWay {
     }
 
     @Override
+    public boolean isInTheWay() {
+        return inTheWay.getAsBoolean();
+    }
+
+    @Override
     public void cutOff(Failure why) {
         Sight stood = sight;
         channel.eventLoop().execute(() -> {
-            if (stood.position() != AT_REST && stood.equals(sight)) {
+            if (stood.position() != AT_REST && (stood.equals(sight) || isInTheWay())) {
                 end.accept(why);
             }
         });
@@ -82,7 +95,9 @@ final class TextProgress implements UnderWay {
         long moved = moves.getAsLong();
         long unsent = bytesUnsent();
         boolean stands = moved == before.moves() && unsent == before.bytesUnsent();
-        sight = new Sight(moved, unsent, stands && (unsent > 0 || awaitsRest.getAsBoolean()) ? moved : AT_REST);
+        boolean isSilent = stands && (unsent > 0 || awaitsRest.getAsBoolean());
+        // Even a slow reader may have left nothing unsent, because the socket has just been filled.
+        sight = new Sight(moved, unsent, isSilent || isInTheWay() ? moved : AT_REST);
     }
 
     private long bytesUnsent() {

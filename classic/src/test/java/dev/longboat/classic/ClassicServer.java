@@ -51,6 +51,7 @@ final class ClassicServer implements AutoCloseable {
     final EventLoopGroup loops = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private final int idleSeconds;
     private final long bytesMax;
+    private final StoreOptions options;
     Store store;
     DoorResources resources;
     TextDoor text;
@@ -63,6 +64,11 @@ final class ClassicServer implements AutoCloseable {
     }
 
     ClassicServer(int idleSeconds, long bytesMax) {
+        this(idleSeconds, bytesMax, StoreOptions.defaults());
+    }
+
+    ClassicServer(int idleSeconds, long bytesMax, StoreOptions options) {
+        this.options = options;
         this.idleSeconds = idleSeconds;
         this.bytesMax = bytesMax;
         start();
@@ -70,9 +76,7 @@ final class ClassicServer implements AutoCloseable {
 
     private void start() {
         Randomness counting = new Counting();
-        store = Store.open(
-                new StorePorts(disk, clock, counting, true),
-                StoreOptions.defaults().withMemoryBytes(32 << 20));
+        store = Store.open(new StorePorts(disk, clock, counting, true), options.withMemoryBytes(32 << 20));
         resources = new DoorResources(
                 Access.open(store, clock),
                 new DoorStatistics(clock),

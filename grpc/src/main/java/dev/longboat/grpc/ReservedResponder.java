@@ -3,6 +3,7 @@ package dev.longboat.grpc;
 import dev.longboat.access.GuardedStore;
 import dev.longboat.api.Freshness;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 
 /// The responder of a request that holds more than its own bytes, because room for its results is
 /// taken in advance. That room is given back when the request is answered or fails. Safe for
@@ -94,7 +95,7 @@ final class ReservedResponder implements Responder {
     }
 
     @Override
-    public void whenGivenUp(Runnable action) {
-        responder.whenGivenUp(action);
+    public void whenGivenUp(Runnable action, BooleanSupplier isInTheWay) {
+        responder.whenGivenUp(action, isInTheWay);
     }
 }

@@ -2,6 +2,7 @@ package dev.longboat.grpc;
 
 import dev.longboat.access.GuardedStore;
 import dev.longboat.api.Freshness;
+import java.util.function.BooleanSupplier;
 
 /// Where the answer to one request goes, or the reason why it failed: once, from any thread. Until
 /// then, the bytes of the request are counted in the account of its connection. From then on, the
@@ -46,5 +47,13 @@ public interface Responder {
     ///
     /// @param action replaces an earlier one. It must not block, and may run twice or when the wait
     ///     is over
-    default void whenGivenUp(Runnable action) {}
+    default void whenGivenUp(Runnable action) {
+        whenGivenUp(action, () -> false);
+    }
+
+    /// Like [#whenGivenUp(Runnable)], for a wait that keeps files. The [Patience] also gives it up
+    /// when the store needs their room, so the action must tell the caller.
+    ///
+    /// @param isInTheWay whether that is so; called on any thread
+    default void whenGivenUp(Runnable action, BooleanSupplier isInTheWay) {}
 }

@@ -11,6 +11,7 @@ import io.grpc.ServerCallHandler;
 import io.grpc.Status;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// A method with one request and one answer. Safe for concurrent use.
@@ -123,6 +124,9 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
         return store;
     }
 
+    /// A long wait of a request. Immutable.
+    private record Wait(Runnable end, BooleanSupplier isInTheWay) {}
+
     /// One call. The listener's methods run on the call's event loop, and those of the responder on
     /// any thread. Safe for concurrent use.
     private final class UnaryCall extends ServerCall.Listener<Received<Q>>
@@ -147,8 +151,8 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
         /// The thread that works for this call now, if the work may take long.
         private volatile @Nullable Thread worker;
 
-        /// Ends a wait of the request. Forgotten with the request, which it keeps.
-        private volatile @Nullable Runnable givingUp;
+        /// Forgotten with the request, which it keeps.
+        private volatile @Nullable Wait wait;
 
         /// The bytes that the request takes from the account until it is answered or fails.
         private int requestBytes;
@@ -280,11 +284,11 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
         }
 
         @Override
-        public void whenGivenUp(Runnable action) {
-            givingUp = action;
+        public void whenGivenUp(Runnable action, BooleanSupplier isInTheWay) {
+            wait = new Wait(action, isInTheWay);
             int now = state.get();
             if ((now & TOLD) != 0) {
-                givingUp = null;
+                wait = null;
             } else if ((now & ENDED) != 0) {
                 action.run();
             }
@@ -349,8 +353,8 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
             if (request != null) {
                 request = null;
             }
-            if (givingUp != null) {
-                givingUp = null;
+            if (wait != null) {
+                wait = null;
             }
             account.give(requestBytes);
         }
@@ -379,8 +383,12 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
                 settle(); // No handler will see it.
             } else {
                 interruptWork();
-                Optional.ofNullable(givingUp).ifPresent(Runnable::run);
+                endWait();
             }
+        }
+
+        private void endWait() {
+            Optional.ofNullable(wait).map(Wait::end).ifPresent(Runnable::run);
         }
 
         private void giveBack() {
@@ -397,11 +405,25 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
         @Override
         public long position() {
             int now = state.get();
-            return (now & TOLD) != 0 ? LEAVING : (now & BEGUN) != 0 ? AT_REST : 0;
+            return (now & TOLD) != 0 ? LEAVING : (now & BEGUN) != 0 && !isInTheWay() ? AT_REST : 0;
         }
 
         @Override
-        public synchronized void cutOff(Failure why) {
+        public boolean isInTheWay() {
+            Wait begun = wait;
+            return begun != null && begun.isInTheWay().getAsBoolean();
+        }
+
+        @Override
+        public void cutOff(Failure why) {
+            if (isInTheWay()) {
+                endWait();
+            } else {
+                refuseUnlessBegun(why);
+            }
+        }
+
+        private synchronized void refuseUnlessBegun(Failure why) {
             if (state.compareAndSet(0, TOLD)) { // Once begun, it gets its own responder.
                 giveRequestBack();
                 refuse(why.notApplied());

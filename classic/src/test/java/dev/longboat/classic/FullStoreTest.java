@@ -1,0 +1,200 @@
+package dev.longboat.classic;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.longboat.api.Key;
+import dev.longboat.api.NewValue;
+import dev.longboat.api.Operation;
+import dev.longboat.api.ResourceExhaustedException;
+import dev.longboat.api.Retention;
+import dev.longboat.api.Transaction;
+import dev.longboat.engine.Snapshot;
+import dev.longboat.engine.StoreOptions;
+import dev.longboat.grpc.Patience;
+import dev.longboat.proto.keyvalue.GetPrefixRequest;
+import dev.longboat.proto.keyvalue.KeyValueGrpc;
+import dev.longboat.proto.kvs.KVSGrpc;
+import dev.longboat.proto.kvs.Versao;
+import dev.longboat.proto.project.KeyRange;
+import dev.longboat.proto.project.KeyRequest;
+import dev.longboat.proto.project.KeyValueStoreGrpc;
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// Goal: no reader at a classic door keeps a store full. Method: while it reads, the store is
+/// filled and its keys are deleted. The test makes fewer looks than a silent caller would get.
+final class FullStoreTest {
+    private static final byte[] VALUE = "v".repeat(1 << 20).getBytes(UTF_8);
+    private static final List<Key> KEYS =
+            IntStream.range(0, 30).mapToObj(i -> Key.of("read" + i)).toList();
+
+    private final ClassicServer server = new ClassicServer(
+            0,
+            320 << 20,
+            StoreOptions.builder()
+                    .retention(Retention.newest())
+                    .segmentBytes(10 << 20)
+                    .quotaBytes(48 << 20)
+                    .build());
+    private final Patience patience =
+            new Patience(server.resources.budget(), Duration.ofMinutes(10), Duration.ofSeconds(1));
+    private final Socket socket = new Socket();
+
+    @BeforeEach
+    void write() {
+        server.store.commit(Transaction.of(KEYS.stream()
+                .map(key -> new Operation.Put(key, NewValue.of(VALUE)))
+                .toArray(Operation[]::new)));
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        socket.close();
+        server.close();
+    }
+
+    @Test
+    void dumpThatIsReadSlowly_endsWhenTheStoreNeedsItsFiles() throws IOException {
+        beginDump();
+
+        awaitRoomAfterDeletes(this::readSomeOfTheDump);
+
+        assertThat(socket.getInputStream().readAllBytes()).asString(UTF_8).doesNotContain("}");
+    }
+
+    @Test
+    void dumpOfAStoreWithRoom_isLeftAlone() throws IOException {
+        beginDump();
+        KEYS.forEach(server.store::delete);
+
+        IntStream.range(0, 100).forEach(_ -> look());
+
+        socket.shutdownOutput();
+        assertThat(socket.getInputStream().readAllBytes()).endsWith('}', '\n');
+    }
+
+    private void beginDump() throws IOException {
+        socket.setReceiveBufferSize(16 << 10);
+        socket.setSoTimeout(30_000);
+        socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), server.textPort()));
+        socket.getOutputStream().write("DUMP\n".getBytes(UTF_8));
+        assertThat(socket.getInputStream().read()).isEqualTo('{');
+    }
+
+    private void readSomeOfTheDump() throws IOException {
+        var _ = socket.getInputStream().readNBytes(192 << 10);
+    }
+
+    @Test
+    void rangeThatIsNotRead_endsWhenTheStoreNeedsItsFiles() {
+        KeyRange range =
+                KeyRange.newBuilder().setTo(KeyRequest.newBuilder().setKey("z")).build();
+        ask(KeyValueStoreGrpc.getGetRangeMethod(), range).begun.join();
+
+        awaitRoomAfterDeletes(() -> {});
+    }
+
+    @Test
+    void snapshotThatIsNotRead_endsWhenTheStoreNeedsItsFiles() {
+        ask(KVSGrpc.getSnapshotMethod(), Versao.getDefaultInstance()).begun.join();
+
+        awaitRoomAfterDeletes(() -> {});
+    }
+
+    @Test
+    void largeAnswerThatWaits_isRefusedWhenTheStoreNeedsItsFiles() {
+        GetPrefixRequest request =
+                GetPrefixRequest.newBuilder().setPrefix("read").build();
+        ask(KeyValueGrpc.getGetPrefixMethod(), request).begun.join();
+        Unread<?> behind = ask(KeyValueGrpc.getGetPrefixMethod(), request);
+        await().until(() -> server.resources.statistics().prefixes().sum() == 2 && server.waitingForAReader.isEmpty());
+        IntStream.range(0, 100).forEach(_ -> look());
+        assertThat(behind.ended).isNotDone();
+
+        awaitRoomAfterDeletes(() -> {});
+
+        assertThat(behind.ended.join().getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
+    }
+
+    /// What a client does between two looks.
+    private interface Step {
+        void take() throws IOException;
+    }
+
+    private void awaitRoomAfterDeletes(Step client) {
+        for (int i = 0; takesPut("filler" + i); i++) {
+            assertThat(i).isLessThan(50);
+        }
+        try (Snapshot likeTheReader = server.store.snapshot()) {
+            KEYS.forEach(server.store::delete);
+            await().until(likeTheReader::isInTheWay);
+        }
+        assertThat(takesPut("other")).isFalse();
+        AtomicInteger looks = new AtomicInteger();
+        await().atMost(Duration.ofSeconds(30)).until(() -> {
+            for (int i = 0; i < 10 && looks.incrementAndGet() < 400; i++) {
+                client.take();
+                look();
+            }
+            return takesPut("other");
+        });
+    }
+
+    /// Makes one look, and lets the event loop do what follows from it.
+    private void look() {
+        patience.look();
+        server.loops.submit(() -> {}).syncUninterruptibly();
+    }
+
+    private boolean takesPut(String key) {
+        try {
+            server.store.put(Key.of(key), VALUE);
+            return true;
+        } catch (ResourceExhaustedException _) {
+            return false;
+        }
+    }
+
+    private <Q, A> Unread<A> ask(MethodDescriptor<Q, A> method, Q request) {
+        ClientCall<Q, A> call = server.channel.newCall(method, CallOptions.DEFAULT);
+        Unread<A> answer = new Unread<>();
+        call.start(answer, new Metadata());
+        call.sendMessage(request);
+        call.halfClose();
+        return answer;
+    }
+
+    /// An answer of which no message is asked for.
+    private static final class Unread<A> extends ClientCall.Listener<A> {
+        final CompletableFuture<Metadata> begun = new CompletableFuture<>();
+        final CompletableFuture<Status> ended = new CompletableFuture<>();
+
+        @Override
+        public void onHeaders(Metadata headers) {
+            begun.complete(headers);
+        }
+
+        @Override
+        public void onClose(Status status, Metadata trailers) {
+            begun.complete(trailers);
+            ended.complete(status);
+        }
+    }
+}
