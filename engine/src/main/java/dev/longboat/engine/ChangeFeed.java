@@ -146,6 +146,13 @@ final class ChangeFeed {
         return recent.first();
     }
 
+    /// Returns whether a follower may not have read a revision whose keys are no longer remembered.
+    ///
+    /// @param next the revision before which everything has been reported
+    synchronized boolean hasForgottenUnread(Follower follower, long next) {
+        return Math.max(next, follower.unread()) < recent.first();
+    }
+
     /// Returns which keys in the range of a follower were changed, for each revision from `first`
     /// on.
     ///

@@ -157,7 +157,7 @@ public final class Watch implements AutoCloseable {
     /// Returns whether the next events are too old to be in memory. A poll then searches the whole
     /// range for them, which takes milliseconds for each batch.
     public boolean isInThePast() {
-        return next < feed.first();
+        return feed.hasForgottenUnread(follower, next);
     }
 
     /// Returns whether the store refuses new values for lack of room, while the newest batch or an

@@ -161,6 +161,22 @@ final class StoreWatchTest {
     }
 
     @Test
+    void watchWhoseKeysAreQuiet_isNotInThePast_howeverMuchOthersWrite() {
+        try (Store store = openForLargeRevisions();
+                Watch quiet = store.watch(WatchQuery.of(KeyRange.prefix("quiet")));
+                Watch behind = store.watch(WatchQuery.of(ALL))) {
+            quiet.poll().close();
+            for (int i = 0; i < 3000; i++) {
+                store.put("k".repeat(200) + i, "v");
+            }
+            store.put("quiet", "at last");
+
+            assertThat(behind.isInThePast()).isTrue();
+            assertThat(quiet.isInThePast()).isFalse();
+        }
+    }
+
+    @Test
     void watch_fromNow_tellsWhatComes() {
         try (Store store = open()) {
             store.put(A, value("old"));
