@@ -486,7 +486,7 @@ final class TextConnection extends ChannelInboundHandlerAdapter {
             return;
         }
         dumpMoves = true;
-        resources.readers().execute(account, () -> {
+        resources.readers().executeLengthy(account, () -> {
             Optional<byte[]> chunk = Optional.empty();
             boolean whole = false;
             try {

@@ -12,6 +12,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -91,6 +93,34 @@ final class SilentTextTest {
             assertThat(budget.bytesOfConnections()).isEqualTo(key.length());
         }
         assertThat(socket.getInputStream().readNBytes(100_006)).hasSize(100_006);
+    }
+
+    /// A dump may pass over many deleted keys for each byte that it sends.
+    @Test
+    void shortRead_doesNotWaitForATurnOfEachDump() throws Exception {
+        CompletableFuture<Boolean> released = new CompletableFuture<>();
+        List<Socket> dumps = new ArrayList<>();
+        try (AutoCloseable _ = () -> released.complete(true)) {
+            for (int i = 0; i < ClassicServer.READERS; i++) {
+                server.readers.execute(released::join);
+            }
+            for (int i = 0; i < 10; i++) {
+                dumps.add(new Socket(InetAddress.getLoopbackAddress(), server.textPort()));
+                dumps.getLast().getOutputStream().write("DUMP\n".getBytes(UTF_8));
+            }
+            await().until(() -> server.waitingForAReader.size() == dumps.size());
+            CompletableFuture<Boolean> read = new CompletableFuture<>();
+            server.resources.readers().executeAlone(() -> read.complete(true));
+
+            server.waitingForAReader.remove().run();
+            server.waitingForAReader.remove().run();
+
+            assertThat(read).isDone();
+        } finally {
+            for (Socket dump : dumps) {
+                dump.close();
+            }
+        }
     }
 
     @Test

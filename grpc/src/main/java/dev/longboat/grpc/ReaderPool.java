@@ -120,7 +120,7 @@ public final class ReaderPool {
 
     /// Like [#execute], for a step that will probably take milliseconds. However many of these
     /// wait, they leave half of the threads to other work.
-    void executeLengthy(Account account, Runnable work) {
+    public void executeLengthy(Account account, Runnable work) {
         turns.addLengthy(account, work);
         askForAThread();
     }
