@@ -90,7 +90,7 @@ final class AnswerSender {
             responder.fail(Failures.ofRead(e));
             return;
         }
-        responder.answer(made, left);
+        responder.answer(made, left, gate::isAwaited);
     }
 
     static Failure tooLarge(long bytes, int bytesMax) {

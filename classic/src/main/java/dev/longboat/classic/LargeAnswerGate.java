@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 /// Decides when very large answers may be sent. Each connection has at most one at a time, and all
 /// connections together have as many as fit. Other answers wait in a queue and need no thread. So a
 /// caller that does not read its answer blocks only itself, unless several callers do this. While
-/// an answer waits for room, no later one passes, so the longest gets its turn too. Safe for
-/// concurrent use.
+/// an answer waits for room, those that pass must be read briskly. No later one passes then, so the
+/// longest gets its turn too. Safe for concurrent use.
 final class LargeAnswerGate {
     private final int waitingMax;
     private final long bytesMax;
@@ -49,9 +49,7 @@ final class LargeAnswerGate {
     boolean enter(Account caller, long bytes, Consumer<Runnable> send) {
         Answer answer = new Answer(caller, bytes, send);
         synchronized (this) {
-            boolean othersWaitForRoom =
-                    !passing.containsAll(waiting.stream().map(Answer::caller).toList());
-            if (othersWaitForRoom || passing.contains(caller) || !hasRoom(answer)) {
+            if (isAwaited() || passing.contains(caller) || !hasRoom(answer)) {
                 boolean isFirst = waiting.stream().noneMatch(other -> other.caller() == caller);
                 return (isFirst || waiting.size() < waitingMax) && waiting.add(answer);
             }
@@ -59,6 +57,11 @@ final class LargeAnswerGate {
         }
         send(answer);
         return true;
+    }
+
+    /// Returns whether any answer waits for room, and not just for its own connection.
+    synchronized boolean isAwaited() {
+        return waiting.stream().anyMatch(answer -> !passing.contains(answer.caller()));
     }
 
     private void send(Answer answer) {

@@ -1,5 +1,7 @@
 package dev.longboat.classic;
 
+import static org.awaitility.Awaitility.await;
+
 import dev.longboat.access.Access;
 import dev.longboat.disk.Randomness;
 import dev.longboat.engine.Store;
@@ -31,7 +33,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.ZoneId;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
@@ -45,13 +46,14 @@ final class ClassicServer implements AutoCloseable {
     static final int READERS = 2;
     final SimClock clock = new SimClock();
     final BlockingQueue<Runnable> waitingForAReader = new LinkedBlockingQueue<>();
-    final ExecutorService readers = new ThreadPoolExecutor(READERS, READERS, 0, TimeUnit.SECONDS, waitingForAReader);
+    final ThreadPoolExecutor readers = new ThreadPoolExecutor(READERS, READERS, 0, TimeUnit.SECONDS, waitingForAReader);
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     final SimDisk disk = new SimDisk();
     final EventLoopGroup loops = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private final int idleSeconds;
     private final long bytesMax;
     private final StoreOptions options;
+    volatile StreamControl streams = StreamControl.NONE;
     Store store;
     DoorResources resources;
     TextDoor text;
@@ -90,7 +92,7 @@ final class ClassicServer implements AutoCloseable {
         text = new TextDoor(resources, idleSeconds);
         try {
             NettyServerBuilder builder = resources
-                    .prepare(NettyServerBuilder.forAddress(loopback()), _ -> StreamControl.NONE)
+                    .prepare(NettyServerBuilder.forAddress(loopback()), _ -> streams)
                     .directExecutor()
                     .maxInboundMessageSize(Limits.INBOUND_BYTES_MAX)
                     .addService(new BasicDoor(resources, 32 << 20, ZoneId.of("Europe/Madrid")))
@@ -107,7 +109,17 @@ final class ClassicServer implements AutoCloseable {
                 .bind(loopback())
                 .syncUninterruptibly()
                 .channel();
-        channel = NettyChannelBuilder.forAddress("127.0.0.1", server.getPort())
+        channel = connect();
+    }
+
+    /// Waits until the readers have done all that they were given.
+    void awaitIdleReaders() {
+        await().until(() -> readers.getCompletedTaskCount() == readers.getTaskCount());
+    }
+
+    /// Opens another connection to the gRPC doors. The caller ends it.
+    ManagedChannel connect() {
+        return NettyChannelBuilder.forAddress("127.0.0.1", server.getPort())
                 .usePlaintext()
                 .maxInboundMessageSize(32 << 20)
                 .build();

@@ -20,10 +20,6 @@ import dev.longboat.proto.kvs.Versao;
 import dev.longboat.proto.project.KeyRange;
 import dev.longboat.proto.project.KeyRequest;
 import dev.longboat.proto.project.KeyValueStoreGrpc;
-import io.grpc.CallOptions;
-import io.grpc.ClientCall;
-import io.grpc.Metadata;
-import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -31,7 +27,6 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -106,14 +101,18 @@ final class FullStoreTest {
     void rangeThatIsNotRead_endsWhenTheStoreNeedsItsFiles() {
         KeyRange range =
                 KeyRange.newBuilder().setTo(KeyRequest.newBuilder().setKey("z")).build();
-        ask(KeyValueStoreGrpc.getGetRangeMethod(), range).begun.join();
+        Unread.ask(server.channel, KeyValueStoreGrpc.getGetRangeMethod(), range)
+                .begun
+                .join();
 
         awaitRoomAfterDeletes(() -> {});
     }
 
     @Test
     void snapshotThatIsNotRead_endsWhenTheStoreNeedsItsFiles() {
-        ask(KVSGrpc.getSnapshotMethod(), Versao.getDefaultInstance()).begun.join();
+        Unread.ask(server.channel, KVSGrpc.getSnapshotMethod(), Versao.getDefaultInstance())
+                .begun
+                .join();
 
         awaitRoomAfterDeletes(() -> {});
     }
@@ -122,8 +121,10 @@ final class FullStoreTest {
     void largeAnswerThatWaits_isRefusedWhenTheStoreNeedsItsFiles() {
         GetPrefixRequest request =
                 GetPrefixRequest.newBuilder().setPrefix("read").build();
-        ask(KeyValueGrpc.getGetPrefixMethod(), request).begun.join();
-        Unread<?> behind = ask(KeyValueGrpc.getGetPrefixMethod(), request);
+        Unread.ask(server.channel, KeyValueGrpc.getGetPrefixMethod(), request)
+                .begun
+                .join();
+        Unread<?> behind = Unread.ask(server.channel, KeyValueGrpc.getGetPrefixMethod(), request);
         await().until(() -> server.resources.statistics().prefixes().sum() == 2 && server.waitingForAReader.isEmpty());
         IntStream.range(0, 100).forEach(_ -> look());
         assertThat(behind.ended).isNotDone();
@@ -169,32 +170,6 @@ final class FullStoreTest {
             return true;
         } catch (ResourceExhaustedException _) {
             return false;
-        }
-    }
-
-    private <Q, A> Unread<A> ask(MethodDescriptor<Q, A> method, Q request) {
-        ClientCall<Q, A> call = server.channel.newCall(method, CallOptions.DEFAULT);
-        Unread<A> answer = new Unread<>();
-        call.start(answer, new Metadata());
-        call.sendMessage(request);
-        call.halfClose();
-        return answer;
-    }
-
-    /// An answer of which no message is asked for.
-    private static final class Unread<A> extends ClientCall.Listener<A> {
-        final CompletableFuture<Metadata> begun = new CompletableFuture<>();
-        final CompletableFuture<Status> ended = new CompletableFuture<>();
-
-        @Override
-        public void onHeaders(Metadata headers) {
-            begun.complete(headers);
-        }
-
-        @Override
-        public void onClose(Status status, Metadata trailers) {
-            begun.complete(trailers);
-            ended.complete(status);
         }
     }
 }

@@ -27,6 +27,9 @@ final class CallMeter extends ServerStreamTracer implements UnderWay {
     /// byte now and then could keep the memory of an answer for ever.
     private static final int BYTES_A_STEP = 64 << 10;
 
+    /// The same for an answer whose memory others wait for.
+    private static final int BYTES_A_STRIDE = 64 << 20;
+
     /// The bytes that gRPC and a handler keep for an open call, besides those of its messages.
     private static final int CALL_BYTES = 2 << 10;
 
@@ -265,17 +268,17 @@ final class CallMeter extends ServerStreamTracer implements UnderWay {
             return came > 0 ? came : AT_REST;
         }
         long position = handled.position();
-        return position == LEAVING || position == UNREAD ? positionOfReader() : position;
+        return position == LEAVING || position == UNREAD ? positionOfReader(handled) : position;
     }
 
     /// Returns how many whole steps had left when the transport was last asked, and asks it again
     /// for the next time.
-    private long positionOfReader() {
+    private long positionOfReader(UnderWay answer) {
         Connection from = connection;
         if (from != null) {
             from.streams.tellBytesLeft(stream, bytes -> bytesLeft = bytes);
         }
-        return bytesLeft / BYTES_A_STEP;
+        return bytesLeft / (answer.holdsUpOthers() ? BYTES_A_STRIDE : BYTES_A_STEP);
     }
 
     private boolean isLeaving() {

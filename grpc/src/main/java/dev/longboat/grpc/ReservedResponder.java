@@ -63,9 +63,9 @@ final class ReservedResponder implements Responder {
     }
 
     @Override
-    public void answer(Reply reply, Runnable afterwards) {
+    public void answer(Reply reply, Runnable afterwards, BooleanSupplier holdsUpOthers) {
         letGo();
-        responder.answer(reply, afterwards);
+        responder.answer(reply, afterwards, holdsUpOthers);
     }
 
     @Override

@@ -19,7 +19,9 @@ public interface Responder {
     /// Sends a large answer whose memory the caller of this method has already accounted for.
     ///
     /// @param afterwards runs once the answer has left, or cannot leave any more
-    void answer(Reply reply, Runnable afterwards);
+    /// @param holdsUpOthers whether others wait for that memory, so that the answer must be read
+    ///     briskly; called on any thread
+    void answer(Reply reply, Runnable afterwards, BooleanSupplier holdsUpOthers);
 
     /// Reports why the request failed.
     void fail(Failure failure);

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Serves sessions, each with many operations in flight on one stream. Safe for concurrent use.
@@ -367,7 +368,7 @@ final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Re
             }
 
             @Override
-            public void answer(Reply reply, Runnable afterwards) {
+            public void answer(Reply reply, Runnable afterwards, BooleanSupplier holdsUpOthers) {
                 queue(taken(reply), afterwards, SlowCalls.Outcome.READ);
             }
 

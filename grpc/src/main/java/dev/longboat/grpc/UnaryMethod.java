@@ -154,6 +154,9 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
         /// Forgotten with the request, which it keeps.
         private volatile @Nullable Wait wait;
 
+        /// Whether others wait for the memory of a very large answer.
+        private volatile @Nullable BooleanSupplier holdsUp;
+
         /// The bytes that the request takes from the account until it is answered or fails.
         private int requestBytes;
 
@@ -246,7 +249,8 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
         }
 
         @Override
-        public void answer(Reply reply, Runnable then) {
+        public void answer(Reply reply, Runnable then, BooleanSupplier holdsUpOthers) {
+            holdsUp = holdsUpOthers;
             state.told(SlowCalls.Outcome.READ);
             tell(reply, 0, then);
         }
@@ -406,6 +410,12 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
         public long position() {
             int now = state.get();
             return (now & TOLD) != 0 ? LEAVING : (now & BEGUN) != 0 && !isInTheWay() ? AT_REST : 0;
+        }
+
+        @Override
+        public boolean holdsUpOthers() {
+            BooleanSupplier asked = holdsUp;
+            return asked != null && asked.getAsBoolean();
         }
 
         @Override

@@ -48,6 +48,12 @@ public interface UnderWay {
         return false;
     }
 
+    /// Returns whether others wait for the memory of an answer that is leaving, so that only long
+    /// strides count as progress.
+    default boolean holdsUpOthers() {
+        return false;
+    }
+
     /// Ends it, because its caller stood still for too long or may not go on, or there is no room
     /// for it.
     void cutOff(Failure why);
