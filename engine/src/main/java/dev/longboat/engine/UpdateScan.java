@@ -174,6 +174,11 @@ public final class UpdateScan implements AutoCloseable {
                 || (held.update().kind() == Update.Kind.DELETE && lineage.hasWrittenFrom(key, rank, oldestRevision));
     }
 
+    /// See [Snapshot#isInTheWay()].
+    public boolean isInTheWay() {
+        return parts.space().isHinderedBy(read.set());
+    }
+
     @Override
     public void close() {
         if (shelf != null) {

@@ -40,8 +40,11 @@ final class Loan implements AutoCloseable {
         return ((other.pull() - want.pull()) & Rank.NUMBER_MAX) > Rank.NUMBER_MAX / 2;
     }
 
-    boolean isAbandoned() {
-        return office.millis() - askedMillis > IDLE_MILLIS_MAX;
+    /// Whether it has been abandoned, or keeps files whose room the store needs. A comparison goes
+    /// on with its key in a new loan.
+    boolean mustEnd() {
+        return office.millis() - askedMillis > IDLE_MILLIS_MAX
+                || outflow.filter(Outflow::isInTheWay).isPresent();
     }
 
     /// Whether more pages are to come.

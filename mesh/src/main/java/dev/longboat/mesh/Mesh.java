@@ -262,9 +262,9 @@ final class Mesh implements AutoCloseable {
     }
 
     private void keepHouse(long now) {
-        List<Loan> abandoned = loans.values().stream().filter(Loan::isAbandoned).toList();
-        loans.values().removeAll(abandoned);
-        abandoned.forEach(Loan::close);
+        List<Loan> ending = loans.values().stream().filter(Loan::mustEnd).toList();
+        loans.values().removeAll(ending);
+        ending.forEach(Loan::close);
         if (now >= nextTidyMillis) {
             nextTidyMillis = now + Herald.BEAT_MILLIS;
             if (office.site().hasEnded()) { // These links do not vouch for what has come since.

@@ -147,6 +147,10 @@ final class Outflow implements AutoCloseable {
         return waiting.isEmpty() && source.isDrained();
     }
 
+    boolean isInTheWay() {
+        return source.isInTheWay();
+    }
+
     @Override
     public void close() {
         source.close();

@@ -26,6 +26,11 @@ sealed interface Source extends AutoCloseable {
     /// Whether the last call of [#next] has returned all that there was.
     boolean isDrained();
 
+    /// Whether it keeps files whose room the store needs.
+    default boolean isInTheWay() {
+        return false;
+    }
+
     @Override
     default void close() {}
 
@@ -113,6 +118,11 @@ sealed interface Source extends AutoCloseable {
         @Override
         public boolean isDrained() {
             return scan.isEmpty() && digests.isEmpty();
+        }
+
+        @Override
+        public boolean isInTheWay() {
+            return scan.filter(UpdateScan::isInTheWay).isPresent();
         }
 
         @Override

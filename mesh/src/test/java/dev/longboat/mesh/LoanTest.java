@@ -1,8 +1,11 @@
 package dev.longboat.mesh;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.Retention;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.SiteStore;
 import dev.longboat.engine.Store;
@@ -45,6 +48,33 @@ final class LoanTest implements Clock, Post {
         }
 
         disk.requireAllClosed();
+    }
+
+    @Test
+    void slowComparison_isGivenUp_whenAFullStoreNeedsItsFiles() {
+        StorePorts ports = new StorePorts(new SimDisk(), new SimClock(), new SimRandomness(1), false);
+        StoreOptions options = StoreOptions.tiny().toBuilder()
+                .retention(Retention.newest())
+                .quotaBytes(4 << 20)
+                .build();
+        Message.Query all = new Message.Compare(List.of(new Digest(KeyRange.all(), 0, 0)));
+        try (Store store = Store.open(ports, options);
+                Mesh mesh = new Mesh(SiteStore.begin(store, "bergen"), Share.ALL, this, this, Sizes.USUAL)) {
+            IntStream.range(0, 20).forEach(i -> store.put(Key.of("k" + i), new byte[50_000]));
+            Message want = new Message.Want(1, 0, 1, Map.of(), Optional.empty(), all);
+            mesh.take(new Letter("oslo", Optional.of("bergen"), new Mark(1, 1), 1, 0, Share.ALL, want));
+            IntStream.range(0, 20).forEach(i -> store.delete("k" + i));
+            IntStream.range(0, 100).forEach(i -> takes(store, "filler" + i));
+            assertThat(takes(store, "other")).isFalse();
+
+            var _ = catchThrowable(mesh::step);
+
+            assertThat(takes(store, "other")).isTrue();
+        }
+    }
+
+    private static boolean takes(Store store, String key) {
+        return catchThrowable(() -> store.put(Key.of(key), new byte[50_000])) == null;
     }
 
     @ParameterizedTest
