@@ -61,7 +61,7 @@ final class LargeAnswerGate {
 
     /// Returns whether any answer waits for room, and not just for its own connection.
     synchronized boolean isAwaited() {
-        return waiting.stream().anyMatch(answer -> !passing.contains(answer.caller()));
+        return !passing.containsAll(waiting.stream().map(Answer::caller).toList());
     }
 
     private void send(Answer answer) {
