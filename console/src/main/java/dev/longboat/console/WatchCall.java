@@ -93,6 +93,7 @@ record WatchCall(DoorResources resources) {
         resources.statistics().watches().increment();
         try (JoinedWatch watch = JoinedWatch.open(question.store(), ranges, begin.revision(), visitor.account())) {
             Lines lines = new Lines(watch, begin);
+            sink.endWhen(watch::isInTheWay);
             while (sink.pause(0)) {
                 watch.releaseTold();
                 if (watch.isInTheWay()) {

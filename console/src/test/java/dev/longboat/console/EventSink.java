@@ -3,6 +3,7 @@ package dev.longboat.console;
 import dev.longboat.web.Answer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /// A client that leaves when it has got enough events, or when the stream stays quiet. Confined to
 /// one thread.
@@ -12,6 +13,9 @@ final class EventSink implements Answer.Sink {
     private final int count;
     private final Runnable whenPaused;
     private final List<Event> events = new ArrayList<>();
+
+    private BooleanSupplier mustEnd = () -> false;
+    private Runnable whenSent = () -> {};
 
     /// How often the stream has paused since the last event.
     private int pauses;
@@ -23,6 +27,16 @@ final class EventSink implements Answer.Sink {
         this.whenPaused = whenPaused;
     }
 
+    /// Sets what happens while the client takes an event.
+    void whenSent(Runnable action) {
+        whenSent = action;
+    }
+
+    @Override
+    public void endWhen(BooleanSupplier mustEnd) {
+        this.mustEnd = mustEnd;
+    }
+
     List<Event> events() {
         return List.copyOf(events);
     }
@@ -31,7 +45,8 @@ final class EventSink implements Answer.Sink {
     public boolean send(String id, String data) {
         pauses = 0;
         events.add(new Event(id, Told.JSON.readTree(data)));
-        return events.size() < count;
+        whenSent.run();
+        return events.size() < count && !mustEnd.getAsBoolean();
     }
 
     @Override

@@ -106,6 +106,31 @@ final class WatchCallTest {
         }
     }
 
+    @Test
+    void watcherWhoTakesItsLinesSlowly_isLetGo_whenTheStoreNeedsItsFiles(@TempDir Path directory) throws Exception {
+        StoreOptions options = StoreOptions.defaults().withMemoryBytes(32 << 20).toBuilder()
+                .retention(Retention.newest())
+                .segmentBytes(10 << 20)
+                .quotaBytes(48 << 20)
+                .build();
+        try (OpenConsole small = new OpenConsole(directory.resolve("small"), options)) {
+            List<Key> keys =
+                    IntStream.range(0, 30).mapToObj(i -> Key.of("r" + i)).toList();
+            keys.forEach(key -> small.store.put(key, new byte[1 << 20]));
+            long first = small.store.revision() + 1;
+            IntStream.range(0, 10).forEach(i -> small.store.put("w" + i, "short"));
+            EventSink slow = new EventSink(10, () -> {});
+            slow.whenSent(() -> {
+                if (slow.events().size() == 1) {
+                    fillAndDelete(small.store, keys);
+                }
+            });
+
+            assertThat(small.anybody().follow(slow, "/watch", "from_revision", first, "prefix", "w"))
+                    .hasSize(1);
+        }
+    }
+
     /// Fills the store, deletes the keys, and waits until a merge has dropped them.
     private static void fillAndDelete(Store store, List<Key> keys) {
         assertThatThrownBy(() -> IntStream.range(0, 50).forEach(i -> store.put(Key.of("f" + i), new byte[1 << 20])))

@@ -1,6 +1,7 @@
 package dev.longboat.web;
 
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 
 /// The answer to a [Request]. Immutable.
 public sealed interface Answer {
@@ -32,5 +33,11 @@ public sealed interface Answer {
         ///
         /// @return false if the client has left
         boolean pause(long millis);
+
+        /// Treats the client as gone once a condition holds, even while it is waited for.
+        ///
+        /// @param mustEnd is asked before each event, and now and then while the client is slow, on
+        ///     the thread that tells the events
+        void endWhen(BooleanSupplier mustEnd);
     }
 }

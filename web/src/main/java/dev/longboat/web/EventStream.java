@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /// A stream of events on its way to a client. Confined to the thread that tells them, except that
 /// anybody may end it.
@@ -21,6 +22,7 @@ final class EventStream implements Answer.Sink {
     private final long silenceNanosMax;
     private final Thread teller = Thread.currentThread();
     private final CountDownLatch over = new CountDownLatch(1);
+    private BooleanSupplier mustEnd = () -> false;
     private long sentNanos;
 
     /// @param silenceMax after how long a comment is sent when nothing happens
@@ -69,13 +71,18 @@ final class EventStream implements Answer.Sink {
     private boolean write(byte[] text) {
         begin();
         sentNanos = clock.monotonicNanos();
-        return reply.write(text);
+        return reply.write(text, mustEnd);
     }
 
     @Override
     public boolean send(String id, String data) {
         String event = (id.isEmpty() ? "" : "id: " + id + "\n") + "data: " + data.replace("\n", "\ndata: ") + "\n\n";
-        return over.getCount() > 0 && write(event.getBytes(StandardCharsets.UTF_8));
+        return over.getCount() > 0 && !mustEnd.getAsBoolean() && write(event.getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Override
+    public void endWhen(BooleanSupplier mustEnd) {
+        this.mustEnd = mustEnd;
     }
 
     @Override

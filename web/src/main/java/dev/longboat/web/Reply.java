@@ -10,6 +10,7 @@ import io.netty.handler.codec.http.HttpMethod;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
+import java.util.function.BooleanSupplier;
 import reactor.netty.http.server.HttpServerRequest;
 import reactor.netty.http.server.HttpServerResponse;
 
@@ -19,6 +20,9 @@ import reactor.netty.http.server.HttpServerResponse;
 final class Reply {
     /// Answers are sent in parts of this size, and the client must take each in time.
     private static final int PART_BYTES = 64 << 10;
+
+    /// How often a wait for the client asks whether it must end.
+    private static final long LOOK_MILLIS = 1000;
 
     /// An answer up to this length is never refused for lack of room.
     private static final int SHORT_BYTES = 4 << 10;
@@ -93,7 +97,7 @@ final class Reply {
         try {
             Answer.Bytes sent = readsGzip ? Gzip.compressed(answer) : answer;
             begin(sent);
-            var _ = transmit(sent.body());
+            var _ = transmit(sent.body(), () -> false);
         } finally {
             account.give(length);
             if (lacksRoom) {
@@ -133,11 +137,12 @@ final class Reply {
 
     /// Sends a part of the body, and waits until the client has nearly taken it.
     ///
+    /// @param mustEnd whether a slow client is to be cut off
     /// @return false if the client has left, or wants no body
-    boolean write(byte[] bytes) {
+    boolean write(byte[] bytes, BooleanSupplier mustEnd) {
         account.take(bytes.length);
         try {
-            return transmit(bytes);
+            return transmit(bytes, mustEnd);
         } finally {
             account.give(bytes.length);
         }
@@ -146,19 +151,30 @@ final class Reply {
     /// Sends bytes that are counted already. If the client takes nothing for too long, its
     /// connection ends, or its stream of HTTP/2. A server that stops ends the connections too, so
     /// an interrupt is not needed here.
-    private boolean transmit(byte[] bytes) {
+    private boolean transmit(byte[] bytes, BooleanSupplier mustEnd) {
         if (isHead) {
             return false;
         }
         for (int from = 0; from < bytes.length; from += PART_BYTES) {
             int length = Math.min(PART_BYTES, bytes.length - from);
             ChannelFuture written = channel.writeAndFlush(Unpooled.wrappedBuffer(bytes, from, length));
-            if (!written.awaitUninterruptibly(unreadMax.toMillis()) || !written.isSuccess()) {
+            if (!isTaken(written, mustEnd)) {
                 close();
                 return false;
             }
         }
         return channel.isActive();
+    }
+
+    private boolean isTaken(ChannelFuture written, BooleanSupplier mustEnd) {
+        long millisLeft = unreadMax.toMillis();
+        while (!written.awaitUninterruptibly(Math.min(millisLeft, LOOK_MILLIS))) {
+            millisLeft -= LOOK_MILLIS;
+            if (millisLeft <= 0 || mustEnd.getAsBoolean()) {
+                return false;
+            }
+        }
+        return written.isSuccess();
     }
 
     /// Tells the client what went wrong. If it has a part of the answer already, it can only be cut

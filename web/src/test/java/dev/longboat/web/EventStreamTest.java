@@ -1,0 +1,36 @@
+package dev.longboat.web;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.Socket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Shows that a source of events can get rid of a client for which it waits.
+final class EventStreamTest {
+    private static final Duration LONG = Duration.ofHours(1);
+
+    @Test
+    void waitForASilentClient_ends_whenTheSourceSaysSo(@TempDir Path directory) throws Exception {
+        CompletableFuture<Boolean> sent = new CompletableFuture<>();
+        Site site = _ -> new Answer.Events(sink -> {
+            AtomicInteger asked = new AtomicInteger();
+            sink.endWhen(() -> asked.incrementAndGet() > 1); // The first question comes before the event.
+            sent.complete(sink.send("", "x".repeat(32 << 20)));
+        });
+        WebTimes times = new WebTimes(LONG, LONG, LONG, LONG, LONG, LONG);
+        try (OpenWeb web = new OpenWeb(directory, Map.of("/", site), 100 << 20, times);
+                Socket silent = web.connect()) {
+            silent.getOutputStream().write("GET /events HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(UTF_8));
+
+            assertThat(sent.get(1, TimeUnit.MINUTES)).isFalse();
+        }
+    }
+}
