@@ -1,5 +1,6 @@
 package dev.longboat.classic;
 
+import dev.longboat.grpc.Account;
 import dev.longboat.grpc.DoorResources;
 import dev.longboat.grpc.Failure;
 import dev.longboat.grpc.Failures;
@@ -90,7 +91,8 @@ final class AnswerSender {
             responder.fail(Failures.ofRead(e));
             return;
         }
-        responder.answer(made, left, gate::isAwaited);
+        Account caller = responder.account();
+        responder.answer(made, left, () -> gate.holdsUpOthers(caller));
     }
 
     static Failure tooLarge(long bytes, int bytesMax) {

@@ -4,9 +4,11 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.longboat.grpc.Account;
 import dev.longboat.grpc.Failure;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -14,7 +16,7 @@ import java.util.function.Consumer;
 /// connections together have as many as fit. Other answers wait in a queue and need no thread. So a
 /// caller that does not read its answer blocks only itself, unless several callers do this. While
 /// an answer waits for room, those that pass must be read briskly. No later one passes then, so the
-/// longest gets its turn too. Safe for concurrent use.
+/// longest gets its turn too. Connections take turns. Safe for concurrent use.
 final class LargeAnswerGate {
     private final int waitingMax;
     private final long bytesMax;
@@ -24,6 +26,10 @@ final class LargeAnswerGate {
 
     @GuardedBy("this")
     private final Set<Account> passing = new HashSet<>();
+
+    /// The connections whose passing answer has made another caller give up.
+    @GuardedBy("this")
+    private final Set<Account> overdue = new HashSet<>();
 
     @GuardedBy("this")
     private long bytesPassing;
@@ -59,20 +65,34 @@ final class LargeAnswerGate {
         return true;
     }
 
-    /// Returns whether any answer waits for room, and not just for its own connection.
-    synchronized boolean isAwaited() {
-        return !passing.containsAll(waiting.stream().map(Answer::caller).toList());
+    /// Returns whether the answer that passes for a connection must be read briskly. That stays so
+    /// when those who waited have given up, or callers with short deadlines would never get a turn.
+    synchronized boolean holdsUpOthers(Account caller) {
+        return overdue.contains(caller) || isAwaited();
+    }
+
+    @GuardedBy("this")
+    private boolean isAwaited() {
+        return waiting.stream().anyMatch(this::waitsForRoom);
+    }
+
+    /// Whether an answer in the queue waits for room, and not just for its own connection.
+    private synchronized boolean waitsForRoom(Answer answer) {
+        return !passing.contains(answer.caller());
     }
 
     private void send(Answer answer) {
         answer.send().accept(() -> leave(answer));
     }
 
-    /// Records that an answer has left, and sends the ones that may pass now.
+    /// Records that an answer has left, and sends the ones that may pass now. Further answers of
+    /// its connection stand last then.
     private void leave(Answer answer) {
         synchronized (this) {
             passing.remove(answer.caller());
+            overdue.remove(answer.caller());
             bytesPassing -= answer.bytes();
+            waiting.sort(Comparator.comparing(other -> other.caller() == answer.caller()));
         }
         sendNext();
     }
@@ -83,9 +103,16 @@ final class LargeAnswerGate {
     /// @return false if it does not wait
     boolean withdraw(Consumer<Runnable> send) {
         synchronized (this) {
-            if (!waiting.removeIf(answer -> answer.send().equals(send))) {
+            Optional<Answer> found = waiting.stream()
+                    .filter(answer -> answer.send().equals(send))
+                    .findAny();
+            if (found.isEmpty()) {
                 return false;
             }
+            if (waitsForRoom(found.get())) {
+                overdue.addAll(passing);
+            }
+            waiting.remove(found.get());
         }
         sendNext();
         return true;

@@ -71,6 +71,20 @@ final class LargeAnswerGateTest {
         assertThat(enter(other, 1, "another's second")).isFalse();
     }
 
+    /// C4.
+    @Test
+    void connectionThatHasHadItsTurn_standsBehindOthers() {
+        enter(one, 100, "first");
+        enter(one, 100, "second");
+        enter(one, 100, "third");
+        enter(other, 100, "another's");
+        leave("first");
+        assertThat(passed).containsExactly("first", "another's");
+        leave("another's");
+        leave("second");
+        assertThat(passed).containsExactly("first", "another's", "second", "third");
+    }
+
     @Test
     void longAnswerThatWaitsForRoom_isNotOvertakenByShorterOnes() {
         enter(one, 60, "passing");

@@ -53,6 +53,28 @@ final class SlowLargeAnswersTest implements StreamControl {
         assertThat(dropped).hasPositiveValue();
     }
 
+    @Test
+    void slowReaders_areCutOff_althoughThoseWhoWaitGiveUpSooner() {
+        server.streams = this;
+        IntStream.range(0, 30).forEach(i -> server.store.put(Key.of("k" + i), new byte[1 << 20]));
+        ask().begun.join();
+        ask().begun.join();
+
+        for (int asked = 3; asked < 8; asked++) {
+            int expected = asked;
+            Unread<?> impatient = ask();
+            await().until(() -> server.resources.statistics().prefixes().sum() == expected);
+            server.awaitIdleReaders();
+            look(30);
+            connections.getLast().shutdownNow();
+            impatient.ended.join();
+            server.awaitIdleReaders();
+            look(1);
+        }
+
+        assertThat(dropped).hasPositiveValue();
+    }
+
     private Unread<?> ask() {
         connections.add(server.connect());
         GetPrefixRequest request = GetPrefixRequest.newBuilder().setPrefix("k").build();
