@@ -13,6 +13,7 @@ import dev.longboat.api.Order;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.Transaction;
+import dev.longboat.api.Update;
 import dev.longboat.api.Value;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.Effect;
@@ -106,7 +107,7 @@ final class Proposer {
             return new Outcome.Deferred();
         }
         if (!effects.isEmpty()) {
-            checkRoom(effects.all(), inFlight.effectBytesMax() + effects.bytes());
+            checkRoom(transaction, effects.all(), inFlight.effectBytesMax() + effects.bytes());
             if (inFlight.effectBytesMax() + effects.bytes() > effectBytesMax) {
                 return new Outcome.Deferred();
             }
@@ -175,9 +176,9 @@ final class Proposer {
     /// but they need some: for themselves, and for the merge that then frees space.
     ///
     /// @param entryBytes the most that the entry takes with them
-    private void checkRoom(List<Effect> effects, long entryBytes) {
+    private void checkRoom(Transaction transaction, List<Effect> effects, long entryBytes) {
         Optional<StoreException> refusal;
-        boolean isUrgent = effects.stream().anyMatch(Proposer::isUrgent);
+        boolean isUrgent = effects.stream().anyMatch(Proposer::isUrgent) || mergesRemoval(transaction);
         if (effects.stream()
                 .anyMatch(effect -> effect.change() instanceof Change.Put && !(isUrgent && isNote(effect)))) {
             refusal = space.refusal();
@@ -197,6 +198,19 @@ final class Proposer {
         return effect.change() instanceof Change.Removal
                 || Arrays.equals(effect.storedKey(), SiteKeys.SELF.stored())
                 || Arrays.equals(effect.storedKey(), SiteKeys.DISOWNED.stored());
+    }
+
+    /// Whether a transaction merges a removal of another site. Even if that removes nothing here,
+    /// later ones wait for it.
+    private static boolean mergesRemoval(Transaction transaction) {
+        for (Operation operation : transaction.then()) {
+            if (operation instanceof Operation.Merge merge
+                    && (merge.update().kind() == Update.Kind.ERASE
+                            || merge.update().kind() == Update.Kind.TRIM)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// Whether an effect may be what a site notes of a removal or an epoch.

@@ -192,6 +192,39 @@ final class FullSiteTest implements Post {
     }
 
     @Test
+    void purge_arrives_behindOneThatComesAgainAfterARestart() {
+        StoreOptions full = StoreOptions.tiny().toBuilder().quotaBytes(1).build();
+        try (Wire wire = new Wire()) {
+            Store bergen = wire.open(StoreOptions.tiny().toBuilder()
+                    .segmentBytes(4 << 20)
+                    .frameBytesMax(1 << 20)
+                    .build());
+            var _ = wire.start("bergen", bergen);
+            bergen.put("a", "takes room");
+            IntStream.range(0, 100).forEach(i -> bergen.put("k" + i + "x".repeat(500), "1"));
+            try (Store ship = Store.open(ports, StoreOptions.tiny())) {
+                Wire.Speaker speaker = wire.start("ship", ship);
+                wire.pass(3);
+                speaker.mesh().finish();
+            }
+            bergen.commit(Transaction.of(new Operation.Purge(KeyRange.prefix("k"))));
+            try (Store ship = Store.open(ports, full)) {
+                var _ = wire.start("ship", ship);
+                wire.pass(10);
+                assertThat(ship.get(A)).isPresent();
+            }
+            bergen.commit(Transaction.of(new Operation.Purge(KeyRange.only(A))));
+
+            try (Store ship = Store.open(ports, full)) {
+                var _ = wire.start("ship", ship);
+                wire.pass(120);
+
+                assertThat(ship.get(A)).isEmpty();
+            }
+        }
+    }
+
+    @Test
     void comparisonThatHasMoved_isTriedAgainSoon() {
         try (Wire wire = new Wire()) {
             Store bergen = wire.open(StoreOptions.tiny());
