@@ -100,7 +100,7 @@ record WatchCall(DoorResources resources) {
                     return;
                 }
                 Turns turns = watch.isInThePast() ? visitor.longWork() : visitor.reading();
-                List<Line> next = turns.take(watch.isTold() ? LINES_BYTES_MAX : 0, lines::next);
+                List<Line> next = turns.take(watch.isTold() ? LINES_BYTES_MAX : 0, watch::isInTheWay, lines::next);
                 if (!question.mayStillRead(ranges)) {
                     return;
                 }

@@ -29,6 +29,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Follows changes as a browser does, which is cut off and comes back.
@@ -82,12 +83,7 @@ final class WatchCallTest {
 
     @Test
     void watcherWithinARevision_isLetGo_whenTheStoreNeedsItsFiles(@TempDir Path directory) throws Exception {
-        StoreOptions options = StoreOptions.defaults().withMemoryBytes(32 << 20).toBuilder()
-                .retention(Retention.newest())
-                .segmentBytes(10 << 20)
-                .quotaBytes(48 << 20)
-                .build();
-        try (OpenConsole small = new OpenConsole(directory.resolve("small"), options)) {
+        try (OpenConsole small = withQuota(directory)) {
             List<Key> keys =
                     IntStream.range(0, 30).mapToObj(i -> Key.of("r" + i)).toList();
             Operation[] puts = keys.stream()
@@ -108,12 +104,7 @@ final class WatchCallTest {
 
     @Test
     void watcherWhoTakesItsLinesSlowly_isLetGo_whenTheStoreNeedsItsFiles(@TempDir Path directory) throws Exception {
-        StoreOptions options = StoreOptions.defaults().withMemoryBytes(32 << 20).toBuilder()
-                .retention(Retention.newest())
-                .segmentBytes(10 << 20)
-                .quotaBytes(48 << 20)
-                .build();
-        try (OpenConsole small = new OpenConsole(directory.resolve("small"), options)) {
+        try (OpenConsole small = withQuota(directory)) {
             List<Key> keys =
                     IntStream.range(0, 30).mapToObj(i -> Key.of("r" + i)).toList();
             keys.forEach(key -> small.store.put(key, new byte[1 << 20]));
@@ -129,6 +120,42 @@ final class WatchCallTest {
             assertThat(small.anybody().follow(slow, "/watch", "from_revision", first, "prefix", "w"))
                     .hasSize(1);
         }
+    }
+
+    @Test
+    @Timeout(60)
+    void watcherWhoWaitsForATurn_isLetGo_whenTheStoreNeedsItsFiles(@TempDir Path directory) {
+        try (OpenConsole small = withQuota(directory)) {
+            List<Key> keys =
+                    IntStream.range(0, 30).mapToObj(i -> Key.of("r" + i)).toList();
+            Operation[] puts = keys.stream()
+                    .map(key -> new Operation.Put(key, NewValue.of(new byte[1 << 20])))
+                    .toArray(Operation[]::new);
+            long revision = small.store.commit(Transaction.of(puts)).revision();
+            EventSink sink = new EventSink(30, () -> {});
+            Executor busy = work -> {
+                if (sink.events().isEmpty()) {
+                    work.run();
+                } else {
+                    fillAndDelete(small.store, keys);
+                }
+            };
+            Caller usual = small.anybody();
+            Caller waiting =
+                    new Caller(small, usual.account(), usual.headers(), new WebThreads(busy, busy, busy, busy));
+
+            assertThatThrownBy(() -> waiting.follow(sink, "/watch", "from_revision", revision, "prefix", "r"))
+                    .isInstanceOf(InterruptedException.class);
+        }
+    }
+
+    private static OpenConsole withQuota(Path directory) {
+        StoreOptions options = StoreOptions.defaults().withMemoryBytes(32 << 20).toBuilder()
+                .retention(Retention.newest())
+                .segmentBytes(10 << 20)
+                .quotaBytes(48 << 20)
+                .build();
+        return new OpenConsole(directory.resolve("small"), options);
     }
 
     /// Fills the store, deletes the keys, and waits until a merge has dropped them.

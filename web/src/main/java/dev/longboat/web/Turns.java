@@ -10,6 +10,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /// The turns of one connection on a few threads that all connections share. It has one of them at a
@@ -42,13 +45,14 @@ public final class Turns {
     ///
     /// Work must not take turns itself, because it would wait for its own end.
     public <T> T take(Supplier<T> work) throws InterruptedException {
-        return take(0, work);
+        return take(0, () -> false, work);
     }
 
     /// Like [#take(Supplier)], for work that keeps memory when it has ended.
     ///
+    /// @param mustEnd is asked now and then, and ends the wait like an interrupt
     /// @throws RefusedException when the turn has come and the connection has less room than this
-    public <T> T take(long roomBytesMin, Supplier<T> work) throws InterruptedException {
+    public <T> T take(long roomBytesMin, BooleanSupplier mustEnd, Supplier<T> work) throws InterruptedException {
         FutureTask<T> task = new FutureTask<>(() -> counted(roomBytesMin, work));
         Semaphore idle = new Semaphore(1);
         add(() -> {
@@ -58,12 +62,25 @@ public final class Turns {
             }
         });
         try {
-            return task.get();
+            return await(task, mustEnd);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof RuntimeException failure ? failure : new IllegalStateException(e);
         } finally {
             task.cancel(true); // Does nothing once the work has ended.
             idle.acquireUninterruptibly();
+        }
+    }
+
+    private static <T> T await(FutureTask<T> task, BooleanSupplier mustEnd)
+            throws InterruptedException, ExecutionException {
+        while (true) {
+            try {
+                return task.get(1, TimeUnit.SECONDS);
+            } catch (TimeoutException _) {
+                if (mustEnd.getAsBoolean()) {
+                    throw new InterruptedException("the wait for a turn was given up");
+                }
+            }
         }
     }
 
