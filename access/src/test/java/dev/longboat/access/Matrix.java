@@ -304,6 +304,7 @@ final class Matrix {
         uses.add(new Use(
                 "snapshot/1", "then", somewhere(Right.READ), store -> store.snapshot(View.at(store.revision()))));
         snapshot(uses, "revision/0", "", somewhere(Right.READ), GuardedSnapshot::revision);
+        snapshot(uses, "isInTheWay/0", "", somewhere(Right.READ), GuardedSnapshot::isInTheWay);
         snapshot(uses, "close/0", "", somewhere(Right.READ), _ -> "");
         for (Span key : KEYS) {
             Predicate<GrantedSpans> rule = on(Right.READ, key);
