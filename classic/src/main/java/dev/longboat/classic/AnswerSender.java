@@ -60,7 +60,8 @@ final class AnswerSender {
         }
     }
 
-    /// A caller who has given up does not hear the failure.
+    /// Ends a wait, because the store needs room or the caller has left. Only in the first case
+    /// does anybody hear the failure.
     private void withdraw(Responder responder, Consumer<Runnable> passing, Runnable sent) {
         if (gate.withdraw(passing)) {
             resources.readers().execute(responder.account(), () -> {

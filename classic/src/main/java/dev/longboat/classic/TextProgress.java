@@ -79,7 +79,16 @@ final class TextProgress implements UnderWay {
     public void cutOff(Failure why) {
         Sight stood = sight;
         channel.eventLoop().execute(() -> {
-            if (stood.position() != AT_REST && (stood.equals(sight) || isInTheWay())) {
+            if (stood.position() != AT_REST && stood.equals(sight)) {
+                end.accept(why);
+            }
+        });
+    }
+
+    @Override
+    public void giveWay(Failure why) {
+        channel.eventLoop().execute(() -> {
+            if (isInTheWay()) {
                 end.accept(why);
             }
         });
@@ -96,8 +105,7 @@ final class TextProgress implements UnderWay {
         long unsent = bytesUnsent();
         boolean stands = moved == before.moves() && unsent == before.bytesUnsent();
         boolean isSilent = stands && (unsent > 0 || awaitsRest.getAsBoolean());
-        // Even a slow reader may have left nothing unsent, because the socket has just been filled.
-        sight = new Sight(moved, unsent, isSilent || isInTheWay() ? moved : AT_REST);
+        sight = new Sight(moved, unsent, isSilent ? moved : AT_REST);
     }
 
     private long bytesUnsent() {

@@ -17,8 +17,8 @@
 /// **Invariants.**
 /// - C1. A write is answered as done only after it is durable.
 /// - C2. A missing key is an answer, not an error; an empty value is a value.
-/// - C3. An answer is complete, in key order and of one revision, or it is refused. It is never cut
-///   short.
+/// - C3. An answer is complete, in key order and of one revision, or it is refused. One that is cut
+///   off never looks complete.
 /// - C4. Each connection has at most one answer above [BasicDoor#COMMON_ANSWER_BYTES_MAX] in memory
 ///   at a time, and all of these together take at most twice the longest.
 /// - C5. Where keys and values are text, those that are not UTF-8 are refused, and never sent in

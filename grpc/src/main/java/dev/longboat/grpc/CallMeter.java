@@ -306,6 +306,14 @@ final class CallMeter extends ServerStreamTracer implements UnderWay {
     }
 
     @Override
+    public void giveWay(Failure why) {
+        UnderWay handled = call;
+        if (handled != null) {
+            handled.giveWay(why);
+        }
+    }
+
+    @Override
     public void cutOff(Failure why) {
         UnderWay handled = call;
         Connection from = connection;

@@ -68,18 +68,21 @@ public final class Patience {
             for (int i = 0; i < begun.length(); i++) {
                 UnderWay what = begun.getAcquire(i);
                 long position = what == null ? UnderWay.OVER : what.position();
-                Optional<Failure> reason = position == UnderWay.OVER ? Optional.empty() : what.reasonToEnd();
-                if (position != UnderWay.OVER && what.isInTheWay()) {
+                if (position == UnderWay.OVER) {
+                    continue;
+                }
+                Optional<Failure> reason = what.reasonToEnd();
+                if (what.isInTheWay()) {
                     seenInTheWay.put(what, inTheWay.getOrDefault(what, 0) + 1);
                 }
                 if (reason.isPresent()) {
-                    cutOff(what, reason.get());
-                } else if (position >= 0 && seenInTheWay.getOrDefault(what, 0) > looksInTheWayMax()) {
-                    cutOff(what, tooSlow());
-                } else if (what != null && position >= 0) {
+                    end(() -> what.cutOff(reason.get()));
+                } else if (seenInTheWay.getOrDefault(what, 0) > looksInTheWayMax()) {
+                    end(() -> what.giveWay(tooSlow()));
+                } else if (position >= 0) {
                     Stand now = Stand.after(standing.get(what), position);
                     if (isTooLong(what, now, share)) {
-                        cutOff(what, silent());
+                        end(() -> what.cutOff(silent()));
                     } else {
                         seen.put(what, now);
                     }
@@ -100,10 +103,10 @@ public final class Patience {
         return now.looks() >= Math.max(looksMin, looks);
     }
 
-    /// Cuts off one caller. If this fails, the others are still looked at.
-    private void cutOff(UnderWay what, Failure why) {
+    /// Ends one call. If this fails, the others are still looked at.
+    private static void end(Runnable ending) {
         try {
-            what.cutOff(why);
+            ending.run();
         } catch (RuntimeException e) {
             var _ = Failures.incident(e);
         }
@@ -114,7 +117,7 @@ public final class Patience {
                 ErrorReason.CALLER_SILENT,
                 "the store is full, and needs the room of the files that this answer kept while it was being read",
                 "seconds_max",
-                secondsMax);
+                Math.round(secondsMax * looksInTheWayMax() / looksMax));
     }
 
     private Failure silent() {

@@ -118,8 +118,8 @@ public final class ReaderPool {
         askForAThread();
     }
 
-    /// Like [#execute], for a step that will probably take milliseconds. However many of these
-    /// wait, they leave half of the threads to other work.
+    /// Like [#execute], for a step that will probably take milliseconds. While other work waits,
+    /// these get at most half of the threads.
     public void executeLengthy(Account account, Runnable work) {
         turns.addLengthy(account, work);
         askForAThread();

@@ -409,7 +409,7 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
         @Override
         public long position() {
             int now = state.get();
-            return (now & TOLD) != 0 ? LEAVING : (now & BEGUN) != 0 && !isInTheWay() ? AT_REST : 0;
+            return (now & TOLD) != 0 ? LEAVING : (now & BEGUN) != 0 ? AT_REST : 0;
         }
 
         @Override
@@ -425,15 +425,12 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
         }
 
         @Override
-        public void cutOff(Failure why) {
-            if (isInTheWay()) {
-                endWait();
-            } else {
-                refuseUnlessBegun(why);
-            }
+        public void giveWay(Failure why) {
+            endWait();
         }
 
-        private synchronized void refuseUnlessBegun(Failure why) {
+        @Override
+        public synchronized void cutOff(Failure why) {
             if (state.compareAndSet(0, TOLD)) { // Once begun, it gets its own responder.
                 giveRequestBack();
                 refuse(why.notApplied());

@@ -57,4 +57,9 @@ public interface UnderWay {
     /// Ends it, because its caller stood still for too long or may not go on, or there is no room
     /// for it.
     void cutOff(Failure why);
+
+    /// Ends it, because it has been [in the way][#isInTheWay] for too long.
+    default void giveWay(Failure why) {
+        cutOff(why);
+    }
 }

@@ -16,6 +16,7 @@ final class PatienceTest {
 
     private static final class Caller implements UnderWay {
         private long position;
+        private boolean isInTheWay;
         private final List<String> ends = new ArrayList<>();
 
         Caller(long position) {
@@ -25,6 +26,11 @@ final class PatienceTest {
         @Override
         public long position() {
             return position;
+        }
+
+        @Override
+        public boolean isInTheWay() {
+            return isInTheWay;
         }
 
         @Override
@@ -58,6 +64,16 @@ final class PatienceTest {
         assertThat(silent.ends).containsExactly("CALLER_SILENT");
         assertThat(quiet.ends).isEmpty();
         assertThat(slow.ends).isEmpty();
+    }
+
+    @Test
+    void answerInTheWay_isEnded_evenIfItsCallerIsNotWaitedFor() {
+        Caller waitingForATurn = begin(UnderWay.AT_REST);
+        waitingForATurn.isInTheWay = true;
+        look(5);
+        assertThat(waitingForATurn.ends).isEmpty();
+        look(1);
+        assertThat(waitingForATurn.ends).containsExactly("CALLER_SILENT");
     }
 
     @Test
