@@ -7,7 +7,7 @@ import java.util.OptionalLong;
 
 /// How a site is in step with the others, as far as it knows without asking them. Immutable.
 ///
-/// @param name      the name of this site; empty if its store has never been that of one
+/// @param name      the name of this site; empty if the store belongs to no site
 /// @param health    whether it reaches the broker and all other sites
 /// @param verdict   the same for people, such as `In step with oslo.`
 /// @param broker    the address of the broker

@@ -45,8 +45,8 @@ final class SiteCalls {
     /// Somebody on the topic who is ignored.
     record Stranger(Optional<String> name, String why) {}
 
-    /// Returns how the site is; empty if the store is that of none. Without `--site`, a site is cut
-    /// off. May block on disk.
+    /// Returns how the site is; empty if the store belongs to no site. Without `--site`, a site is
+    /// cut off. May block on disk.
     static Optional<Here> site(Sites sites) {
         return Optional.of(sites.status())
                 .filter(status -> !status.getName().isEmpty())

@@ -115,7 +115,7 @@ public final class Watch implements AutoCloseable {
     }
 
     /// Says whose watch this is. Watches of the past share the store's memory, and are slower with
-    /// less of it. The many watches of one caller take no more from another than one would.
+    /// less of it. A caller with only one of them shares with callers, not with their watches.
     public void belongsTo(Caller caller) {
         owner = caller;
     }

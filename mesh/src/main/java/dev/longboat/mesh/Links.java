@@ -197,7 +197,7 @@ final class Links {
         saveWith(Transaction.of(), Map.of());
     }
 
-    /// Saves the links if one needs it, and waits for that only briefly. A site must go on sending
+    /// Saves the links if one needs it, and waits some seconds at most. A site must go on sending
     /// while its writes wait, as they do in a cluster whose followers have no room.
     ///
     /// @return false while that write waits, and any other would too

@@ -13,7 +13,8 @@
 ///
 /// **Threads.** `mesh` does the work, and blocks while it commits. Only the public methods of
 /// [SiteDriver] run on the caller's thread, and `start` makes the first tenure there. The MQTT
-/// library has one thread for the line, and some for its callbacks.
+/// library has one thread for the line, and some for its callbacks. If `mesh` waits for a
+/// commit at a stop, it ends only with the store.
 ///
 /// **Invariants.**
 /// - ME1. No letter is needed. Whatever is lost, repeated or late, sites that can hear each other

@@ -130,7 +130,7 @@ final class RunningServer implements Running {
                 backing.member().isPresent()
                         ? backing.member().get()
                         : new SingleServer(listening.names().getFirst(), version, store::revision),
-                site.isPresent() ? site.get() : RunningSite.warnIfForgotten(store));
+                site.isPresent() ? site.get() : RunningSite.withoutSite(store));
         watchPatience(config, resources);
         Optional<TextServer> text = Optional.empty();
         Optional<DoorServer> doors = Optional.empty();

@@ -96,7 +96,7 @@ final class RunningSite implements Sites, AutoCloseable {
 
     /// Returns what a server without `--site` tells about sites. If its store is that of a site,
     /// the option may have been forgotten, so the log says the same.
-    static Sites warnIfForgotten(Store store) {
+    static Sites withoutSite(Store store) {
         try {
             return SiteStore.knownNameOf(store).map(RunningSite::warnOf).orElse(Sites.NONE);
         } catch (StoreException _) { // Damage must not keep the server from being read.

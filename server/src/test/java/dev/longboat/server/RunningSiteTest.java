@@ -73,7 +73,7 @@ final class RunningSiteTest {
 
         try (Store store = open(disk)) {
             assertThatThrownBy(() -> SiteStore.knownNameOf(store)).isInstanceOf(CorruptionException.class);
-            assertThat(RunningSite.warnIfForgotten(store)).isSameAs(Sites.NONE);
+            assertThat(RunningSite.withoutSite(store)).isSameAs(Sites.NONE);
         }
     }
 

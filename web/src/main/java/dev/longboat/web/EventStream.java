@@ -41,7 +41,7 @@ final class EventStream implements Answer.Sink {
             source.tell(this);
             begin();
         } catch (InterruptedException _) {
-            begin(); // The client has left, or the server is stopping: this is the end of the stream.
+            begin(); // The client has left, the server is stopping, or the source has given up.
         } catch (RuntimeException e) {
             if (!reply.hasBegun()) {
                 throw e;
