@@ -12,9 +12,11 @@ import dev.longboat.grpc.DoorResources;
 import dev.longboat.web.Answer;
 import dev.longboat.web.Turns;
 import dev.longboat.web.Visitor;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.zip.CRC32C;
 
 /// Tells what happens to keys as a stream of events. A client that was cut off goes on where it
 /// was, by the id of the last event that it got. Safe for concurrent use.
@@ -32,20 +34,36 @@ record WatchCall(DoorResources resources) {
     private record Change(@JsonUnwrapped ShownEvent event, Optional<ShownEvent> previous) {}
 
     /// A place in the stream. Its text is the id of an event: `48210` behind all events of a
-    /// revision, and `48210.3` behind the third of more.
+    /// revision, and `48210.3.9f0c41d2` behind the third of more.
     ///
     /// @param revision the first revision that was not told whole
     /// @param told how many of its events were told
-    private record Place(long revision, int told) {
+    /// @param checksum of their keys. A revision loses events when versions are removed or
+    ///     forgotten, and the same number then leads to another place
+    private record Place(long revision, int told, long checksum) {
+        private static final int HEX = 16;
+
+        static Place before(long revision) {
+            return new Place(revision, 0, 0);
+        }
+
         static Place of(String id) {
-            int dot = id.indexOf('.');
+            String[] parts = id.split("\\.", 3);
             try {
-                return dot < 0
-                        ? new Place(Long.parseLong(id) + 1, 0)
-                        : new Place(Long.parseLong(id.substring(0, dot)), Integer.parseInt(id.substring(dot + 1)));
+                long revision = Long.parseLong(parts[0]);
+                return parts.length == 1
+                        ? before(revision + 1)
+                        : new Place(
+                                revision,
+                                Integer.parseInt(parts[1]),
+                                parts.length == 2 ? -1 : Long.parseUnsignedLong(parts[2], HEX));
             } catch (NumberFormatException _) {
                 throw Json.malformed("Last-Event-ID is not the id of an event of this stream");
             }
+        }
+
+        String id() {
+            return told == 0 ? String.valueOf(revision - 1) : revision + "." + told + "." + Long.toHexString(checksum);
         }
     }
 
@@ -58,8 +76,12 @@ record WatchCall(DoorResources resources) {
                 .header("last-event-id")
                 .filter(id -> !id.isEmpty())
                 .map(Place::of)
-                .orElseGet(() -> new Place(from == 0 ? newest(store, recent) : from, 0));
-        return new Answer.Events(sink -> tell(question, ranges, begin, sink));
+                .orElseGet(() -> Place.before(from == 0 ? newest(store, recent) : from));
+        return new Answer.Events(sink -> {
+            if (!tell(question, ranges, begin, sink)) {
+                var _ = tell(question, ranges, Place.before(begin.revision()), sink);
+            }
+        });
     }
 
     /// Returns where the newest revisions begin, or the first of them that can still be read.
@@ -87,26 +109,34 @@ record WatchCall(DoorResources resources) {
 
     /// Tells events until the client leaves or may not read these keys any more, or until the store
     /// needs the room of the files that keep them.
-    private void tell(Question question, List<KeyRange> ranges, Place begin, Answer.Sink sink)
+    ///
+    /// @return false if the place is not in its revision any more; no event has been told then
+    private boolean tell(Question question, List<KeyRange> ranges, Place begin, Answer.Sink sink)
             throws InterruptedException {
         Visitor visitor = question.request().visitor();
         resources.statistics().watches().increment();
         try (JoinedWatch watch = JoinedWatch.open(question.store(), ranges, begin.revision(), visitor.account())) {
             Lines lines = new Lines(watch, begin);
             sink.endWhen(watch::isInTheWay);
+            if (!sink.beginAt(begin.id())) {
+                return true;
+            }
             while (sink.pause(0)) {
                 watch.releaseTold();
                 if (watch.isInTheWay()) {
-                    return;
+                    return true;
                 }
                 Turns turns = watch.isInThePast() ? visitor.longWork() : visitor.reading();
                 List<Line> next = turns.take(watch.isTold() ? LINES_BYTES_MAX : 0, watch::isInTheWay, lines::next);
                 if (!question.mayStillRead(ranges)) {
-                    return;
+                    return true;
+                }
+                if (lines.isAstray) {
+                    return false;
                 }
                 for (Line line : next) {
                     if (!sink.send(line.id(), line.text())) {
-                        return;
+                        return true;
                     }
                     resources.statistics().watchEvents().increment();
                 }
@@ -114,6 +144,7 @@ record WatchCall(DoorResources resources) {
                     watch.await(PATIENCE_MILLIS);
                 }
             }
+            return true;
         } finally {
             resources.statistics().watches().decrement();
         }
@@ -131,6 +162,11 @@ record WatchCall(DoorResources resources) {
         /// How many events of the present revision have been told.
         private int told;
 
+        private final CRC32C keysTold = new CRC32C();
+
+        /// Whether the events that would be left out are not those that the client had.
+        private boolean isAstray;
+
         Lines(JoinedWatch watch, Place begin) {
             this.watch = watch;
             this.begin = begin;
@@ -144,16 +180,32 @@ record WatchCall(DoorResources resources) {
             while (event.isPresent()) {
                 long revision = event.get().revision();
                 boolean isLast = !watch.hasMoreOf(revision);
-                told++;
+                Place behind = count(event.get());
                 if (revision > begin.revision() || told > begin.told()) {
-                    Line line = new Line(isLast ? String.valueOf(revision) : revision + "." + told, text(event.get()));
+                    Line line = new Line((isLast ? Place.before(revision + 1) : behind).id(), text(event.get()));
                     lines.add(line);
                     letters += line.text().length();
+                } else if ((isLast || told == begin.told()) && !behind.equals(begin)) {
+                    isAstray = true;
+                    break;
                 }
-                told = isLast ? 0 : told;
+                if (isLast) {
+                    told = 0;
+                    keysTold.reset();
+                }
                 event = letters < LINES_BYTES_MAX ? watch.take() : Optional.empty();
             }
             return lines;
+        }
+
+        /// Counts an event, and returns the place behind it within its revision.
+        private Place count(WatchEvent event) {
+            told++;
+            keysTold.update(ByteBuffer.allocate(Integer.BYTES)
+                    .putInt(event.key().size())
+                    .array());
+            keysTold.update(event.key().bytes());
+            return new Place(event.revision(), told, keysTold.getValue());
         }
 
         private static String text(WatchEvent event) {

@@ -225,7 +225,7 @@ final class ConsoleAccessTest {
         long revision = console.store.commit(Transaction.of(puts)).revision();
         console.budget.open().take(console.budget.bytesMax() - 600_000);
         assertThat(eva.follow("/watch", 200, "from_revision", revision))
-                .extracting(event -> event.id() + " " + event.text("value"))
+                .extracting(event -> event.place() + " " + event.text("value"))
                 .isEqualTo(IntStream.range(0, 200)
                         .mapToObj(i -> revision + (i < 199 ? "." + (i + 1) : "") + " v" + i)
                         .toList());

@@ -8,4 +8,9 @@ record Event(String id, JsonNode document) {
     String text(String name) {
         return document.path(name).asString("");
     }
+
+    /// The id without its checksum.
+    String place() {
+        return id.indexOf('.') < 0 ? id : id.substring(0, id.lastIndexOf('.'));
+    }
 }

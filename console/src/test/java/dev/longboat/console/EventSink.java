@@ -16,6 +16,7 @@ final class EventSink implements Answer.Sink {
 
     private BooleanSupplier mustEnd = () -> false;
     private Runnable whenSent = () -> {};
+    private String firstId = "";
 
     /// How often the stream has paused since the last event.
     private int pauses;
@@ -35,6 +36,17 @@ final class EventSink implements Answer.Sink {
     @Override
     public void endWhen(BooleanSupplier mustEnd) {
         this.mustEnd = mustEnd;
+    }
+
+    @Override
+    public boolean beginAt(String id) {
+        firstId = id;
+        return true;
+    }
+
+    /// The id that came before all events; empty if there was none.
+    String firstId() {
+        return firstId;
     }
 
     List<Event> events() {

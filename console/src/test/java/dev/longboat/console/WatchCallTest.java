@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.ResourceExhaustedException;
@@ -61,8 +62,47 @@ final class WatchCallTest {
             Caller again = page.with("last-event-id", events.getLast().id());
             events.addAll(again.follow("/watch", 5 - cut, "from_revision", 2));
             assertThat(events).extracting(event -> event.text("value")).containsExactly("1", "2", "3", "4", "");
-            assertThat(events).extracting(Event::id).containsExactly("2", "3.1", "3.2", "3", "4");
+            assertThat(events).extracting(Event::place).containsExactly("2", "3.1", "3.2", "3", "4");
         }
+    }
+
+    @Test
+    void streamThatIsCutWithinARevision_missesNothing_whenAToldKeyHasBeenPurged() throws Exception {
+        Event first = page.follow("/watch", 1, "from_revision", 3).getFirst();
+        console.store.commit(Transaction.of(new Operation.Purge(KeyRange.only(Key.of("a")))));
+
+        assertThat(page.with("last-event-id", first.id()).follow("/watch", 2))
+                .extracting(event -> event.text("value"))
+                .containsExactly("3", "4");
+    }
+
+    @Test
+    void streamThatIsCutWithinARevision_missesNothing_whenAToldVersionIsForgotten(@TempDir Path directory)
+            throws Exception {
+        try (OpenConsole small = withQuota(directory)) {
+            long revision = small.store
+                    .commit(Transaction.of(Operation.put("a", "1"), Operation.put("b", "2"), Operation.put("c", "3")))
+                    .revision();
+            Event second = small.anybody()
+                    .follow("/watch", 2, "from_revision", revision)
+                    .getLast();
+            small.store.put("a", "4");
+
+            assertThat(small.anybody().with("last-event-id", second.id()).follow("/watch", 3))
+                    .extracting(event -> event.text("value"))
+                    .containsExactly("2", "3", "4");
+        }
+    }
+
+    @Test
+    void streamThatIsCutBeforeItsFirstEvent_goesOnWhereItBegan() throws Exception {
+        EventSink quiet = new EventSink(1, () -> {});
+        assertThat(page.follow(quiet, "/watch")).isEmpty();
+        console.store.put("new", "5");
+
+        assertThat(page.with("last-event-id", quiet.firstId()).follow("/watch", 1))
+                .extracting(event -> event.text("value"))
+                .containsExactly("5");
     }
 
     @Test
@@ -244,7 +284,7 @@ final class WatchCallTest {
         EventSink slow = new EventSink(
                 3000, () -> assertThat(console.anybody().account().room()).isGreaterThan(64 << 10));
         assertThat(page.follow(slow, "/watch", "from_revision", revision))
-                .extracting(event -> event.id() + " " + event.text("value"))
+                .extracting(event -> event.place() + " " + event.text("value"))
                 .isEqualTo(IntStream.range(0, 3000)
                         .mapToObj(i -> revision + (i < 2999 ? "." + (i + 1) : "") + " v" + i)
                         .toList());

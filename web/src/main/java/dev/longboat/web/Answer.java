@@ -29,6 +29,11 @@ public sealed interface Answer {
         /// @return false if the client has left
         boolean send(String id, String data);
 
+        /// Tells the client which id to name if it comes back before it has had an event.
+        ///
+        /// @return false if the client has left
+        boolean beginAt(String id);
+
         /// Waits, at most this long, and sends a sign of life if nothing was sent for a while.
         ///
         /// @return false if the client has left

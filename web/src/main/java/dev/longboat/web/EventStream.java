@@ -80,6 +80,12 @@ final class EventStream implements Answer.Sink {
         return over.getCount() > 0 && !mustEnd.getAsBoolean() && write(event.getBytes(StandardCharsets.UTF_8));
     }
 
+    /// Browsers keep an id without data, and make no event of it.
+    @Override
+    public boolean beginAt(String id) {
+        return write(("id: " + id + "\n\n").getBytes(StandardCharsets.UTF_8));
+    }
+
     @Override
     public void endWhen(BooleanSupplier mustEnd) {
         this.mustEnd = mustEnd;

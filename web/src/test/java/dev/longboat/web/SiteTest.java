@@ -97,6 +97,7 @@ final class SiteTest {
             case "/long" -> text("a line that comes again and again\n".repeat(100_000));
             case "/events" ->
                 new Answer.Events(sink -> {
+                    assertThat(sink.beginAt("r0")).isTrue();
                     for (int i = 1; i <= 3; i++) {
                         assertThat(sink.send("r" + i, "{\"n\": " + i + "}")).isTrue();
                     }
@@ -285,6 +286,8 @@ final class SiteTest {
         HttpResponse<String> events = web.get("/api/v1/events");
         assertThat(events.headers().firstValue("Content-Type")).contains("text/event-stream");
         assertThat(events.body()).isEqualTo("""
+                id: r0
+
                 id: r1
                 data: {"n": 1}
 
