@@ -80,7 +80,8 @@ public record Transaction(
     }
 
     /// Returns this transaction for a caller who will read the values that it replaces or removes.
-    /// These values take space until the results are garbage.
+    /// These values take space until the results are garbage. A full store calls the garbage
+    /// collector to find that out.
     public Transaction keepingPrevious() {
         return new Transaction(conditions, then, otherwise, true, author, leaseRights);
     }

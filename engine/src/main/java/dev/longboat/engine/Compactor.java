@@ -105,6 +105,9 @@ final class Compactor {
             }
             Reach reach = state.reach();
             boolean pressed = space.isPressed();
+            if (pressed) {
+                collector.findDroppedResults();
+            }
             Set<Integer> victims = collector.victims(set, pressed, space.roomBytes() / 4 * 3);
             return compact(set, reach, victims, pressed, pace)
                     || (!victims.isEmpty() && compact(set, reach, Set.of(), pressed, pace))

@@ -1,5 +1,6 @@
 package dev.longboat.engine;
 
+import dev.longboat.disk.Clock;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.ExhaustedException;
 import dev.longboat.journal.ChainedSegment;
@@ -16,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /// Gives the space of journal segments back. Segments to which nothing refers any more leave the
@@ -43,9 +45,15 @@ final class SegmentCollector {
     /// segment, the mark that covers what was moved, and a piece that is not full.
     private static final int MOVE_OVERHEAD_BLOCKS = 4;
 
+    /// The first and the longest pause between two calls of the garbage collector.
+    private static final long PAUSE_NANOS_MIN = TimeUnit.SECONDS.toNanos(10);
+
+    private static final long PAUSE_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
+
     private final Manifest manifest;
     private final Journal journal;
     private final SegmentPins pins;
+    private final Clock clock;
     private final int belowPercent;
     private final int extentBytes;
 
@@ -54,12 +62,19 @@ final class SegmentCollector {
     /// again.
     private final Map<Integer, Set<Long>> stubborn = new HashMap<>();
 
+    /// When the garbage collector was last called, and how long after that it is not called again.
+    private long collectedNanos;
+
+    private long pauseNanos;
+
     /// @param belowPercent a segment becomes a victim when less than this share of it is live
     /// @param extentBytes the largest size of the pieces in which values are moved
-    SegmentCollector(Manifest manifest, Journal journal, SegmentPins pins, int belowPercent, int extentBytes) {
+    SegmentCollector(
+            Manifest manifest, Journal journal, SegmentPins pins, Clock clock, int belowPercent, int extentBytes) {
         this.manifest = manifest;
         this.journal = journal;
         this.pins = pins;
+        this.clock = clock;
         this.belowPercent = belowPercent;
         this.extentBytes = extentBytes;
     }
@@ -83,6 +98,7 @@ final class SegmentCollector {
             pins.keep(taken);
             throw e;
         }
+        pauseNanos = Math.min(pauseNanos, PAUSE_NANOS_MIN);
         for (int segment : taken) {
             try {
                 journal.delete(segment);
@@ -92,6 +108,18 @@ final class SegmentCollector {
             }
         }
         return true;
+    }
+
+    /// Calls the garbage collector if results alone keep segments. A full store cannot wait for it,
+    /// because a process whose puts are refused makes little garbage. The calls become ever
+    /// rarer until a segment is retired.
+    void findDroppedResults() {
+        if (applied().stream().anyMatch(segment -> pins.isKeptByResultsAlone(segment.id()))
+                && (pauseNanos == 0 || clock.monotonicNanos() - collectedNanos >= pauseNanos)) {
+            System.gc();
+            collectedNanos = clock.monotonicNanos();
+            pauseNanos = Math.clamp(2 * pauseNanos, PAUSE_NANOS_MIN, PAUSE_NANOS_MAX);
+        }
     }
 
     /// Pins the segments that will receive the values moved from now on.

@@ -23,9 +23,13 @@ import java.util.Set;
 ///
 /// Safe for concurrent use; does no I/O.
 final class SegmentPins {
-    /// For each segment, the number of open tables and of values in results that refer to it.
+    /// For each segment, the number of open tables that refer to it.
     @GuardedBy("this")
     private final Map<Integer, Integer> tables = new HashMap<>();
+
+    /// For each segment, the number of results with values in it.
+    @GuardedBy("this")
+    private final Map<Integer, Integer> results = new HashMap<>();
 
     @GuardedBy("this")
     private final Set<Range> ranges = new HashSet<>();
@@ -134,7 +138,7 @@ final class SegmentPins {
     /// results, whose versions may be gone by the time they are read.
     synchronized Object pinWhileReachable(Set<Integer> segments) {
         releaseUnreachable(); // No segments are retired during a merge, which may take long.
-        refer(segments);
+        count(results, segments);
         Object pin = new Object();
         reachable.add(new Reachable(pin, unreachable, segments));
         return pin;
@@ -155,21 +159,34 @@ final class SegmentPins {
         for (Reference<?> gone = unreachable.poll(); gone != null; gone = unreachable.poll()) {
             if (gone instanceof Reachable pin) {
                 reachable.remove(pin);
-                release(pin.segments);
+                uncount(results, pin.segments);
             }
         }
     }
 
     /// Counts a table that refers to these segments and can now be read.
     synchronized void refer(Set<Integer> segments) {
-        segments.forEach(segment -> tables.merge(segment, 1, Integer::sum));
+        count(tables, segments);
     }
 
     /// Takes back [#refer] for a table that can no longer be read.
     synchronized void release(Set<Integer> segments) {
+        uncount(tables, segments);
+    }
+
+    private static void count(Map<Integer, Integer> counts, Set<Integer> segments) {
+        segments.forEach(segment -> counts.merge(segment, 1, Integer::sum));
+    }
+
+    private static void uncount(Map<Integer, Integer> counts, Set<Integer> segments) {
         for (int segment : segments) {
-            tables.computeIfPresent(segment, (_, count) -> count == 1 ? null : count - 1);
+            counts.computeIfPresent(segment, (_, count) -> count == 1 ? null : count - 1);
         }
+    }
+
+    /// Whether nothing but results keeps the segment. They may have been garbage for long.
+    synchronized boolean isKeptByResultsAlone(int segment) {
+        return results.containsKey(segment) && !tables.containsKey(segment) && !isPinned(segment);
     }
 
     /// Whether a range covers the segment, so that something other than a table may refer to it.
@@ -186,7 +203,7 @@ final class SegmentPins {
         releaseUnreachable();
         List<Integer> taken = new ArrayList<>();
         for (int segment : segments) {
-            if (!tables.containsKey(segment) && !isPinned(segment)) {
+            if (!tables.containsKey(segment) && !results.containsKey(segment) && !isPinned(segment)) {
                 taken.add(segment);
                 if (!retired.add(segment)) {
                     throw new IllegalStateException("segment " + segment + " leaves the chain twice");

@@ -299,7 +299,8 @@ final class StoreOpening implements FrameVisitor {
                 files,
                 preload,
                 values,
-                new SegmentCollector(manifest, journal, pins, options.collectBelowPercent(), options.extentBytes()),
+                new SegmentCollector(
+                        manifest, journal, pins, ports.clock(), options.collectBelowPercent(), options.extentBytes()),
                 damaged,
                 new PassedTables(damaged, ports.clock()),
                 writer,
