@@ -69,8 +69,9 @@ public final class Watch implements Iterator<WatchBatch>, AutoCloseable {
                 WireEncoder.watch(query.from(Math.max(0, revision + 1)), progressMs));
     }
 
-    /// Waits for the next batch. A batch without events comes first, and again whenever nothing has
-    /// happened for a while. Its revision says how far the watch has come.
+    /// Waits for the next batch. A batch without events comes whenever nothing has happened for a
+    /// while. Its revision says how far the watch has come. A watch from now on begins with such a
+    /// batch; the first batch of a watch from a revision may have events.
     ///
     /// If the exception has one of these reasons, the watch cannot continue where it was. Read the
     /// keys again, and start a new watch from the revision of that read.

@@ -105,7 +105,7 @@ final class WatchSource implements ReplySource {
             next = 0;
         }
         if (!left.events().isEmpty()) {
-            return Optional.of(message(left));
+            return Optional.of(begun || request.getFromRevision() != 0 ? message(left) : beginning(left));
         }
         letGo();
         if (!begun || (progressDue && !partial)) {
@@ -143,6 +143,13 @@ final class WatchSource implements ReplySource {
         begun = true;
         progressDue = false;
         return Reply.of(response);
+    }
+
+    /// Makes the first message of a watch from now on. It has no events, because callers wait for
+    /// it only to know that the watch has begun.
+    private Reply beginning(WatchBatch first) {
+        long before = first.events().getFirst().revision() - 1;
+        return said(WatchResponse.newBuilder().setRevision(before).build());
     }
 
     /// Makes a message of the next events, as many as fit, with the revision up to which everything

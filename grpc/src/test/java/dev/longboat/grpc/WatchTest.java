@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -96,6 +97,24 @@ final class WatchTest {
         door.set("other", "x");
         door.stub().delete(DeleteRequest.newBuilder().setKey(bytes("k")).build());
         assertThat(told(watch, 2)).containsExactly("3 k=new was old", "5 k deleted was new");
+    }
+
+    @Test
+    void watch_fromNow_beginsWithoutEvents_evenIfAChangeComesBeforeItsFirstTurn() {
+        CompletableFuture<Boolean> turn = new CompletableFuture<>();
+        door.readers.execute(turn::join);
+        door.readers.execute(turn::join);
+        Iterator<WatchResponse> watch = watch(prefix("k"));
+        try {
+            await().until(() -> door.resources.statistics().watches().sum() == 1);
+            door.store.put("k", "early");
+        } finally {
+            turn.complete(true);
+        }
+
+        assertThat(watch.next())
+                .isEqualTo(WatchResponse.newBuilder().setRevision(1).build());
+        assertThat(told(watch, 1)).containsExactly("2 k=early");
     }
 
     @Test
