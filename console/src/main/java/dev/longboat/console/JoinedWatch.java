@@ -131,6 +131,11 @@ final class JoinedWatch implements AutoCloseable {
         return parts.stream().anyMatch(part -> part.next() == revision);
     }
 
+    /// The first revision that may have events which have not been taken.
+    long nextRevision() {
+        return parts.stream().mapToLong(Part::next).min().orElseThrow();
+    }
+
     /// Lets go of the batches whose events have all been told.
     void releaseTold() {
         parts.stream().filter(Part::isTold).forEach(Part::letGo);

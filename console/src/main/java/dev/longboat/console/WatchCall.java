@@ -77,6 +77,10 @@ record WatchCall(DoorResources resources) {
                 .filter(id -> !id.isEmpty())
                 .map(Place::of)
                 .orElseGet(() -> Place.before(from == 0 ? newest(store, recent) : from));
+        if (begin.told() > 0) {
+            // A restore may have lost this revision, and the watch checks only earlier ones.
+            store.snapshot(View.at(begin.revision())).close();
+        }
         return new Answer.Events(sink -> {
             if (!tell(question, ranges, begin, sink)) {
                 var _ = tell(question, ranges, Place.before(begin.revision()), sink);
@@ -141,6 +145,7 @@ record WatchCall(DoorResources resources) {
                     resources.statistics().watchEvents().increment();
                 }
                 if (next.isEmpty()) {
+                    lines.passed().ifPresent(place -> sink.passTo(place.id()));
                     watch.await(PATIENCE_MILLIS);
                 }
             }
@@ -196,6 +201,13 @@ record WatchCall(DoorResources resources) {
                 event = letters < LINES_BYTES_MAX ? watch.take() : Optional.empty();
             }
             return lines;
+        }
+
+        /// Returns how far the stream has come if all lines have been sent; empty at its beginning
+        /// and within a revision.
+        Optional<Place> passed() {
+            long next = watch.nextRevision();
+            return told == 0 && next > begin.revision() ? Optional.of(Place.before(next)) : Optional.empty();
         }
 
         /// Counts an event, and returns the place behind it within its revision.

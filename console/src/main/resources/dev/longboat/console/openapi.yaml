@@ -468,8 +468,9 @@ paths:
       description: |
         Each event is a JSON document. A client that was cut off goes on without a gap if it sends the id of the last
         event in `Last-Event-ID`, as browsers do. The stream begins with an id without data, for a client that is cut off
-        before the first event. If it was cut off within a revision, and a version that it was told of has been removed or
-        forgotten since, what is left of that revision comes again.
+        before the first event. While nothing happens to the keys, such an id comes every 15 seconds. If the client was cut off
+        within a revision, and a version that it was told of has been removed or forgotten since, what is left of that
+        revision comes again.
       parameters:
         - $ref: '#/components/parameters/key'
         - $ref: '#/components/parameters/key_base64'

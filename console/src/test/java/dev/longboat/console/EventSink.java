@@ -16,7 +16,7 @@ final class EventSink implements Answer.Sink {
 
     private BooleanSupplier mustEnd = () -> false;
     private Runnable whenSent = () -> {};
-    private String firstId = "";
+    private String lastId = "";
 
     /// How often the stream has paused since the last event.
     private int pauses;
@@ -40,13 +40,18 @@ final class EventSink implements Answer.Sink {
 
     @Override
     public boolean beginAt(String id) {
-        firstId = id;
+        lastId = id;
         return true;
     }
 
-    /// The id that came before all events; empty if there was none.
-    String firstId() {
-        return firstId;
+    @Override
+    public void passTo(String id) {
+        lastId = id;
+    }
+
+    /// The last id that came without an event; empty if there was none.
+    String lastId() {
+        return lastId;
     }
 
     List<Event> events() {

@@ -10,6 +10,7 @@ import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.api.Retention;
+import dev.longboat.api.RevisionException;
 import dev.longboat.api.Transaction;
 import dev.longboat.backup.BackupDirectory;
 import dev.longboat.backup.BackupPart;
@@ -100,7 +101,19 @@ final class WatchCallTest {
         assertThat(page.follow(quiet, "/watch")).isEmpty();
         console.store.put("new", "5");
 
-        assertThat(page.with("last-event-id", quiet.firstId()).follow("/watch", 1))
+        assertThat(page.with("last-event-id", quiet.lastId()).follow("/watch", 1))
+                .extracting(event -> event.text("value"))
+                .containsExactly("5");
+    }
+
+    @Test
+    void quietStream_goesOn_afterTheRevisionsOfOtherKeysAreTrimmed() throws Exception {
+        EventSink quiet = new EventSink(1, () -> console.store.put("other", "1"));
+        assertThat(page.follow(quiet, "/watch", "key", "quiet")).isEmpty();
+        console.store.trimTo(console.store.revision() - 1);
+        console.store.put("quiet", "5");
+
+        assertThat(page.with("last-event-id", quiet.lastId()).follow("/watch", 1, "key", "quiet"))
                 .extracting(event -> event.text("value"))
                 .containsExactly("5");
     }
@@ -222,18 +235,41 @@ final class WatchCallTest {
                 .extracting(event -> event.text("deleted"))
                 .containsExactly("true");
         assertThat(page.follow("/watch", 5, "recent", 50)).hasSize(5);
-        try (BackupDirectory backup = BackupDirectory.open(directory.resolve("backup"));
-                BackupSource source = new BackupSource(console.store.image(), backup.held())) {
-            for (Optional<BackupPart> part = source.next(); part.isPresent(); part = source.next()) {
-                backup.accept(part.get());
-            }
-        }
+        backUp(directory.resolve("backup"));
         StoreRestore.restore(directory.resolve("backup"), directory.resolve("data"));
         try (OpenConsole restored = new OpenConsole(directory, StoreOptions.tiny())) {
             EventSink sink = new EventSink(1, () -> restored.store.put("new", "5"));
             assertThat(restored.anybody().follow(sink, "/watch", "recent", 50))
                     .extracting(event -> event.text("value"))
                     .containsExactly("5");
+        }
+    }
+
+    @Test
+    void streamThatIsCutWithinARevision_isRefused_whenARestoreHasLostIt(@TempDir Path directory) throws Exception {
+        backUp(directory.resolve("backup"));
+        long lost = console.store
+                .commit(Transaction.of(Operation.put("x", "1"), Operation.put("y", "2")))
+                .revision();
+        Event told = page.follow("/watch", 1, "from_revision", lost).getFirst();
+        StoreRestore.restore(directory.resolve("backup"), directory.resolve("data"));
+
+        try (OpenConsole restored = new OpenConsole(directory, StoreOptions.tiny())) {
+            restored.store.put("new", "5");
+            Caller again = restored.anybody().with("last-event-id", told.id());
+
+            assertThatThrownBy(() -> again.follow("/watch", 1))
+                    .isInstanceOf(RevisionException.class)
+                    .hasMessageContaining("lost");
+        }
+    }
+
+    private void backUp(Path directory) throws Exception {
+        try (BackupDirectory backup = BackupDirectory.open(directory);
+                BackupSource source = new BackupSource(console.store.image(), backup.held())) {
+            for (Optional<BackupPart> part = source.next(); part.isPresent(); part = source.next()) {
+                backup.accept(part.get());
+            }
         }
     }
 

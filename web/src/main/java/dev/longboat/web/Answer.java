@@ -34,6 +34,10 @@ public sealed interface Answer {
         /// @return false if the client has left
         boolean beginAt(String id);
 
+        /// Notes that the stream has come further without an event. The client gets the id with the
+        /// next sign of life, unless an event comes first.
+        void passTo(String id);
+
         /// Waits, at most this long, and sends a sign of life if nothing was sent for a while.
         ///
         /// @return false if the client has left

@@ -15,7 +15,7 @@ import java.util.function.BooleanSupplier;
 final class EventStream implements Answer.Sink {
     private static final int OK = 200;
     private static final String TYPE = "text/event-stream";
-    private static final byte[] SIGN_OF_LIFE = ":\n\n".getBytes(StandardCharsets.UTF_8);
+    private static final byte[] COMMENT = ":\n\n".getBytes(StandardCharsets.UTF_8);
 
     private final Reply reply;
     private final Clock clock;
@@ -25,7 +25,10 @@ final class EventStream implements Answer.Sink {
     private BooleanSupplier mustEnd = () -> false;
     private long sentNanos;
 
-    /// @param silenceMax after how long a comment is sent when nothing happens
+    /// A comment, or an id that is newer than the last event.
+    private byte[] signOfLife = COMMENT;
+
+    /// @param silenceMax after how long a sign of life is sent when nothing happens
     EventStream(Reply reply, Clock clock, Duration silenceMax) {
         this.reply = reply;
         this.clock = clock;
@@ -76,14 +79,25 @@ final class EventStream implements Answer.Sink {
 
     @Override
     public boolean send(String id, String data) {
+        signOfLife = COMMENT;
         String event = (id.isEmpty() ? "" : "id: " + id + "\n") + "data: " + data.replace("\n", "\ndata: ") + "\n\n";
         return over.getCount() > 0 && !mustEnd.getAsBoolean() && write(event.getBytes(StandardCharsets.UTF_8));
     }
 
-    /// Browsers keep an id without data, and make no event of it.
     @Override
     public boolean beginAt(String id) {
-        return write(("id: " + id + "\n\n").getBytes(StandardCharsets.UTF_8));
+        signOfLife = COMMENT;
+        return write(alone(id));
+    }
+
+    @Override
+    public void passTo(String id) {
+        signOfLife = alone(id);
+    }
+
+    /// Browsers keep an id without data, and make no event of it.
+    private static byte[] alone(String id) {
+        return ("id: " + id + "\n\n").getBytes(StandardCharsets.UTF_8);
     }
 
     @Override
@@ -97,7 +111,7 @@ final class EventStream implements Answer.Sink {
         long end = clock.monotonicNanos() + TimeUnit.MILLISECONDS.toNanos(millis);
         while (over.getCount() > 0) {
             long now = clock.monotonicNanos();
-            if (now - sentNanos >= silenceNanosMax && !write(SIGN_OF_LIFE)) {
+            if (now - sentNanos >= silenceNanosMax && !write(signOfLife)) {
                 return false;
             }
             if (now - end >= 0) {

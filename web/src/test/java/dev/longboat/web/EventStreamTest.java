@@ -13,7 +13,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Shows that a source of events can get rid of a client for which it waits.
+/// Shows that a source of events can get rid of a client for which it waits, and can tell a quiet
+/// one how far it has come.
 final class EventStreamTest {
     private static final Duration LONG = Duration.ofHours(1);
 
@@ -31,6 +32,20 @@ final class EventStreamTest {
             silent.getOutputStream().write("GET /events HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(UTF_8));
 
             assertThat(sent.get(1, TimeUnit.MINUTES)).isFalse();
+        }
+    }
+
+    @Test
+    void signOfLife_tellsHowFarTheStreamHasCome_butNeverLeadsBehindAnEvent(@TempDir Path directory) throws Exception {
+        Site site = _ -> new Answer.Events(sink -> {
+            sink.passTo("1");
+            assertThat(sink.pause(0)).isTrue();
+            assertThat(sink.send("2", "x")).isTrue();
+            assertThat(sink.pause(0)).isTrue();
+        });
+        WebTimes times = new WebTimes(LONG, LONG, LONG, LONG, LONG, Duration.ZERO);
+        try (OpenWeb web = new OpenWeb(directory, Map.of("/", site), 100 << 20, times)) {
+            assertThat(web.get("/events").body()).isEqualTo("id: 1\n\nid: 2\ndata: x\n\n:\n\n");
         }
     }
 }
