@@ -2,6 +2,7 @@ package dev.longboat.classic;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.longboat.api.Key;
@@ -20,13 +21,17 @@ import dev.longboat.proto.kvs.Versao;
 import dev.longboat.proto.project.KeyRange;
 import dev.longboat.proto.project.KeyRequest;
 import dev.longboat.proto.project.KeyValueStoreGrpc;
+import io.grpc.CallOptions;
 import io.grpc.Status;
+import io.grpc.stub.BlockingClientCall;
+import io.grpc.stub.ClientCalls;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -134,12 +139,32 @@ final class FullStoreTest {
         assertThat(behind.ended.join().getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED);
     }
 
+    @Test
+    void getAllThatWaitsForATurn_endsAtThatTurn_whenTheStoreNeedsItsFiles() throws Exception {
+        CompletableFuture<Boolean> turn = new CompletableFuture<>();
+        IntStream.range(0, ClassicServer.READERS).forEach(_ -> server.readers.execute(turn::join));
+        await().until(server.waitingForAReader::isEmpty);
+        BlockingClientCall<KeyRequest, ?> call = ClientCalls.blockingBidiStreamingCall(
+                server.channel, KeyValueStoreGrpc.getGetAllMethod(), CallOptions.DEFAULT);
+        try {
+            call.write(KeyRequest.newBuilder().setKey("read0").build());
+            call.halfClose();
+            await().until(() -> !server.waitingForAReader.isEmpty());
+            fillAndDelete();
+            IntStream.range(0, 100).forEach(_ -> look());
+        } finally {
+            turn.complete(true);
+        }
+
+        assertThatThrownBy(call::read).hasMessageContaining("the store is full");
+    }
+
     /// What a client does between two looks.
     private interface Step {
         void take() throws IOException;
     }
 
-    private void awaitRoomAfterDeletes(Step client) {
+    private void fillAndDelete() {
         for (int i = 0; takesPut("filler" + i); i++) {
             assertThat(i).isLessThan(50);
         }
@@ -148,6 +173,10 @@ final class FullStoreTest {
             await().until(likeTheReader::isInTheWay);
         }
         assertThat(takesPut("other")).isFalse();
+    }
+
+    private void awaitRoomAfterDeletes(Step client) {
+        fillAndDelete();
         AtomicInteger looks = new AtomicInteger();
         await().atMost(Duration.ofSeconds(30)).until(() -> {
             for (int i = 0; i < 10 && looks.incrementAndGet() < 400; i++) {

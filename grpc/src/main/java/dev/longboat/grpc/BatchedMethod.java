@@ -362,6 +362,11 @@ public final class BatchedMethod<Q> implements ServerCallHandler<Received<Q>, Re
             return pump.isInTheWay();
         }
 
+        @Override
+        public void giveWay(Failure why) {
+            pump.cutOff(why);
+        }
+
         /// Ends the call. If a batch is being carried out, the caller gets its answers first,
         /// unless it does not read them.
         @Override
