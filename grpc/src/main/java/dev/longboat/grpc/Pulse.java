@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
@@ -24,6 +25,10 @@ public final class Pulse {
     private static final long SECOND_NANOS = 1_000_000_000;
     private static final long[] NOTHING = {};
 
+    /// How long the wall clock must have been ahead before it is believed. Times never go back, so
+    /// one wrong second would spoil all later ones.
+    private static final long DOUBT_NANOS = 60 * SECOND_NANOS;
+
     private final Clock clock;
     private final Times reads = new Times();
     private final Times writes = new Times();
@@ -38,8 +43,17 @@ public final class Pulse {
     /// When the current second ends, by the monotonic clock. Written under the lock.
     private volatile long endNanos;
 
+    /// How far the wall clock is believed to be ahead of the monotonic one.
+    @GuardedBy("lock")
+    private long offsetMillis;
+
+    /// Since when the wall clock has been further ahead than that.
+    @GuardedBy("lock")
+    private OptionalLong jumpedNanos = OptionalLong.empty();
+
     Pulse(Clock clock) {
         this.clock = clock;
+        this.offsetMillis = clock.wallMillis() - clock.monotonicNanos() / 1_000_000;
         this.endNanos = clock.monotonicNanos() + SECOND_NANOS;
     }
 
@@ -105,13 +119,23 @@ public final class Pulse {
         if (sinceNanos < 0) {
             return;
         }
-        long endMillis = clock.wallMillis() - sinceNanos / 1_000_000;
+        long endMillis = believedMillis(nowNanos) - sinceNanos / 1_000_000;
         add(endMillis, reads.takeNew(), writes.takeNew());
         long quiet = sinceNanos / SECOND_NANOS;
         for (long i = Math.max(1, quiet - SAMPLES_MAX + 1); i <= quiet; i++) {
             add(endMillis + 1000 * i, NOTHING, NOTHING);
         }
         endNanos = nowNanos - sinceNanos + (quiet + 1) * SECOND_NANOS;
+    }
+
+    @GuardedBy("lock")
+    private long believedMillis(long nowNanos) {
+        long shown = clock.wallMillis() - nowNanos / 1_000_000;
+        long sinceNanos = jumpedNanos.orElse(nowNanos);
+        boolean isDoubted = shown - offsetMillis > 1000 && nowNanos - sinceNanos < DOUBT_NANOS;
+        jumpedNanos = isDoubted ? OptionalLong.of(sinceNanos) : OptionalLong.empty();
+        offsetMillis = isDoubted ? offsetMillis : shown;
+        return offsetMillis + nowNanos / 1_000_000;
     }
 
     @GuardedBy("lock")

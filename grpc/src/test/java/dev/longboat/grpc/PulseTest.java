@@ -51,6 +51,24 @@ final class PulseTest {
     }
 
     @Test
+    void jumpOfTheClock_isBelievedOnlyWhenItHasHeldForAMinute() {
+        Duration jump = Duration.ofDays(3650);
+        clock.stepWall(jump);
+        var _ = newestAfter(SECOND);
+        clock.stepWall(jump.negated());
+        assertThat(newestAfter(SECOND)).isEqualTo(clock.wallMillis());
+
+        clock.stepWall(jump);
+        var _ = newestAfter(SECOND);
+        assertThat(newestAfter(Duration.ofMinutes(1))).isEqualTo(clock.wallMillis());
+    }
+
+    private long newestAfter(Duration time) {
+        clock.advance(time);
+        return pulse.samples().getLast().timeMillis();
+    }
+
+    @Test
     void times_increase_evenIfTheClockIsSetBack() {
         clock.advance(SECOND);
         long before = pulse.samples().getLast().timeMillis();
