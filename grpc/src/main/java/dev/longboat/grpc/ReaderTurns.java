@@ -24,19 +24,15 @@ import java.util.SequencedMap;
 final class ReaderTurns {
     private final SpareReaders spares;
 
-    /// The work that waits, by connection. The connection whose turn is next stands first.
     @GuardedBy("this")
-    private final LinkedHashMap<Object, Queue<Runnable>> waiting = new LinkedHashMap<>();
-
-    /// The same for the further steps of lengthy answers.
-    @GuardedBy("this")
-    private final LinkedHashMap<Object, Queue<Runnable>> lengthy = new LinkedHashMap<>();
+    private final Line brief = new Line();
 
     @GuardedBy("this")
-    private boolean lastWasLengthy;
+    private final Line lengthy = new Line();
 
+    /// The line from which the last turn was taken.
     @GuardedBy("this")
-    private int waitingCount;
+    private Line served = brief;
 
     @GuardedBy("this")
     private final List<Turn> running = new ArrayList<>();
@@ -53,18 +49,46 @@ final class ReaderTurns {
     static final class Turn {
         private final Object connection;
         private final Runnable work;
-        private final boolean isLengthy;
+        private final Line line;
         private boolean isSeen;
         private boolean isLong;
 
-        private Turn(Object connection, Runnable work, boolean isLengthy) {
+        private Turn(Object connection, Runnable work, Line line) {
             this.connection = connection;
             this.work = work;
-            this.isLengthy = isLengthy;
+            this.line = line;
         }
 
         void run() {
             work.run();
+        }
+    }
+
+    /// Work that waits, by connection. The connection whose turn is next stands first. Guarded by
+    /// its owner.
+    private static final class Line {
+        private final SequencedMap<Object, Queue<Runnable>> connections = new LinkedHashMap<>();
+        private int size;
+
+        void add(Object connection, Runnable work) {
+            connections.computeIfAbsent(connection, _ -> new ArrayDeque<>()).add(work);
+            size++;
+        }
+
+        int size(Object connection) {
+            Queue<Runnable> own = connections.get(connection);
+            return own == null ? 0 : own.size();
+        }
+
+        /// Takes the first work of a connection, which then stands last.
+        Turn take(Object connection) {
+            Queue<Runnable> own = Objects.requireNonNull(connections.remove(connection));
+            Turn turn = new Turn(connection, own.remove(), this);
+            if (!own.isEmpty()) {
+                connections.putLast(connection, own);
+            }
+            size--;
+            return turn;
         }
     }
 
@@ -74,26 +98,22 @@ final class ReaderTurns {
 
     /// @param connection stands for the connection whose work this is
     synchronized void add(Object connection, Runnable work) {
-        waiting.computeIfAbsent(connection, _ -> new ArrayDeque<>()).add(work);
-        waitingCount++;
+        brief.add(connection, work);
     }
 
     /// Like [#add], for a further step of a lengthy answer.
     synchronized void addLengthy(Object connection, Runnable work) {
-        lengthy.computeIfAbsent(connection, _ -> new ArrayDeque<>()).add(work);
-        waitingCount++;
+        lengthy.add(connection, work);
     }
 
     /// Returns how much work of all connections waits.
     synchronized int waiting() {
-        return waitingCount;
+        return brief.size + lengthy.size;
     }
 
     /// Returns how much work of a connection waits.
     synchronized int waiting(Object connection) {
-        Queue<Runnable> own = waiting.get(connection);
-        Queue<Runnable> ownLengthy = lengthy.get(connection);
-        return (own == null ? 0 : own.size()) + (ownLengthy == null ? 0 : ownLengthy.size());
+        return brief.size(connection) + lengthy.size(connection);
     }
 
     /// Takes the first work of the connection whose turn it is. The connection then stands last.
@@ -101,13 +121,7 @@ final class ReaderTurns {
     ///
     /// @return empty if only those wait who get no spare thread
     synchronized Optional<Turn> begin() {
-        boolean lengthyFirst = !lengthy.isEmpty()
-                && !lastWasLengthy
-                && 2 * running.stream().filter(turn -> turn.isLengthy).count() < spares.usual();
-        Optional<Turn> turn = begin(lengthyFirst);
-        if (turn.isEmpty()) {
-            turn = begin(!lengthyFirst);
-        }
+        Optional<Turn> turn = isLengthyDue() ? beginFirst(lengthy, brief) : beginFirst(brief, lengthy);
         if (turn.isEmpty()) {
             postponed++;
         }
@@ -115,29 +129,28 @@ final class ReaderTurns {
     }
 
     @GuardedBy("this")
-    private Optional<Turn> begin(boolean isLengthy) {
-        for (Object connection : line(isLengthy).keySet()) {
-            if (running.size() < spares.usual() || !hasLongTurn(connection)) {
-                return Optional.of(begin(isLengthy, connection));
+    private boolean isLengthyDue() {
+        Line line = lengthy;
+        return line.size > 0
+                && served != line
+                && 2 * running.stream().filter(turn -> turn.line == line).count() < spares.usual();
+    }
+
+    @GuardedBy("this")
+    private Optional<Turn> beginFirst(Line... lines) {
+        for (Line line : lines) {
+            for (Object connection : line.connections.keySet()) {
+                if (running.size() < spares.usual() || !hasLongTurn(connection)) {
+                    return Optional.of(begin(line.take(connection)));
+                }
             }
         }
         return Optional.empty();
     }
 
     @GuardedBy("this")
-    private SequencedMap<Object, Queue<Runnable>> line(boolean isLengthy) {
-        return isLengthy ? lengthy : waiting;
-    }
-
-    @GuardedBy("this")
-    private Turn begin(boolean isLengthy, Object connection) {
-        Queue<Runnable> own = Objects.requireNonNull(line(isLengthy).remove(connection));
-        Turn turn = new Turn(connection, own.remove(), isLengthy);
-        if (!own.isEmpty()) {
-            line(isLengthy).putLast(connection, own);
-        }
-        lastWasLengthy = isLengthy;
-        waitingCount--;
+    private Turn begin(Turn turn) {
+        served = turn.line;
         running.add(turn);
         if (!isWatched && running.size() >= spares.usual()) {
             isWatched = true;

@@ -3,13 +3,12 @@
 /// **Nouns.** [LongboatDoor] is the service. A door gets its [DoorResources]: who may do what to
 /// the store, the [DoorStatistics], a [ReaderPool] for work that may wait, and a [ByteBudget], in
 /// which each connection has an [Account]. [Patience] looks at everything that is [UnderWay] and
-/// cuts off callers that stand still or are in the way of a full store.
-/// A [ReceivedMarshaller] reads each [Received] message, a
-/// [ReplyMarshaller] writes each [Reply], and a [UnaryMethod] connects the two. A [Responder] takes
-/// the answer to one request, and [Writing] gives it one when a write is durable. A [Failure] is an
-/// error as the caller sees it. [SlowCalls] remembers which calls took long, and the [Pulse] how
-/// much was done in each second. The [ClusterDoor] tells of the server's [Membership], and
-/// [Reading] goes on with what has waited for other nodes.
+/// cuts off callers that stand still or are in the way of a full store. A [ReceivedMarshaller]
+/// reads each [Received] message, a [ReplyMarshaller] writes each [Reply], and a [UnaryMethod]
+/// connects the two. A [Responder] takes the answer to one request, and [Writing] gives it one when
+/// a write is durable. A [Failure] is an error as the caller sees it. [SlowCalls] remembers which
+/// calls took long, and the [Pulse] how much was done in each second. The [ClusterDoor] tells of
+/// the server's [Membership], and [Reading] goes on with what has waited for other nodes.
 ///
 /// **Files.** None. The wire is described in `longboat.proto`, with examples in `docs/api.md`.
 ///
