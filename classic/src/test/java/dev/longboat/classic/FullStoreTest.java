@@ -156,7 +156,7 @@ final class FullStoreTest {
             turn.complete(true);
         }
 
-        assertThatThrownBy(call::read).hasMessageContaining("the store is full");
+        assertThatThrownBy(call::read).hasMessageContaining("the store needs the room");
     }
 
     /// What a client does between two looks.

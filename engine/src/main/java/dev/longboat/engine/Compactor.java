@@ -103,6 +103,7 @@ final class Compactor {
             if (collector.retire(set)) {
                 return true;
             }
+            space.readersKeep(collector.keptBytes(set));
             Reach reach = state.reach();
             boolean pressed = space.isPressed();
             if (pressed) {
@@ -234,7 +235,7 @@ final class Compactor {
             List<LiveTable> written = open(entries);
             preload.loadNew(written);
             install(compaction, entries, written);
-            collector.cleared(victims, compaction, written);
+            collector.merged(victims, compaction, written);
             settle(compaction, entries);
             tally.compacted(compaction, entries);
         }

@@ -122,6 +122,10 @@ final class LiveTable {
         return retired;
     }
 
+    boolean isHeld() {
+        return holders.get() > 0;
+    }
+
     void release() throws IOException {
         if (holders.decrementAndGet() != 0) {
             return;

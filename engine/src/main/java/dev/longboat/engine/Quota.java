@@ -30,6 +30,11 @@ final class Quota {
         return usedBytes.getAsLong();
     }
 
+    /// Returns how many more bytes the files may take.
+    long bytesLeft() {
+        return bytes == 0 ? Long.MAX_VALUE : Math.max(0, bytes - usedBytes());
+    }
+
     boolean isExceeded() {
         if (bytes == 0) {
             return false;

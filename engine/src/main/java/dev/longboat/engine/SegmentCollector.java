@@ -62,6 +62,9 @@ final class SegmentCollector {
     /// again.
     private final Map<Integer, Set<Long>> stubborn = new HashMap<>();
 
+    /// Tables that merges have replaced, and that readers may still hold.
+    private final List<LiveTable> replaced = new ArrayList<>();
+
     /// When the garbage collector was last called, and how long after that it is not called again.
     private long collectedNanos;
 
@@ -120,6 +123,23 @@ final class SegmentCollector {
             collectedNanos = clock.monotonicNanos();
             pauseNanos = Math.clamp(2 * pauseNanos, PAUSE_NANOS_MIN, PAUSE_NANOS_MAX);
         }
+    }
+
+    /// Returns how many bytes readers keep on the disk: the replaced tables that they hold, and the
+    /// segments to which only these refer.
+    long keptBytes(TableSet set) {
+        replaced.removeIf(table -> !table.isHeld());
+        long bytes = 0;
+        Set<Integer> segments = new HashSet<>();
+        for (LiveTable table : replaced) {
+            bytes += table.entry().fileBytes();
+            segments.addAll(table.bytesPerSegment().keySet());
+        }
+        segments.removeAll(live(set).keySet());
+        for (ChainedSegment segment : applied()) {
+            bytes += segments.contains(segment.id()) ? segment.end() : 0;
+        }
+        return bytes;
     }
 
     /// Pins the segments that will receive the values moved from now on.
@@ -193,10 +213,11 @@ final class SegmentCollector {
         return bytes == 0 ? 0 : bytes + (2 * bytes / extentBytes + MOVE_OVERHEAD_BLOCKS) * Disk.BLOCK_BYTES;
     }
 
-    /// Takes note of the victims that a merge could not clear. These are the victims to which its
-    /// tables still refer. Segments that its inputs already marked as stubborn stay so if the new
-    /// tables refer to them.
-    void cleared(Set<Integer> victims, Compaction merge, List<LiveTable> written) {
+    /// Takes note of the tables that a merge has replaced, and of the victims that it could not
+    /// clear. These are the victims to which its tables still refer. Segments that its inputs
+    /// already marked as stubborn stay so if the new tables refer to them.
+    void merged(Set<Integer> victims, Compaction merge, List<LiveTable> written) {
+        replaced.addAll(merge.inputs());
         Set<Long> inputs = ids(merge.inputs());
         for (LiveTable table : written) {
             for (int segment : table.bytesPerSegment().keySet()) {

@@ -61,8 +61,9 @@ public final class Snapshot implements AutoCloseable {
         return revision;
     }
 
-    /// Returns whether the store refuses new values for lack of room, while this snapshot or one of
-    /// its cursors keeps files that the store would otherwise delete.
+    /// Returns whether this snapshot or one of its cursors keeps files that the store would delete,
+    /// and whose room it needs. It needs that room while it refuses new values, and while all
+    /// readers together keep more than is left on the disk or of the quota.
     public boolean isInTheWay() {
         return holders.get() > 0 && space.isHinderedBy(set);
     }

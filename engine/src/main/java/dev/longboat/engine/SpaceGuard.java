@@ -64,6 +64,9 @@ final class SpaceGuard {
     /// store-compaction thread.
     private volatile long promisedBytes;
 
+    /// Whether readers keep more room than is left. Written by the store-compaction thread.
+    private volatile boolean isCrowded;
+
     private volatile Reserve reserve;
     private volatile Runnable wake = () -> {};
 
@@ -197,9 +200,16 @@ final class SpaceGuard {
         return reserve instanceof Reserve.Spent || quota.isExceeded();
     }
 
-    /// Whether new values are refused while the holder of this set keeps files from being deleted.
+    /// Notes how many bytes would be freed if all readers let go of their files.
+    void readersKeep(long bytes) {
+        isCrowded = bytes > 0 && bytes > Math.min(quota.bytesLeft(), roomBytes());
+    }
+
+    /// Whether the holder of this set keeps files from being deleted whose room is needed: new
+    /// values are refused, or all readers together keep more room than is left. The second rule
+    /// gives them time to go before any writer notices.
     boolean isHinderedBy(TableSet set) {
-        return isPressed() && set.hasRetiredTables();
+        return (isCrowded || isPressed()) && set.hasRetiredTables();
     }
 
     /// Starts housekeeping if space is pressed, or if the ballast is missing and could be made.

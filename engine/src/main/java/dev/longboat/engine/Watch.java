@@ -160,8 +160,7 @@ public final class Watch implements AutoCloseable {
         return feed.hasForgottenUnread(follower, next);
     }
 
-    /// Returns whether the store refuses new values for lack of room, while the newest batch or an
-    /// unfinished revision keeps files that the store would otherwise delete.
+    /// Like [Snapshot#isInTheWay()], for the newest batch and an unfinished revision.
     public boolean isInTheWay() {
         return isInTheWay(lent.get()) || isInTheWay(unfinished.get());
     }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// because a reader that stands still keeps none of them in memory.
 ///
 /// It also ends calls whose rights have been taken away, and uploads when the store is full.
-/// An answer that keeps room which a full store needs has a tenth of the normal time to end,
+/// An answer that keeps room which the store needs has a tenth of the normal time to end,
 /// however steadily it is read.
 ///
 /// A caller that is cut off learns the reason as soon as it reads again, and other callers are not
@@ -115,7 +115,7 @@ public final class Patience {
     private Failure tooSlow() {
         return Failure.of(
                 ErrorReason.CALLER_SILENT,
-                "the store is full, and needs the room of the files that this answer kept while it was being read",
+                "the store needs the room of the files that this answer kept while it was being read",
                 "seconds_max",
                 Math.round(secondsMax * looksInTheWayMax() / looksMax));
     }

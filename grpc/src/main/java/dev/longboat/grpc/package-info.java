@@ -3,7 +3,7 @@
 /// **Nouns.** [LongboatDoor] is the service. A door gets its [DoorResources]: who may do what to
 /// the store, the [DoorStatistics], a [ReaderPool] for work that may wait, and a [ByteBudget], in
 /// which each connection has an [Account]. [Patience] looks at everything that is [UnderWay] and
-/// cuts off callers that stand still or are in the way of a full store. A [ReceivedMarshaller]
+/// cuts off callers that stand still or are in the way of the store. A [ReceivedMarshaller]
 /// reads each [Received] message, a [ReplyMarshaller] writes each [Reply], and a [UnaryMethod]
 /// connects the two. A [Responder] takes the answer to one request, and [Writing] gives it one when
 /// a write is durable. A [Failure] is an error as the caller sees it. [SlowCalls] remembers which
@@ -30,7 +30,7 @@
 /// - G6. A message that cannot be read ends only its own call, never the connection.
 /// - G7. A committed write is reported as done, whatever is full and whatever fails afterwards.
 /// - G8. A caller that leaves a request unfinished or an answer unread is eventually cut off. A
-///   caller that has nothing to send or read is not, unless its answer keeps room that a full store
+///   caller that has nothing to send or read is not, unless its answer keeps room that the store
 ///   needs.
 /// - G9. Each call works with the store as its caller may use it. A call that lasts ends soon after
 ///   its caller has lost the rights with which it began, or its node has ceased to admit callers.
