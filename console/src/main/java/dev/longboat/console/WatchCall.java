@@ -80,6 +80,9 @@ record WatchCall(DoorResources resources) {
         if (begin.told() > 0) {
             // A restore may have lost this revision, and the watch checks only earlier ones.
             store.snapshot(View.at(begin.revision())).close();
+        } else if (begin.revision() > Math.max(from, store.revision() + 1)) {
+            // This stream has never given such an id. It may be of a store that was wiped since.
+            throw RevisionException.future(begin.revision() - 1, store.revision());
         }
         return new Answer.Events(sink -> {
             if (!tell(question, ranges, begin, sink)) {

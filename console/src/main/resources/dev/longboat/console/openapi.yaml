@@ -470,7 +470,7 @@ paths:
         event in `Last-Event-ID`, as browsers do. The stream begins with an id without data, for a client that is cut off
         before the first event. While nothing happens to the keys, such an id comes every 15 seconds. If the client was cut off
         within a revision, and a version that it was told of has been removed or forgotten since, what is left of that
-        revision comes again.
+        revision comes again. After `REVISION_TRIMMED`, `REVISION_LOST` or `REVISION_FUTURE`, read the keys anew.
       parameters:
         - $ref: '#/components/parameters/key'
         - $ref: '#/components/parameters/key_base64'

@@ -264,6 +264,24 @@ final class WatchCallTest {
         }
     }
 
+    @Test
+    void idThatThisStoreNeverGave_isRefused() {
+        long newest = console.store.put("x", "1").revision();
+        Caller again = console.anybody().with("last-event-id", String.valueOf(newest + 1));
+
+        assertThatThrownBy(() -> again.follow("/watch", 0))
+                .isInstanceOf(RevisionException.class)
+                .hasMessageContaining("future");
+    }
+
+    @Test
+    void streamFromAFutureRevision_goesOnByItsFirstId() throws Exception {
+        long newest = console.store.put("x", "1").revision();
+        Caller again = console.anybody().with("last-event-id", String.valueOf(newest + 9));
+
+        assertThat(again.follow("/watch", 0, "from_revision", newest + 10)).isEmpty();
+    }
+
     private void backUp(Path directory) throws Exception {
         try (BackupDirectory backup = BackupDirectory.open(directory);
                 BackupSource source = new BackupSource(console.store.image(), backup.held())) {
