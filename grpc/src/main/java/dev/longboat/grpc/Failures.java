@@ -173,7 +173,7 @@ public final class Failures {
 
     /// Logs the first failure of its kind, the second, the fourth and so on, because a client that
     /// tries again and again must not fill the log, least of all on a full disk.
-    private static Failure counted(Failure failure) {
+    static Failure counted(Failure failure) {
         long count = count(failure);
         if (Long.bitCount(count) == 1) {
             LOGGER.log(

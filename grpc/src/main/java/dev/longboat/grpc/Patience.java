@@ -78,7 +78,7 @@ public final class Patience {
                 if (reason.isPresent()) {
                     end(() -> what.cutOff(reason.get()));
                 } else if (seenInTheWay.getOrDefault(what, 0) > looksInTheWayMax()) {
-                    end(() -> what.giveWay(tooSlow()));
+                    end(() -> what.giveWay(Failures.counted(tooSlow())));
                 } else if (position >= 0) {
                     Stand now = Stand.after(standing.get(what), position);
                     if (isTooLong(what, now, share)) {
