@@ -131,11 +131,11 @@ public final class CounterDoor implements BindableService {
 
     private CompletableFuture<ReplySource> insertMany(List<ChaveValor> requests, GuardedStore store, Account account) {
         CounterInserts inserts = new CounterInserts(store, account.caller());
-        return InOrder.source(
+        return InOrder.replies(
                 requests,
                 request -> isValid(request)
                         ? inserts.insert(request).handle(this::answerToInsert)
-                        : CompletableFuture.completedFuture(() -> CounterReplies.version(CounterReplies.REFUSED)));
+                        : CompletableFuture.completedFuture(() -> CounterReplies.version(CounterReplies.REFUSED))).thenApply(ReplySource::ofDoneWork);
     }
 
     private Supplier<Reply> answerToInsert(Supplier<Reply> answer, Throwable thrown) {
@@ -198,8 +198,8 @@ public final class CounterDoor implements BindableService {
         CounterRemovals removals =
                 new CounterRemovals(() -> store, resources.readers().steps(account));
         return store.barrier()
-                .thenCompose(_ -> InOrder.source(
-                        removals.remove(requests, account.caller()), removal -> removal.handle(this::answerToRemoval)));
+                .thenCompose(_ -> InOrder.replies(
+                        removals.remove(requests, account.caller()), removal -> removal.handle(this::answerToRemoval))).thenApply(ReplySource::ofDoneWork);
     }
 
     private Supplier<Reply> answerToRemoval(Integer version, Throwable thrown) {

@@ -4,8 +4,8 @@ import dev.longboat.grpc.Failure;
 import dev.longboat.grpc.FailureReply;
 import dev.longboat.grpc.RefusedException;
 import dev.longboat.grpc.Reply;
-import dev.longboat.grpc.ReplySource;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -24,7 +24,7 @@ final class InOrder {
     ///
     /// @param begin begins a request; what it returns fails if an error is to end the answers
     /// @param <Q> the request
-    static <Q> CompletableFuture<ReplySource> source(
+    static <Q> CompletableFuture<Iterator<Reply>> replies(
             List<Q> requests, Function<Q, CompletableFuture<Supplier<Reply>>> begin) {
         List<CompletableFuture<Supplier<Reply>>> answers = new ArrayList<>();
         for (Q request : requests) {
@@ -35,8 +35,7 @@ final class InOrder {
             }
         }
         return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
-                .handle((_, _) -> ReplySource.ofDoneWork(
-                        answers.stream().map(answer -> answer.join().get()).iterator(), () -> {}));
+                .handle((_, _) -> answers.stream().map(answer -> answer.join().get()).iterator());
     }
 
     /// Returns what stands for a failure among the answers.

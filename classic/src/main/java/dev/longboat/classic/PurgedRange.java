@@ -48,6 +48,9 @@ final class PurgedRange implements ReplySource {
     /// The chunk that is being committed, or whose answers have not been begun.
     private @Nullable CompletableFuture<Removed> purging;
 
+    /// The files of the chunk that was committed last.
+    private volatile @Nullable KeptFiles files;
+
     private @Nullable Removed chunk;
     private Iterator<KeyValue> answers = Collections.emptyIterator();
     private boolean last;
@@ -107,6 +110,7 @@ final class PurgedRange implements ReplySource {
                 .whenComplete((removed, thrown) -> {
                     account.give(bytes);
                     if (thrown == null) {
+                        files = removed.files();
                         removed.found().keySet().forEach(_ -> whenRemoved.run());
                     }
                 });
@@ -131,6 +135,12 @@ final class PurgedRange implements ReplySource {
     @Override
     public boolean reportsDoneWork() {
         return true;
+    }
+
+    @Override
+    public boolean isInTheWay() {
+        KeptFiles kept = files;
+        return kept != null && kept.isInTheWay();
     }
 
     @Override

@@ -187,13 +187,21 @@ public final class TimestampDoor {
     }
 
     private CompletableFuture<ReplySource> putAll(List<KeyValueRequest> requests, GuardedStore store, Account account) {
-        return InOrder.source(
-                requests,
-                request -> put(request)
-                        .map(put -> store.commitAsync(put, account.caller())
-                                .handle((commit, thrown) -> answerToPut(commit, thrown, account)))
-                        .orElseGet(() -> CompletableFuture.completedFuture(
-                                () -> TimestampReplies.refusedPut(request.getKey()))));
+        KeptFiles files = new KeptFiles(store.locally(store::snapshot));
+        try {
+            return InOrder.replies(requests, request -> put(request, store, account))
+                    .thenApply(replies -> ReplySource.ofDoneWork(replies, files::close, files::isInTheWay));
+        } catch (RuntimeException e) {
+            files.close();
+            throw e;
+        }
+    }
+
+    private CompletableFuture<Supplier<Reply>> put(KeyValueRequest request, GuardedStore store, Account account) {
+        return put(request)
+                .map(put -> store.commitAsync(put, account.caller())
+                        .handle((commit, thrown) -> answerToPut(commit, thrown, account)))
+                .orElseGet(() -> CompletableFuture.completedFuture(() -> TimestampReplies.refusedPut(request.getKey())));
     }
 
     private Supplier<Reply> answerToPut(Commit commit, Throwable thrown, Account account) {
@@ -266,7 +274,7 @@ public final class TimestampDoor {
                                     .map(TimestampReplies::removed)
                                     .orElseGet(() -> TimestampReplies.blank(request.getKey())))
                             .iterator(),
-                    removed::close);
+                    removed::close, removed.files()::isInTheWay);
         });
     }
 

@@ -20,6 +20,7 @@ import dev.longboat.proto.kvs.KVSGrpc;
 import dev.longboat.proto.kvs.Versao;
 import dev.longboat.proto.project.KeyRange;
 import dev.longboat.proto.project.KeyRequest;
+import dev.longboat.proto.project.KeyValueRequest;
 import dev.longboat.proto.project.KeyValueStoreGrpc;
 import io.grpc.CallOptions;
 import io.grpc.Status;
@@ -44,6 +45,8 @@ final class FullStoreTest {
     private static final byte[] VALUE = "v".repeat(1 << 20).getBytes(UTF_8);
     private static final List<Key> KEYS =
             IntStream.range(0, 30).mapToObj(i -> Key.of("read" + i)).toList();
+    private static final KeyRange ALL =
+            KeyRange.newBuilder().setTo(KeyRequest.newBuilder().setKey("z")).build();
 
     private final ClassicServer server = new ClassicServer(
             0,
@@ -104,13 +107,48 @@ final class FullStoreTest {
 
     @Test
     void rangeThatIsNotRead_endsWhenTheStoreNeedsItsFiles() {
-        KeyRange range =
-                KeyRange.newBuilder().setTo(KeyRequest.newBuilder().setKey("z")).build();
-        Unread.ask(server.channel, KeyValueStoreGrpc.getGetRangeMethod(), range)
+        Unread.ask(server.channel, KeyValueStoreGrpc.getGetRangeMethod(), ALL)
                 .begun
                 .join();
 
         awaitRoomAfterDeletes(() -> {});
+    }
+
+    @Test
+    void putsWhoseAnswersAreNotRead_endWhenTheStoreNeedsTheirFiles() {
+        List<KeyValueRequest> puts = KEYS.stream()
+                .map(key -> KeyValueRequest.newBuilder().setKey(key.text()).build())
+                .toList();
+        Unread.askAll(server.channel, KeyValueStoreGrpc.getPutAllMethod(), puts).begun.join();
+        await().until(() -> server.resources.statistics().sets().sum() > 1);
+
+        awaitRoomAfterDeletes(() -> {});
+    }
+
+    @Test
+    void deletesWhoseAnswersAreNotRead_endWhenTheStoreNeedsTheirFiles() {
+        List<KeyRequest> deletes = KEYS.stream()
+                .map(key -> KeyRequest.newBuilder().setKey(key.text()).build())
+                .toList();
+        Unread.askAll(server.channel, KeyValueStoreGrpc.getDelAllMethod(), deletes).begun.join();
+
+        awaitRoomAfterDeletes(() -> {});
+    }
+
+    @Test
+    void deletedRangeThatIsNotRead_endsWhenTheStoreNeedsItsFiles() {
+        Unread.ask(server.channel, KeyValueStoreGrpc.getDelRangeMethod(), ALL).begun.join();
+
+        awaitRoomAfterDeletes(() -> {});
+    }
+
+    @Test
+    void eachGroupOfWrites_beginsTheTimeOfItsCallAnew() {
+        try (KeptFiles files = new KeptFiles(server.resources.access().withoutCredentials().snapshot())) {
+            fillAndDelete();
+
+            assertThat(List.of(files.isInTheWay(), files.isInTheWay())).containsExactly(false, true);
+        }
     }
 
     @Test

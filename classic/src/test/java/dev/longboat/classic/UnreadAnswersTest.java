@@ -165,7 +165,7 @@ final class UnreadAnswersTest {
     /// Such room is taken even if there is none.
     @Test
     void answersToDoneWork_reserveLittleRoom() {
-        try (ReplySource done = ReplySource.ofDoneWork(Collections.emptyIterator(), () -> {})) {
+        try (ReplySource done = ReplySource.ofDoneWork(Collections.emptyIterator())) {
             assertThat(done.reservedBytes() * 1000L).isLessThan(BUDGET_BYTES / 2);
         }
     }

@@ -79,10 +79,16 @@ public interface ReplySource extends AutoCloseable {
     }
 
     /// Returns a source of the replies of an iterator that reports work that is done.
+    static ReplySource ofDoneWork(Iterator<Reply> replies) {
+        return ofDoneWork(replies, () -> {}, () -> false);
+    }
+
+    /// Like [#ofDoneWork(Iterator)], for replies that keep files.
     ///
     /// @param pinned runs when the source is closed
-    static ReplySource ofDoneWork(Iterator<Reply> replies, Runnable pinned) {
-        return of(replies, true, pinned, () -> false);
+    /// @param inTheWay whether the store needs the room of these files
+    static ReplySource ofDoneWork(Iterator<Reply> replies, Runnable pinned, BooleanSupplier inTheWay) {
+        return of(replies, true, pinned, inTheWay);
     }
 
     private static ReplySource of(

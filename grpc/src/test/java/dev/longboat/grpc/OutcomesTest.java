@@ -169,7 +169,7 @@ final class OutcomesTest {
         listener.onMessage(new Received.Message<>("a write", 10));
         ((UnderWay) listener).cutOff(Failure.overloaded("bytes", 1));
         committed.complete(ReplySource.ofDoneWork(
-                List.of(Reply.of(SetResponse.getDefaultInstance())).iterator(), () -> {}));
+                List.of(Reply.of(SetResponse.getDefaultInstance())).iterator()));
         await().untilAsserted(() -> assertThat(call.events)
                 .containsExactly("sending", "sent", "RESOURCE_EXHAUSTED OVERLOADED {limit=bytes}"));
     }
