@@ -20,7 +20,8 @@ import java.util.SequencedMap;
 ///
 /// The further steps of lengthy answers wait in a line of their own. Otherwise each short read
 /// would wait for one of them from every connection. While work waits in both lines, they
-/// alternate, and the lengthy one gets at most half of the usual threads. Safe for concurrent use.
+/// alternate, and the lengthy one gets at most half of the usual threads, besides those that long
+/// turns hold. Safe for concurrent use.
 final class ReaderTurns {
     private final SpareReaders spares;
 
@@ -133,7 +134,7 @@ final class ReaderTurns {
         Line line = lengthy;
         return line.size > 0
                 && served != line
-                && 2 * running.stream().filter(turn -> turn.line == line).count() < spares.usual();
+                && 2 * running.stream().filter(turn -> turn.line == line && !turn.isLong).count() < spares.usual();
     }
 
     @GuardedBy("this")

@@ -58,6 +58,21 @@ final class ReaderTurnsTest {
     }
 
     @Test
+    void longTurn_doesNotUseUpTheShareOfLengthyWork() {
+        turns.addLengthy(budget.open(), () -> {});
+        turns.begin().orElseThrow();
+        begun(budget.open());
+        look(2);
+        List<String> order = new ArrayList<>();
+        turns.add(budget.open(), () -> order.add("short"));
+        turns.addLengthy(budget.open(), () -> order.add("lengthy"));
+
+        turns.begin().orElseThrow().run();
+
+        assertThat(order).containsExactly("lengthy");
+    }
+
+    @Test
     void longTurns_leaveOneThreadFree_upToTheLimit() {
         begun(budget.open());
         for (int expected : new int[] {3, 4, 4}) {
