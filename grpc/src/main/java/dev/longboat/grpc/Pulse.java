@@ -6,7 +6,6 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
@@ -25,9 +24,9 @@ public final class Pulse {
     private static final long SECOND_NANOS = 1_000_000_000;
     private static final long[] NOTHING = {};
 
-    /// How long the wall clock must have been ahead before it is believed. Times never go back, so
-    /// one wrong second would spoil all later ones.
-    private static final long DOUBT_NANOS = 60 * SECOND_NANOS;
+    /// How many looks in a row, a second or more apart, doubt a jump of the wall clock. Times never
+    /// go back, so one wrong second would spoil all later ones.
+    private static final int DOUBTS_MAX = 60;
 
     private final Clock clock;
     private final Times reads = new Times();
@@ -47,9 +46,9 @@ public final class Pulse {
     @GuardedBy("lock")
     private long offsetMillis;
 
-    /// Since when the wall clock has been further ahead than that.
+    /// How many looks in a row have found it elsewhere.
     @GuardedBy("lock")
-    private OptionalLong jumpedNanos = OptionalLong.empty();
+    private int doubts;
 
     Pulse(Clock clock) {
         this.clock = clock;
@@ -131,9 +130,8 @@ public final class Pulse {
     @GuardedBy("lock")
     private long believedMillis(long nowNanos) {
         long shown = clock.wallMillis() - nowNanos / 1_000_000;
-        long sinceNanos = jumpedNanos.orElse(nowNanos);
-        boolean isDoubted = shown - offsetMillis > 1000 && nowNanos - sinceNanos < DOUBT_NANOS;
-        jumpedNanos = isDoubted ? OptionalLong.of(sinceNanos) : OptionalLong.empty();
+        boolean isDoubted = Math.abs(shown - offsetMillis) > 1000 && doubts < DOUBTS_MAX;
+        doubts = isDoubted ? doubts + 1 : 0;
         offsetMillis = isDoubted ? offsetMillis : shown;
         return offsetMillis + nowNanos / 1_000_000;
     }

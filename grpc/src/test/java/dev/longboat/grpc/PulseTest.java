@@ -59,8 +59,21 @@ final class PulseTest {
         assertThat(newestAfter(SECOND)).isEqualTo(clock.wallMillis());
 
         clock.stepWall(jump);
-        var _ = newestAfter(SECOND);
-        assertThat(newestAfter(Duration.ofMinutes(1))).isEqualTo(clock.wallMillis());
+        for (int i = 0; i < 60; i++) {
+            assertThat(newestAfter(SECOND)).isLessThan(clock.wallMillis());
+        }
+        assertThat(newestAfter(SECOND)).isEqualTo(clock.wallMillis());
+    }
+
+    @Test
+    void shortJumpsEitherWay_areNotBelieved_howeverLongNobodyLooksInBetween() {
+        for (int days : new int[] {3650, 3650, -3650}) {
+            clock.advance(Duration.ofMinutes(2));
+            clock.stepWall(Duration.ofDays(days));
+            var _ = newestAfter(SECOND);
+            clock.stepWall(Duration.ofDays(-days));
+        }
+        assertThat(newestAfter(SECOND)).isEqualTo(clock.wallMillis());
     }
 
     private long newestAfter(Duration time) {
