@@ -16,6 +16,8 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
 /// Tells what happens to keys as a stream of events. A client that was cut off goes on where it
@@ -42,24 +44,23 @@ record WatchCall(DoorResources resources) {
     ///     forgotten, and the same number then leads to another place
     private record Place(long revision, int told, long checksum) {
         private static final int HEX = 16;
+        private static final Pattern ID =
+                Pattern.compile("(?<revision>[0-9]{1,18})(\\.(?<told>[1-9][0-9]{0,8})\\.(?<checksum>[0-9a-f]{1,8}))?");
 
         static Place before(long revision) {
             return new Place(revision, 0, 0);
         }
 
         static Place of(String id) {
-            String[] parts = id.split("\\.", 3);
-            try {
-                long revision = Long.parseLong(parts[0]);
-                return parts.length == 1
-                        ? before(revision + 1)
-                        : new Place(
-                                revision,
-                                Integer.parseInt(parts[1]),
-                                parts.length == 2 ? -1 : Long.parseUnsignedLong(parts[2], HEX));
-            } catch (NumberFormatException _) {
+            Matcher parts = ID.matcher(id);
+            if (!parts.matches()) {
                 throw Json.malformed("Last-Event-ID is not the id of an event of this stream");
             }
+            long revision = Long.parseLong(parts.group("revision"));
+            String told = parts.group("told");
+            return told == null
+                    ? before(revision + 1)
+                    : new Place(revision, Integer.parseInt(told), Long.parseLong(parts.group("checksum"), HEX));
         }
 
         String id() {

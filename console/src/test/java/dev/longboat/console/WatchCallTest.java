@@ -275,6 +275,14 @@ final class WatchCallTest {
     }
 
     @Test
+    void idOfAnotherForm_isRefused() {
+        for (String id : List.of("-1", "1.0.0", "1.-1.0", "1.1", String.valueOf(Long.MAX_VALUE))) {
+            assertThatThrownBy(() -> console.anybody().with("last-event-id", id).follow("/watch", 0))
+                    .hasMessageContaining("is not the id of an event");
+        }
+    }
+
+    @Test
     void streamFromAFutureRevision_goesOnByItsFirstId() throws Exception {
         long newest = console.store.put("x", "1").revision();
         Caller again = console.anybody().with("last-event-id", String.valueOf(newest + 9));
