@@ -67,12 +67,13 @@ final class MemtableLimit {
         }
     }
 
-    /// Seals the memtable when replaying it would make the next start noticeably slower. To be
-    /// called after the last step.
+    /// Seals the memtable when replaying it would make the next start noticeably slower, or when
+    /// that start would read moved values. Damage in one of them would refuse it. To be called
+    /// after the last step.
     ///
     /// @throws DiskFullException when there is no room for it
     void end() throws IOException {
-        if (isReached(QUICK_ROWS, QUICK_BYTES)) {
+        if (movedBytes > 0 || isReached(QUICK_ROWS, QUICK_BYTES)) {
             sealMemtable();
         }
     }
@@ -117,18 +118,21 @@ final class MemtableLimit {
     /// uploads of large values that no transaction has put yet, because they leave no rows.
     private void leaveBehind() throws IOException {
         long journalBytes = log.journal().statistics().payloadBytes();
-        if (!state.active().isEmpty()) {
+        boolean hasRows = !state.active().isEmpty();
+        if (hasRows) {
             Position applied = log.applied();
             if (applied.compareTo(log.journal().durable()) < 0) {
                 // Rows may point beyond that position, where a start moves what no mark covers.
                 log.journal().mark();
             }
             state.seal(applied);
-            Objects.requireNonNull(background).wake();
         } else if (state.sealedCount() == 0) {
             manifest.reach(state.applied(log.applied()));
         }
         journalBytesAtSeal = journalBytes;
         movedBytes = 0;
+        if (hasRows) {
+            Objects.requireNonNull(background).wake(); // Without threads, this may move values.
+        }
     }
 }

@@ -387,6 +387,20 @@ final class DamagePassedByTest {
         assertNextStartGoesOn();
     }
 
+    @Test
+    void movedValueThatRotsAfterAClose_keepsNoStoreFromStarting() {
+        byte[] value = samples.bytes(5000);
+        store.put(ROTTEN, value);
+        String firstSegment = files("journal/").getFirst();
+        while (files("journal/").contains(firstSegment)) {
+            store.put(Key.of("other"), samples.bytes(3000));
+        }
+        store.close();
+        flip(disk, value);
+
+        assertNextStartGoesOn();
+    }
+
     /// Tests a store with threads, where the table is made while the backup waits.
     @Test
     void newestChangeThatHasRotted_holdsUpNoBackupOfARunningStore() throws IOException {
