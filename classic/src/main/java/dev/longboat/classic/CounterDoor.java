@@ -132,10 +132,12 @@ public final class CounterDoor implements BindableService {
     private CompletableFuture<ReplySource> insertMany(List<ChaveValor> requests, GuardedStore store, Account account) {
         CounterInserts inserts = new CounterInserts(store, account.caller());
         return InOrder.replies(
-                requests,
-                request -> isValid(request)
-                        ? inserts.insert(request).handle(this::answerToInsert)
-                        : CompletableFuture.completedFuture(() -> CounterReplies.version(CounterReplies.REFUSED))).thenApply(ReplySource::ofDoneWork);
+                        requests,
+                        request -> isValid(request)
+                                ? inserts.insert(request).handle(this::answerToInsert)
+                                : CompletableFuture.completedFuture(
+                                        () -> CounterReplies.version(CounterReplies.REFUSED)))
+                .thenApply(ReplySource::ofDoneWork);
     }
 
     private Supplier<Reply> answerToInsert(Supplier<Reply> answer, Throwable thrown) {
@@ -199,7 +201,8 @@ public final class CounterDoor implements BindableService {
                 new CounterRemovals(() -> store, resources.readers().steps(account));
         return store.barrier()
                 .thenCompose(_ -> InOrder.replies(
-                        removals.remove(requests, account.caller()), removal -> removal.handle(this::answerToRemoval))).thenApply(ReplySource::ofDoneWork);
+                        removals.remove(requests, account.caller()), removal -> removal.handle(this::answerToRemoval)))
+                .thenApply(ReplySource::ofDoneWork);
     }
 
     private Supplier<Reply> answerToRemoval(Integer version, Throwable thrown) {

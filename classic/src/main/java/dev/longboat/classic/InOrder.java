@@ -35,7 +35,8 @@ final class InOrder {
             }
         }
         return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
-                .handle((_, _) -> answers.stream().map(answer -> answer.join().get()).iterator());
+                .handle((_, _) ->
+                        answers.stream().map(answer -> answer.join().get()).iterator());
     }
 
     /// Returns what stands for a failure among the answers.

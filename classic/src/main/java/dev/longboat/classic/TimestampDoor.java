@@ -201,7 +201,8 @@ public final class TimestampDoor {
         return put(request)
                 .map(put -> store.commitAsync(put, account.caller())
                         .handle((commit, thrown) -> answerToPut(commit, thrown, account)))
-                .orElseGet(() -> CompletableFuture.completedFuture(() -> TimestampReplies.refusedPut(request.getKey())));
+                .orElseGet(
+                        () -> CompletableFuture.completedFuture(() -> TimestampReplies.refusedPut(request.getKey())));
     }
 
     private Supplier<Reply> answerToPut(Commit commit, Throwable thrown, Account account) {
@@ -274,7 +275,8 @@ public final class TimestampDoor {
                                     .map(TimestampReplies::removed)
                                     .orElseGet(() -> TimestampReplies.blank(request.getKey())))
                             .iterator(),
-                    removed::close, removed.files()::isInTheWay);
+                    removed::close,
+                    removed.files()::isInTheWay);
         });
     }
 

@@ -119,7 +119,9 @@ final class FullStoreTest {
         List<KeyValueRequest> puts = KEYS.stream()
                 .map(key -> KeyValueRequest.newBuilder().setKey(key.text()).build())
                 .toList();
-        Unread.askAll(server.channel, KeyValueStoreGrpc.getPutAllMethod(), puts).begun.join();
+        Unread.askAll(server.channel, KeyValueStoreGrpc.getPutAllMethod(), puts)
+                .begun
+                .join();
         await().until(() -> server.resources.statistics().sets().sum() > 1);
 
         awaitRoomAfterDeletes(() -> {});
@@ -130,21 +132,26 @@ final class FullStoreTest {
         List<KeyRequest> deletes = KEYS.stream()
                 .map(key -> KeyRequest.newBuilder().setKey(key.text()).build())
                 .toList();
-        Unread.askAll(server.channel, KeyValueStoreGrpc.getDelAllMethod(), deletes).begun.join();
+        Unread.askAll(server.channel, KeyValueStoreGrpc.getDelAllMethod(), deletes)
+                .begun
+                .join();
 
         awaitRoomAfterDeletes(() -> {});
     }
 
     @Test
     void deletedRangeThatIsNotRead_endsWhenTheStoreNeedsItsFiles() {
-        Unread.ask(server.channel, KeyValueStoreGrpc.getDelRangeMethod(), ALL).begun.join();
+        Unread.ask(server.channel, KeyValueStoreGrpc.getDelRangeMethod(), ALL)
+                .begun
+                .join();
 
         awaitRoomAfterDeletes(() -> {});
     }
 
     @Test
     void eachGroupOfWrites_beginsTheTimeOfItsCallAnew() {
-        try (KeptFiles files = new KeptFiles(server.resources.access().withoutCredentials().snapshot())) {
+        try (KeptFiles files =
+                new KeptFiles(server.resources.access().withoutCredentials().snapshot())) {
             fillAndDelete();
 
             assertThat(List.of(files.isInTheWay(), files.isInTheWay())).containsExactly(false, true);

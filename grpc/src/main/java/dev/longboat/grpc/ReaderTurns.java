@@ -134,7 +134,11 @@ final class ReaderTurns {
         Line line = lengthy;
         return line.size > 0
                 && served != line
-                && 2 * running.stream().filter(turn -> turn.line == line && !turn.isLong).count() < spares.usual();
+                && 2
+                                * running.stream()
+                                        .filter(turn -> turn.line == line && !turn.isLong)
+                                        .count()
+                        < spares.usual();
     }
 
     @GuardedBy("this")
