@@ -48,8 +48,8 @@ final class PurgedRange implements ReplySource {
     /// The chunk that is being committed, or whose answers have not been begun.
     private @Nullable CompletableFuture<Removed> purging;
 
-    /// The files of the chunk that was committed last.
-    private volatile @Nullable KeptFiles files;
+    /// The snapshot of the chunk that was committed last.
+    private volatile @Nullable GuardedSnapshot before;
 
     private @Nullable Removed chunk;
     private Iterator<KeyValue> answers = Collections.emptyIterator();
@@ -110,7 +110,7 @@ final class PurgedRange implements ReplySource {
                 .whenComplete((removed, thrown) -> {
                     account.give(bytes);
                     if (thrown == null) {
-                        files = removed.files();
+                        before = removed.before();
                         removed.found().keySet().forEach(_ -> whenRemoved.run());
                     }
                 });
@@ -139,8 +139,8 @@ final class PurgedRange implements ReplySource {
 
     @Override
     public boolean isInTheWay() {
-        KeptFiles kept = files;
-        return kept != null && kept.isInTheWay();
+        GuardedSnapshot held = before;
+        return held != null && held.isInTheWay();
     }
 
     @Override

@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /// The newest versions of some keys from before their removal. Their values stay readable until
-/// this is closed. Safe for concurrent use.
+/// this is closed. Immutable.
 ///
-/// @param files keep the values readable
+/// @param before the snapshot that keeps the values readable
 /// @param found the pairs of the keys that existed, in the order in which the keys were named
 /// @param bytes what is taken from the account until this is closed
-record Removed(KeptFiles files, Map<Key, KeyValue> found, Account account, long bytes) implements AutoCloseable {
+record Removed(GuardedSnapshot before, Map<Key, KeyValue> found, Account account, long bytes) implements AutoCloseable {
     /// The bytes that a pair takes on the heap, without its key and value.
     private static final int PAIR_BYTES = 256;
 
@@ -31,7 +31,7 @@ record Removed(KeptFiles files, Map<Key, KeyValue> found, Account account, long 
         if (!account.tryTake(pairBytes + valueBytesMax)) {
             throw new RefusedException(account.refusal().notApplied());
         }
-        return new Removed(new KeptFiles(before), found, account, pairBytes + valueBytesMax);
+        return new Removed(before, found, account, pairBytes + valueBytesMax);
     }
 
     /// Returns the newest version of a key, if the key existed.
@@ -42,6 +42,6 @@ record Removed(KeptFiles files, Map<Key, KeyValue> found, Account account, long 
     @Override
     public void close() {
         account.give(bytes);
-        files.close();
+        before.close();
     }
 }

@@ -163,7 +163,7 @@ public final class TimestampDoor {
     }
 
     private void put(KeyValueRequest request, Responder responder) {
-        Optional<Transaction> put = put(request);
+        Optional<Transaction> put = transaction(request);
         if (put.isEmpty()) {
             responder.answer(TimestampReplies.refusedPut(request.getKey()));
             return;
@@ -180,25 +180,27 @@ public final class TimestampDoor {
         });
     }
 
-    private static Optional<Transaction> put(KeyValueRequest request) {
+    private static Optional<Transaction> transaction(KeyValueRequest request) {
         return Texts.key(request.getKeyBytes())
                 .map(key -> Transaction.of(new Operation.Put(key, NewValue.of(SharedBytes.of(request.getValBytes()))))
                         .keepingPrevious());
     }
 
     private CompletableFuture<ReplySource> putAll(List<KeyValueRequest> requests, GuardedStore store, Account account) {
-        KeptFiles files = new KeptFiles(store.locally(store::snapshot));
+        // Nothing is read from it. The results keep the old values, but cannot tell if they are in
+        // the way.
+        GuardedSnapshot before = store.locally(store::snapshot);
         try {
-            return InOrder.replies(requests, request -> put(request, store, account))
-                    .thenApply(replies -> ReplySource.ofDoneWork(replies, files::close, files::isInTheWay));
+            return InOrder.replies(requests, request -> beginPut(request, store, account))
+                    .thenApply(replies -> ReplySource.ofDoneWork(replies, before, before::close));
         } catch (RuntimeException e) {
-            files.close();
+            before.close();
             throw e;
         }
     }
 
-    private CompletableFuture<Supplier<Reply>> put(KeyValueRequest request, GuardedStore store, Account account) {
-        return put(request)
+    private CompletableFuture<Supplier<Reply>> beginPut(KeyValueRequest request, GuardedStore store, Account account) {
+        return transaction(request)
                 .map(put -> store.commitAsync(put, account.caller())
                         .handle((commit, thrown) -> answerToPut(commit, thrown, account)))
                 .orElseGet(
@@ -275,8 +277,8 @@ public final class TimestampDoor {
                                     .map(TimestampReplies::removed)
                                     .orElseGet(() -> TimestampReplies.blank(request.getKey())))
                             .iterator(),
-                    removed::close,
-                    removed.files()::isInTheWay);
+                    removed.before(),
+                    removed::close);
         });
     }
 

@@ -149,16 +149,6 @@ final class FullStoreTest {
     }
 
     @Test
-    void eachGroupOfWrites_beginsTheTimeOfItsCallAnew() {
-        try (KeptFiles files =
-                new KeptFiles(server.resources.access().withoutCredentials().snapshot())) {
-            fillAndDelete();
-
-            assertThat(List.of(files.isInTheWay(), files.isInTheWay())).containsExactly(false, true);
-        }
-    }
-
-    @Test
     void snapshotThatIsNotRead_endsWhenTheStoreNeedsItsFiles() {
         Unread.ask(server.channel, KVSGrpc.getSnapshotMethod(), Versao.getDefaultInstance())
                 .begun
@@ -234,6 +224,7 @@ final class FullStoreTest {
 
     /// Makes one look, and lets the event loop do what follows from it.
     private void look() {
+        server.clock.advance(Duration.ofSeconds(1));
         patience.look();
         server.loops.submit(() -> {}).syncUninterruptibly();
     }

@@ -24,8 +24,8 @@ public final class Pulse {
     private static final long SECOND_NANOS = 1_000_000_000;
     private static final long[] NOTHING = {};
 
-    /// How many looks in a row, a second or more apart, doubt a jump of the wall clock. Times never
-    /// go back, so one wrong second would spoil all later ones.
+    /// A jump of the wall clock is believed after this many readings in a row, which are a second
+    /// or more apart. Times never go back, so one wrong second would spoil all later ones.
     private static final int DOUBTS_MAX = 60;
 
     private final Clock clock;
@@ -46,7 +46,7 @@ public final class Pulse {
     @GuardedBy("lock")
     private long offsetMillis;
 
-    /// How many looks in a row have found it elsewhere.
+    /// How many readings in a row have disagreed with that.
     @GuardedBy("lock")
     private int doubts;
 

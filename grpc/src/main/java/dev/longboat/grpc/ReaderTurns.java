@@ -131,14 +131,15 @@ final class ReaderTurns {
 
     @GuardedBy("this")
     private boolean isLengthyDue() {
-        Line line = lengthy;
-        return line.size > 0
-                && served != line
-                && 2
-                                * running.stream()
-                                        .filter(turn -> turn.line == line && !turn.isLong)
-                                        .count()
-                        < spares.usual();
+        return lengthy.size > 0 && served != lengthy && 2 * threadsOf(lengthy) < spares.usual();
+    }
+
+    /// Returns how many threads work for a line, besides those that long turns hold.
+    @GuardedBy("this")
+    private long threadsOf(Line line) {
+        return running.stream()
+                .filter(turn -> turn.line == line && !turn.isLong)
+                .count();
     }
 
     @GuardedBy("this")

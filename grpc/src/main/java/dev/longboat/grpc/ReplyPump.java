@@ -28,6 +28,11 @@ final class ReplyPump {
     /// After a turn that took this long, the next one of the call waits among the lengthy work.
     private static final int LENGTHY_MILLIS = 2;
 
+    /// For this long, the answers to a group of writes are not in the way. Patience looks at least
+    /// once meanwhile, so each group has the whole time, and a long delete that is read briskly is
+    /// not cut off while it frees a full store.
+    private static final int GRACE_MILLIS = 1500;
+
     private final ServerCall<?, Reply> call;
     private final DoorResources resources;
     private final Account account;
@@ -64,6 +69,9 @@ final class ReplyPump {
     /// Whether the next turn waits among the lengthy work.
     private volatile boolean isLengthy;
 
+    /// When the grace of the newest group of writes ends, by the server's uptime.
+    private volatile long graceEndMillis;
+
     /// @param whenEmpty runs when a source has been sent and closed, even if the call has ended;
     ///     another source may be started then
     /// @param whenFailed runs instead if a source failed
@@ -85,9 +93,18 @@ final class ReplyPump {
             return Optional.of(account.refusal());
         }
         isLengthy = opened.beginsWithLengthyWork();
+        beginGroup(opened);
         source = opened;
         signal();
         return Optional.empty();
+    }
+
+    /// Notes that a source has begun, or waits for more. If it reports done work, a group of writes
+    /// begins with that.
+    private void beginGroup(ReplySource from) {
+        if (from.reportsDoneWork()) {
+            graceEndMillis = resources.statistics().uptimeMillis() + GRACE_MILLIS;
+        }
     }
 
     private boolean reserve(ReplySource from) {
@@ -148,7 +165,7 @@ final class ReplyPump {
     /// Returns whether the source keeps files whose room the store needs.
     boolean isInTheWay() {
         ReplySource from = source;
-        return from != null && from.isInTheWay();
+        return from != null && from.isInTheWay() && resources.statistics().uptimeMillis() >= graceEndMillis;
     }
 
     /// Sends one message that belongs to no source. No source may be open.
@@ -229,6 +246,7 @@ final class ReplyPump {
             from.noteRoom(account.room());
             Optional<Reply> next = from.next();
             if (next.isEmpty() && from.isWaiting()) {
+                beginGroup(from);
                 if (from.keptBytes() == 0) {
                     unreserve();
                 }

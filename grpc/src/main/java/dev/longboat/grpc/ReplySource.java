@@ -80,15 +80,15 @@ public interface ReplySource extends AutoCloseable {
 
     /// Returns a source of the replies of an iterator that reports work that is done.
     static ReplySource ofDoneWork(Iterator<Reply> replies) {
-        return ofDoneWork(replies, () -> {}, () -> false);
+        return of(replies, true, () -> {}, () -> false);
     }
 
-    /// Like [#ofDoneWork(Iterator)], for replies that keep files.
+    /// Like [#ofDoneWork(Iterator)], for replies with the values that the work has replaced.
     ///
-    /// @param pinned runs when the source is closed
-    /// @param inTheWay whether the store needs the room of these files
-    static ReplySource ofDoneWork(Iterator<Reply> replies, Runnable pinned, BooleanSupplier inTheWay) {
-        return of(replies, true, pinned, inTheWay);
+    /// @param before a snapshot from before the work, which tells whether their files are needed
+    /// @param pinned runs when the source is closed, and must close the snapshot
+    static ReplySource ofDoneWork(Iterator<Reply> replies, GuardedSnapshot before, Runnable pinned) {
+        return of(replies, true, pinned, before::isInTheWay);
     }
 
     private static ReplySource of(

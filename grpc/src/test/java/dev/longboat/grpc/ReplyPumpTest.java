@@ -149,6 +149,49 @@ final class ReplyPumpTest {
     }
 
     @Test
+    void eachGroupOfWrites_hasTheWholeTimeInAFullStore() {
+        SimClock clock = new SimClock();
+        Queue<Runnable> turns = new ArrayDeque<>();
+        RecordedCall<String> call = new RecordedCall<>(door.resources.budget().open());
+        ReplyPump pump = new ReplyPump(call, simulated(clock, turns), () -> {}, _ -> {});
+        assertThat(pump.start(new Purging())).isEmpty();
+        for (int group = 0; group < 3; group++) {
+            turns.remove().run();
+            clock.advance(Duration.ofSeconds(1));
+            assertThat(pump.isInTheWay()).isFalse();
+            clock.advance(Duration.ofSeconds(1));
+            assertThat(pump.isInTheWay()).isTrue();
+            pump.signal();
+        }
+    }
+
+    /// A source that begins another group of writes at each turn, and is always in the way.
+    private static final class Purging implements ReplySource {
+        @Override
+        public Optional<Reply> next() {
+            return Optional.empty();
+        }
+
+        @Override
+        public boolean isWaiting() {
+            return true;
+        }
+
+        @Override
+        public boolean reportsDoneWork() {
+            return true;
+        }
+
+        @Override
+        public boolean isInTheWay() {
+            return true;
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    @Test
     void newRead_doesNotWaitForATurnOfEachLengthyAnswer() {
         SimClock clock = new SimClock();
         Queue<Runnable> turns = new ArrayDeque<>();
