@@ -103,7 +103,7 @@ final class Compactor {
             if (collector.retire(set)) {
                 return true;
             }
-            space.readersKeep(collector.keptBytes(set));
+            space.noteKeptByReaders(collector.bytesKeptByReaders(set));
             Reach reach = state.reach();
             boolean pressed = space.isPressed();
             if (pressed) {

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 /// Gives the space of journal segments back. Segments to which nothing refers any more leave the
 /// chain. Segments that are mostly garbage become victims, and merges move their remaining values
 /// elsewhere. The collector also sets the size of new segments, so that a small store does not
-/// consist of a few large ones.
+/// consist of a few large ones, and it knows how much space only readers still keep.
 ///
 /// The live bytes of a segment are added up from the live tables each time, so that no counter can
 /// drift. Confined to the store-compaction thread.
@@ -62,8 +62,8 @@ final class SegmentCollector {
     /// again.
     private final Map<Integer, Set<Long>> stubborn = new HashMap<>();
 
-    /// Tables that merges have replaced, and that readers may still hold.
-    private final List<LiveTable> replaced = new ArrayList<>();
+    /// Tables that merges have retired, and that readers may still hold.
+    private final List<LiveTable> retired = new ArrayList<>();
 
     /// When the garbage collector was last called, and how long after that it is not called again.
     private long collectedNanos;
@@ -125,13 +125,13 @@ final class SegmentCollector {
         }
     }
 
-    /// Returns how many bytes readers keep on the disk: the replaced tables that they hold, and the
+    /// Returns how many bytes readers keep on the disk: the retired tables that they hold, and the
     /// segments to which only these refer.
-    long keptBytes(TableSet set) {
-        replaced.removeIf(table -> !table.isHeld());
+    long bytesKeptByReaders(TableSet set) {
+        retired.removeIf(table -> !table.isHeld());
         long bytes = 0;
         Set<Integer> segments = new HashSet<>();
-        for (LiveTable table : replaced) {
+        for (LiveTable table : retired) {
             bytes += table.entry().fileBytes();
             segments.addAll(table.bytesPerSegment().keySet());
         }
@@ -213,11 +213,11 @@ final class SegmentCollector {
         return bytes == 0 ? 0 : bytes + (2 * bytes / extentBytes + MOVE_OVERHEAD_BLOCKS) * Disk.BLOCK_BYTES;
     }
 
-    /// Takes note of the tables that a merge has replaced, and of the victims that it could not
+    /// Takes note of the tables that a merge has retired, and of the victims that it could not
     /// clear. These are the victims to which its tables still refer. Segments that its inputs
     /// already marked as stubborn stay so if the new tables refer to them.
     void merged(Set<Integer> victims, Compaction merge, List<LiveTable> written) {
-        replaced.addAll(merge.inputs());
+        retired.addAll(merge.inputs());
         Set<Long> inputs = ids(merge.inputs());
         for (LiveTable table : written) {
             for (int segment : table.bytesPerSegment().keySet()) {

@@ -46,6 +46,10 @@ import java.util.function.LongSupplier;
 /// may still write is kept free as well, because a merge that runs out of space has only written
 /// garbage.
 ///
+/// **Crowded.** While readers keep more bytes of old files than are left on the disk or of the
+/// quota, space is *crowded*. Nothing is refused then, but these readers are in the way, so that
+/// they can go before any writer notices.
+///
 /// Safe for concurrent use. Its monitor is held while the ballast is given up or made, so that
 /// other threads that find the disk full wait until the space is free.
 final class SpaceGuard {
@@ -64,7 +68,7 @@ final class SpaceGuard {
     /// store-compaction thread.
     private volatile long promisedBytes;
 
-    /// Whether readers keep more room than is left. Written by the store-compaction thread.
+    /// Written by the store-compaction thread.
     private volatile boolean isCrowded;
 
     private volatile Reserve reserve;
@@ -201,13 +205,11 @@ final class SpaceGuard {
     }
 
     /// Notes how many bytes would be freed if all readers let go of their files.
-    void readersKeep(long bytes) {
+    void noteKeptByReaders(long bytes) {
         isCrowded = bytes > 0 && bytes > Math.min(quota.bytesLeft(), roomBytes());
     }
 
-    /// Whether the holder of this set keeps files from being deleted whose room is needed: new
-    /// values are refused, or all readers together keep more room than is left. The second rule
-    /// gives them time to go before any writer notices.
+    /// Whether the holder of this set keeps files from being deleted while their room is needed.
     boolean isHinderedBy(TableSet set) {
         return (isCrowded || isPressed()) && set.hasRetiredTables();
     }

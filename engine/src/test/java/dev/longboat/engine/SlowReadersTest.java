@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /// Goal: readers that keep old files are found in the way before these fill the store, and only if
 /// they might. Method: the same keys are overwritten again and again beside readers who stay.
-final class KeptFilesTest {
+final class SlowReadersTest {
     private static final long ROOM_BYTES = 4 << 20;
     private static final int KEYS = 40;
 
