@@ -28,10 +28,12 @@ final class ReplyPump {
     /// After a turn that took this long, the next one of the call waits among the lengthy work.
     private static final int LENGTHY_MILLIS = 2;
 
-    /// For this long, the answers to a group of writes are not in the way. Patience looks at least
-    /// once meanwhile, so each group has the whole time, and a long delete that is read briskly is
-    /// not cut off while it frees a full store.
+    /// For this long after a group of writes has begun, and after each stride, its answers are not
+    /// in the way. Patience looks at least once meanwhile and begins their time anew, so a long
+    /// delete that is read briskly is not cut off while it frees a full store.
     private static final int GRACE_MILLIS = 1500;
+
+    private static final int STRIDE_BYTES = 4 << 20;
 
     private final ServerCall<?, Reply> call;
     private final DoorResources resources;
@@ -69,8 +71,11 @@ final class ReplyPump {
     /// Whether the next turn waits among the lengthy work.
     private volatile boolean isLengthy;
 
-    /// When the grace of the newest group of writes ends, by the server's uptime.
+    /// When the newest grace ends, by the server's uptime.
     private volatile long graceEndMillis;
+
+    /// The bytes that have been sent of the current stride. Written by the pump alone.
+    private long strideBytes;
 
     /// @param whenEmpty runs when a source has been sent and closed, even if the call has ended;
     ///     another source may be started then
@@ -93,15 +98,13 @@ final class ReplyPump {
             return Optional.of(account.refusal());
         }
         isLengthy = opened.beginsWithLengthyWork();
-        beginGroup(opened);
+        grantGrace(opened);
         source = opened;
         signal();
         return Optional.empty();
     }
 
-    /// Notes that a source has begun, or waits for more. If it reports done work, a group of writes
-    /// begins with that.
-    private void beginGroup(ReplySource from) {
+    private void grantGrace(ReplySource from) {
         if (from.reportsDoneWork()) {
             graceEndMillis = resources.statistics().uptimeMillis() + GRACE_MILLIS;
         }
@@ -246,7 +249,7 @@ final class ReplyPump {
             from.noteRoom(account.room());
             Optional<Reply> next = from.next();
             if (next.isEmpty() && from.isWaiting()) {
-                beginGroup(from);
+                grantGrace(from);
                 if (from.keptBytes() == 0) {
                     unreserve();
                 }
@@ -261,6 +264,11 @@ final class ReplyPump {
             count(next.get(), from);
             sendCounted(next.get());
             bytes += next.get().bytes();
+            strideBytes += next.get().bytes();
+            if (strideBytes >= STRIDE_BYTES) {
+                strideBytes = 0;
+                grantGrace(from);
+            }
             if (bytes >= TURN_BYTES || resources.statistics().uptimeMillis() - begunMillis >= TURN_MILLIS) {
                 return true;
             }

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -165,11 +166,35 @@ final class ReplyPumpTest {
         }
     }
 
-    /// A source that begins another group of writes at each turn, and is always in the way.
+    @Test
+    void largeGroupOfWrites_isNotInTheWay_whileItIsReadBriskly() {
+        SimClock clock = new SimClock();
+        Queue<Runnable> turns = new ArrayDeque<>();
+        RecordedCall<String> call = new RecordedCall<>(door.resources.budget().open());
+        ReplyPump pump = new ReplyPump(call, simulated(clock, turns), () -> {}, _ -> {});
+        Purging source = new Purging();
+        source.answers.addAll(Collections.nCopies(6, Reply.of(new Reply.Bytes(1, new byte[MIB]))));
+        call.whileSending = () -> call.ready = false;
+        assertThat(pump.start(source)).isEmpty();
+        List<Boolean> inTheWay = new ArrayList<>();
+        for (int i = 0; i < 5; i++) {
+            clock.advance(Duration.ofSeconds(2));
+            turns.remove().run();
+            inTheWay.add(pump.isInTheWay());
+            call.ready = true;
+            pump.signal();
+        }
+        assertThat(inTheWay).containsExactly(true, true, true, false, true);
+    }
+
+    /// A source that begins another group of writes whenever it has no answers, and is always in
+    /// the way.
     private static final class Purging implements ReplySource {
+        private final Queue<Reply> answers = new ArrayDeque<>();
+
         @Override
         public Optional<Reply> next() {
-            return Optional.empty();
+            return Optional.ofNullable(answers.poll());
         }
 
         @Override
