@@ -83,6 +83,15 @@ final class Failures {
         return new LongboatException.AnswerLost(new LongboatException.Cause(message, "", Map.of(), origin));
     }
 
+    /// Returns the exception for a watch that has come back to a store with fewer revisions.
+    static LongboatException replaced(long heard, long newest) {
+        String message = "the watch had reached revision " + heard + ", but the store is now at " + newest
+                + ", so it was wiped or replaced: read the keys anew";
+        Throwable origin = Code.OUT_OF_RANGE.toStatus().withDescription(message).asRuntimeException();
+        return new LongboatException.InvalidRequest(
+                new LongboatException.Cause(message, ErrorReason.REVISION_FUTURE.name(), Map.of(), origin));
+    }
+
     /// Returns the exception for a call that was not sent, because no node of a cluster answers.
     static LongboatException noNode(String troubles) {
         return local(Code.UNAVAILABLE, "no node can be reached (" + troubles + ")", Effect.READ, false);

@@ -48,6 +48,10 @@ public final class Watch implements Iterator<WatchBatch>, AutoCloseable {
 
     private @Nullable WatchBatch next;
     private long revision;
+
+    /// The highest revision that a server has reported.
+    private long heard;
+
     private boolean begun;
     private int attempt = 1;
     private Deadline patience;
@@ -79,6 +83,7 @@ public final class Watch implements Iterator<WatchBatch>, AutoCloseable {
     /// - `REVISION_TRIMMED`: the next changes are older than the oldest readable revision.
     /// - `REVISION_LOST`: the store was restored from a backup, and changes that were already
     ///   reported may be undone.
+    /// - `REVISION_FUTURE`: the store is behind what it had reported, so it has been replaced.
     ///
     /// @return false if the watch is closed
     /// @throws LongboatException if the watch failed and could not be resumed
@@ -122,6 +127,11 @@ public final class Watch implements Iterator<WatchBatch>, AutoCloseable {
     }
 
     private void accept(WatchResponse response) {
+        if (response.getRevision() < heard) {
+            call.cancel("the store was replaced", null);
+            throw Failures.replaced(heard, response.getRevision());
+        }
+        heard = response.getRevision();
         response.getEventsList().stream().map(Watch::event).forEach(partial::add);
         List<WatchEvent> whole = new ArrayList<>(partial);
         if (response.getPartial()) {

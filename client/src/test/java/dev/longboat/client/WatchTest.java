@@ -154,6 +154,24 @@ final class WatchTest {
     }
 
     @Test
+    void watchThatResumesAtAWipedServer_endsWithTheReason() {
+        client.put("a", "1");
+        try (Watch watch = client.watch(WatchQuery.prefix(""));
+                MemoryServer wiped = MemoryServer.start()) {
+            assertThat(watch.next().revision()).isEqualTo(1);
+            int port = server.port();
+            server.stop();
+            wiped.stop();
+            wiped.restart(port);
+
+            assertThatThrownBy(watch::next)
+                    .isInstanceOfSatisfying(
+                            LongboatException.InvalidRequest.class,
+                            e -> assertThat(e.reason()).isEqualTo("REVISION_FUTURE"));
+        }
+    }
+
+    @Test
     void closedWatch_hasNoNext_whoeverClosesIt() throws InterruptedException {
         Watch watch = client.watch(WatchQuery.prefix(""));
         watch.next();
