@@ -28,12 +28,13 @@ final class ReplyPump {
     /// After a turn that took this long, the next one of the call waits among the lengthy work.
     private static final int LENGTHY_MILLIS = 2;
 
-    /// For this long after a group of writes has begun, and after each stride, its answers are not
-    /// in the way. Patience looks at least once meanwhile and begins their time anew, so a long
-    /// delete that is read briskly is not cut off while it frees a full store.
-    private static final int GRACE_MILLIS = 1500;
+    /// For this long after a group of writes has begun, its answers are not in the way. Patience
+    /// looks at least once meanwhile, and begins their time anew.
+    private static final int GRACE_MILLIS = 2500;
 
-    private static final int STRIDE_BYTES = 4 << 20;
+    /// The grace lasts as long as the answers are read this fast. So a long delete is not cut off
+    /// while it frees a full store.
+    private static final int BRISK_BYTES_A_MILLI = 600;
 
     private final ServerCall<?, Reply> call;
     private final DoorResources resources;
@@ -71,11 +72,9 @@ final class ReplyPump {
     /// Whether the next turn waits among the lengthy work.
     private volatile boolean isLengthy;
 
-    /// When the newest grace ends, by the server's uptime.
+    /// When the grace of a source that reports done work ends, by the server's uptime. Set by the
+    /// thread that starts a source, and then only by the pump.
     private volatile long graceEndMillis;
-
-    /// The bytes that have been sent of the current stride. Written by the pump alone.
-    private long strideBytes;
 
     /// @param whenEmpty runs when a source has been sent and closed, even if the call has ended;
     ///     another source may be started then
@@ -98,16 +97,18 @@ final class ReplyPump {
             return Optional.of(account.refusal());
         }
         isLengthy = opened.beginsWithLengthyWork();
-        grantGrace(opened);
+        beginGrace();
         source = opened;
         signal();
         return Optional.empty();
     }
 
-    private void grantGrace(ReplySource from) {
-        if (from.reportsDoneWork()) {
-            graceEndMillis = resources.statistics().uptimeMillis() + GRACE_MILLIS;
-        }
+    private void beginGrace() {
+        graceEndMillis = resources.statistics().uptimeMillis() + GRACE_MILLIS;
+    }
+
+    private static long lengthened(long graceEndMillis, Reply sent) {
+        return graceEndMillis + sent.bytes() / BRISK_BYTES_A_MILLI;
     }
 
     private boolean reserve(ReplySource from) {
@@ -168,7 +169,9 @@ final class ReplyPump {
     /// Returns whether the source keeps files whose room the store needs.
     boolean isInTheWay() {
         ReplySource from = source;
-        return from != null && from.isInTheWay() && resources.statistics().uptimeMillis() >= graceEndMillis;
+        return from != null
+                && from.isInTheWay()
+                && (!from.reportsDoneWork() || resources.statistics().uptimeMillis() >= graceEndMillis);
     }
 
     /// Sends one message that belongs to no source. No source may be open.
@@ -249,7 +252,7 @@ final class ReplyPump {
             from.noteRoom(account.room());
             Optional<Reply> next = from.next();
             if (next.isEmpty() && from.isWaiting()) {
-                grantGrace(from);
+                beginGrace();
                 if (from.keptBytes() == 0) {
                     unreserve();
                 }
@@ -264,11 +267,7 @@ final class ReplyPump {
             count(next.get(), from);
             sendCounted(next.get());
             bytes += next.get().bytes();
-            strideBytes += next.get().bytes();
-            if (strideBytes >= STRIDE_BYTES) {
-                strideBytes = 0;
-                grantGrace(from);
-            }
+            graceEndMillis = lengthened(graceEndMillis, next.get());
             if (bytes >= TURN_BYTES || resources.statistics().uptimeMillis() - begunMillis >= TURN_MILLIS) {
                 return true;
             }

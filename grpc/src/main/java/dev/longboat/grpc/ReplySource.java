@@ -44,7 +44,8 @@ public interface ReplySource extends AutoCloseable {
     default void noteRoom(long bytes) {}
 
     /// Returns whether the source reports work that is done. It is then never refused for lack of
-    /// room (G7), so it must see to it that its long messages have room.
+    /// room (G7), so it must see to it that its long messages have room. May be called on any
+    /// thread.
     default boolean reportsDoneWork() {
         return false;
     }
@@ -54,8 +55,8 @@ public interface ReplySource extends AutoCloseable {
         return false;
     }
 
-    /// Returns whether the source keeps files whose room the store needs. Unlike the other methods,
-    /// this may be called on any thread.
+    /// Returns whether the source keeps files whose room the store needs. May be called on any
+    /// thread.
     default boolean isInTheWay() {
         return false;
     }

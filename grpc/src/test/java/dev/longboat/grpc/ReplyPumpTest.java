@@ -158,7 +158,7 @@ final class ReplyPumpTest {
         assertThat(pump.start(new Purging())).isEmpty();
         for (int group = 0; group < 3; group++) {
             turns.remove().run();
-            clock.advance(Duration.ofSeconds(1));
+            clock.advance(Duration.ofSeconds(2));
             assertThat(pump.isInTheWay()).isFalse();
             clock.advance(Duration.ofSeconds(1));
             assertThat(pump.isInTheWay()).isTrue();
@@ -173,18 +173,18 @@ final class ReplyPumpTest {
         RecordedCall<String> call = new RecordedCall<>(door.resources.budget().open());
         ReplyPump pump = new ReplyPump(call, simulated(clock, turns), () -> {}, _ -> {});
         Purging source = new Purging();
-        source.answers.addAll(Collections.nCopies(6, Reply.of(new Reply.Bytes(1, new byte[MIB]))));
+        source.answers.addAll(Collections.nCopies(4, Reply.of(new Reply.Bytes(1, new byte[MIB]))));
         call.whileSending = () -> call.ready = false;
         assertThat(pump.start(source)).isEmpty();
         List<Boolean> inTheWay = new ArrayList<>();
-        for (int i = 0; i < 5; i++) {
-            clock.advance(Duration.ofSeconds(2));
+        for (int seconds : new int[] {3, 2, 2, 9}) {
             turns.remove().run();
+            clock.advance(Duration.ofSeconds(seconds));
             inTheWay.add(pump.isInTheWay());
             call.ready = true;
             pump.signal();
         }
-        assertThat(inTheWay).containsExactly(true, true, true, false, true);
+        assertThat(inTheWay).containsExactly(false, false, false, true);
     }
 
     /// A source that begins another group of writes whenever it has no answers, and is always in
