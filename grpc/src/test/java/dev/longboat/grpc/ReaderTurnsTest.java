@@ -60,7 +60,7 @@ final class ReaderTurnsTest {
     @Test
     void longTurn_doesNotUseUpTheShareOfLengthyWork() {
         turns.addLengthy(budget.open(), () -> {});
-        turns.begin().orElseThrow();
+        var _ = turns.begin().orElseThrow();
         begun(budget.open());
         look(2);
         List<String> order = new ArrayList<>();
