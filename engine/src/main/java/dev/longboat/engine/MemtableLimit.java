@@ -118,21 +118,18 @@ final class MemtableLimit {
     /// uploads of large values that no transaction has put yet, because they leave no rows.
     private void leaveBehind() throws IOException {
         long journalBytes = log.journal().statistics().payloadBytes();
-        boolean hasRows = !state.active().isEmpty();
-        if (hasRows) {
+        if (!state.active().isEmpty()) {
             Position applied = log.applied();
             if (applied.compareTo(log.journal().durable()) < 0) {
                 // Rows may point beyond that position, where a start moves what no mark covers.
                 log.journal().mark();
             }
             state.seal(applied);
+            Objects.requireNonNull(background).wake();
         } else if (state.sealedCount() == 0) {
             manifest.reach(state.applied(log.applied()));
         }
         journalBytesAtSeal = journalBytes;
         movedBytes = 0;
-        if (hasRows) {
-            Objects.requireNonNull(background).wake(); // Without threads, this may move values.
-        }
     }
 }

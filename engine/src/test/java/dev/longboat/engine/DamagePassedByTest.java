@@ -2,6 +2,7 @@ package dev.longboat.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.longboat.api.CorruptionException;
 import dev.longboat.api.Key;
@@ -32,6 +33,7 @@ import dev.longboat.testkit.SimRandomness;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -387,18 +389,27 @@ final class DamagePassedByTest {
         assertNextStartGoesOn();
     }
 
+    /// Tests a store with threads, where merges move values after the flush that began them.
     @Test
     void movedValueThatRotsAfterAClose_keepsNoStoreFromStarting() {
+        SimDisk running = new SimDisk();
         byte[] value = samples.bytes(5000);
-        store.put(ROTTEN, value);
-        String firstSegment = files("journal/").getFirst();
-        while (files("journal/").contains(firstSegment)) {
-            store.put(Key.of("other"), samples.bytes(3000));
+        try (Store threaded =
+                Store.open(new StorePorts(running, Clock.system(), new SimRandomness(7), true), OPTIONS)) {
+            threaded.put(ROTTEN, value);
+            String first = files(running, "journal/").getFirst();
+            await().atMost(Duration.ofMinutes(2))
+                    .pollInterval(Duration.ofMillis(20))
+                    .until(() -> {
+                        threaded.put(Key.of("other"), samples.bytes(3000));
+                        return !files(running, "journal/").contains(first);
+                    });
         }
-        store.close();
-        flip(disk, value);
+        flip(running, value);
 
-        assertNextStartGoesOn();
+        try (Store next = open(running)) {
+            assertRefused(next);
+        }
     }
 
     /// Tests a store with threads, where the table is made while the backup waits.
