@@ -12,6 +12,7 @@ import dev.longboat.api.Lookup;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
+import dev.longboat.api.StoreException;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
 import dev.longboat.grpc.Account;
@@ -187,15 +188,25 @@ public final class TimestampDoor {
     }
 
     private CompletableFuture<ReplySource> putAll(List<KeyValueRequest> requests, GuardedStore store, Account account) {
-        // Nothing is read from it. The results keep the old values, but cannot tell if they are in
-        // the way.
-        GuardedSnapshot before = store.locally(store::snapshot);
+        Optional<GuardedSnapshot> before = witness(store);
         try {
             return InOrder.replies(requests, request -> beginPut(request, store, account))
-                    .thenApply(replies -> ReplySource.ofDoneWork(replies, before, before::close));
+                    .thenApply(replies -> before.map(held -> ReplySource.ofDoneWork(replies, held, held::close))
+                            .orElseGet(() -> ReplySource.ofDoneWork(replies)));
         } catch (RuntimeException e) {
-            before.close();
+            before.ifPresent(GuardedSnapshot::close);
             throw e;
+        }
+    }
+
+    /// Returns a snapshot from which nothing is read. The results of puts keep the old values, but
+    /// cannot tell if they are in the way. A store that has failed gives none, and each put then
+    /// reports that for itself.
+    private static Optional<GuardedSnapshot> witness(GuardedStore store) {
+        try {
+            return Optional.of(store.locally(store::snapshot));
+        } catch (StoreException _) {
+            return Optional.empty();
         }
     }
 
