@@ -2,7 +2,6 @@ package dev.longboat.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import dev.longboat.api.CorruptionException;
 import dev.longboat.api.Key;
@@ -33,7 +32,6 @@ import dev.longboat.testkit.SimRandomness;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -49,7 +47,7 @@ final class DamagePassedByTest {
     private static final Key ROTTEN = Key.of("rotten");
     private static final int KEYS = 60;
 
-    private static final StoreOptions OPTIONS = StoreOptions.builder()
+    static final StoreOptions OPTIONS = StoreOptions.builder()
             .memoryBytes(1 << 20)
             .segmentBytes(256 << 10)
             .frameBytesMax(64 << 10)
@@ -389,29 +387,6 @@ final class DamagePassedByTest {
         assertNextStartGoesOn();
     }
 
-    /// Tests a store with threads, where merges move values after the flush that began them.
-    @Test
-    void movedValueThatRotsAfterAClose_keepsNoStoreFromStarting() {
-        SimDisk running = new SimDisk();
-        byte[] value = samples.bytes(5000);
-        try (Store threaded =
-                Store.open(new StorePorts(running, Clock.system(), new SimRandomness(7), true), OPTIONS)) {
-            threaded.put(ROTTEN, value);
-            String first = files(running, "journal/").getFirst();
-            await().atMost(Duration.ofMinutes(2))
-                    .pollInterval(Duration.ofMillis(20))
-                    .until(() -> {
-                        threaded.put(Key.of("other"), samples.bytes(3000));
-                        return !files(running, "journal/").contains(first);
-                    });
-        }
-        flip(running, value);
-
-        try (Store next = open(running)) {
-            assertRefused(next);
-        }
-    }
-
     /// Tests a store with threads, where the table is made while the backup waits.
     @Test
     void newestChangeThatHasRotted_holdsUpNoBackupOfARunningStore() throws IOException {
@@ -540,7 +515,7 @@ final class DamagePassedByTest {
     }
 
     /// Flips a bit of a value, wherever the value lies.
-    private static void flip(SimDisk on, byte[] value) {
+    static void flip(SimDisk on, byte[] value) {
         for (String name : files(on, "journal/")) {
             byte[] file = on.atRest().bytes(name);
             for (int at = 0; at < file.length - 100; at++) {
@@ -579,7 +554,7 @@ final class DamagePassedByTest {
         return files(disk, directory);
     }
 
-    private static List<String> files(SimDisk on, String directory) {
+    static List<String> files(SimDisk on, String directory) {
         return on.atRest().files().stream()
                 .filter(name -> name.startsWith(directory))
                 .toList();
