@@ -191,7 +191,9 @@ final class Relocation {
             Pointer extent = written(moving.extent());
             int at = 0;
             for (Pointer old : moving.values()) {
-                places.add(within(extent, at, old));
+                Pointer place = within(extent, at, old);
+                values.moved(old, place);
+                places.add(place);
                 at += old.length();
             }
         }
@@ -259,7 +261,9 @@ final class Relocation {
             if (leaves(from)) {
                 pace.spend(from.length());
                 byte[] bytes = UnreadableException.unlessDamaged(() -> values.readOnce(from));
-                pieces.add(piece.at(append(ByteBuffer.wrap(bytes))));
+                Pointer place = append(ByteBuffer.wrap(bytes));
+                values.moved(from, place);
+                pieces.add(piece.at(place));
             } else {
                 pieces.add(piece);
             }

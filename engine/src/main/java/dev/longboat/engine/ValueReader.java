@@ -203,6 +203,12 @@ final class ValueReader {
         }
     }
 
+    /// Notes that bytes have been copied to another place. If they are in the cache, they stay
+    /// there for reads of the new place.
+    void moved(Pointer from, Pointer to) {
+        cache.rename(owner(from), from.offset(), owner(to), to.offset());
+    }
+
     /// Returns the value, or the piece of one, that a compression turned into `bytes`.
     byte[] decompress(int compression, byte[] bytes, int length) {
         return compressions.decompress(compression, bytes, length);

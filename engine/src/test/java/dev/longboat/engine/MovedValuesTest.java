@@ -1,5 +1,6 @@
 package dev.longboat.engine;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
@@ -11,9 +12,12 @@ import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/// Goal: after a normal close, no start reads a value that a merge has moved. Method: a store with
-/// threads, where merges move values after the flush that began them.
+/// Goal: a value that a merge has moved is not read again without need, neither by a start after a
+/// normal close nor if it was cached. Method: a store with threads, where merges move values after
+/// the flush that began them.
 final class MovedValuesTest {
     private static final Key OLD = Key.of("old");
 
@@ -23,26 +27,46 @@ final class MovedValuesTest {
     @Test
     void movedValueThatRotsAfterAClose_keepsNoStoreFromStarting() {
         byte[] value = samples.bytes(5000);
-        try (Store store = open()) {
+        try (Store store = open(DamagePassedByTest.OPTIONS)) {
             store.put(OLD, value);
-            String first = DamagePassedByTest.files(disk, "journal/").getFirst();
-            await().atMost(Duration.ofMinutes(2))
-                    .pollInterval(Duration.ofMillis(20))
-                    .until(() -> {
-                        store.put(Key.of("other"), samples.bytes(3000));
-                        return !DamagePassedByTest.files(disk, "journal/").contains(first);
-                    });
+            awaitMove(store);
         }
         DamagePassedByTest.flip(disk, value);
 
-        try (Store store = open()) {
+        try (Store store = open(DamagePassedByTest.OPTIONS)) {
             assertThatThrownBy(() -> store.get(OLD).orElseThrow().value().bytes())
                     .isInstanceOf(CorruptionException.class);
         }
     }
 
-    private Store open() {
-        StorePorts ports = new StorePorts(disk, Clock.system(), new SimRandomness(7), true);
-        return Store.open(ports, DamagePassedByTest.OPTIONS);
+    /// The value rots on the disk, so only the cache can answer.
+    @ParameterizedTest
+    @ValueSource(ints = {5000, 100_000})
+    void cachedValue_staysCached_whenItIsMoved(int length) {
+        byte[] value = samples.bytes(length);
+        try (Store store = open(
+                DamagePassedByTest.OPTIONS.toBuilder().memoryBytes(64 << 20).build())) {
+            store.put(OLD, value);
+            assertThat(store.get(OLD).orElseThrow().value().bytes()).isEqualTo(value);
+            awaitMove(store);
+            DamagePassedByTest.flip(disk, value);
+
+            assertThat(store.get(OLD).orElseThrow().value().bytes()).isEqualTo(value);
+        }
+    }
+
+    /// Writes garbage until the first segment is gone.
+    private void awaitMove(Store store) {
+        String first = DamagePassedByTest.files(disk, "journal/").getFirst();
+        await().atMost(Duration.ofMinutes(2))
+                .pollInterval(Duration.ofMillis(20))
+                .until(() -> {
+                    store.put(Key.of("other"), samples.bytes(3000));
+                    return !DamagePassedByTest.files(disk, "journal/").contains(first);
+                });
+    }
+
+    private Store open(StoreOptions options) {
+        return Store.open(new StorePorts(disk, Clock.system(), new SimRandomness(7), true), options);
     }
 }

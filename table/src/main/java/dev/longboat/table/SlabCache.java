@@ -222,6 +222,28 @@ public final class SlabCache implements Closeable {
         }
     }
 
+    /// Gives an entry another key, and replaces the entry with that key. Does nothing if there is
+    /// no entry with the old key. Like a new entry, it has no chances.
+    public void rename(long owner, long offset, long newOwner, long newOffset) {
+        long newHash = SlabStripe.hash(newOwner, newOffset);
+        SlabStripe newStripe = stripe(newHash);
+        synchronized (slabs) {
+            int handle = find(SlabStripe.hash(owner, offset), owner, offset);
+            if (handle == SlabStripe.NONE) {
+                return;
+            }
+            SlabPage page = pages[SlabStripe.pageOf(handle)];
+            int slot = SlabStripe.slotOf(handle);
+            int length = page.length(slot);
+            unlink(handle);
+            removeEntry(newHash, newOwner, newOffset);
+            synchronized (newStripe) {
+                page.fill(slot, newOwner, newOffset, length, 0);
+                newStripe.add(newHash, handle);
+            }
+        }
+    }
+
     /// Removes the entry with this key, if there is one.
     public void remove(long owner, long offset) {
         synchronized (slabs) {
@@ -301,13 +323,18 @@ public final class SlabCache implements Closeable {
         return stripes[(int) (hash >>> (Long.SIZE - STRIPE_BITS)) & (stripes.length - 1)];
     }
 
+    /// Returns the handle of an entry, or [SlabStripe#NONE].
+    @GuardedBy("slabs")
+    private int find(long hash, long owner, long offset) {
+        SlabStripe stripe = stripe(hash);
+        synchronized (stripe) {
+            return stripe.find(hash, owner, offset);
+        }
+    }
+
     @GuardedBy("slabs")
     private void removeEntry(long hash, long owner, long offset) {
-        SlabStripe stripe = stripe(hash);
-        int handle;
-        synchronized (stripe) {
-            handle = stripe.find(hash, owner, offset);
-        }
+        int handle = find(hash, owner, offset);
         if (handle != SlabStripe.NONE) {
             unlink(handle);
             classes[pages[SlabStripe.pageOf(handle)].sizeClass].giveFree(handle);

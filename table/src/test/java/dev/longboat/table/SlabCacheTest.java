@@ -48,6 +48,21 @@ final class SlabCacheTest {
     }
 
     @Test
+    void renamedEntry_isFoundByItsNewKeyAlone() {
+        try (SlabCache cache = new SlabCache(MIB)) {
+            cache.put(1, 10, ByteBuffer.wrap(Rows.key("one")));
+            cache.put(2, 20, ByteBuffer.wrap(Rows.key("replaced")));
+
+            cache.rename(1, 10, 2, 20);
+            cache.rename(1, 10, 2, 20);
+
+            assertThat(cache.get(1, 10)).isEmpty();
+            assertThat(cache.get(2, 20)).contains(Rows.key("one"));
+            assertThat(cache.statistics().entries()).isEqualTo(1);
+        }
+    }
+
+    @Test
     void putFromAndGetToBuffers_moveOnlyTheTarget() {
         try (SlabCache cache = new SlabCache(MIB)) {
             ByteBuffer direct =
@@ -104,6 +119,7 @@ final class SlabCacheTest {
         assertThat(cache.statistics().entries()).isZero();
         cache.clear(1);
         cache.remove(1, 1);
+        cache.rename(1, 1, 1, 2);
     }
 
     @Test
@@ -165,6 +181,14 @@ final class SlabCacheTest {
                         assertThat(cache.put(owner, offset, ByteBuffer.wrap(bytes)))
                                 .isTrue();
                         model.put(name, bytes);
+                    }
+                    case 7 -> {
+                        long newOffset = random.nextInt(2000);
+                        boolean isCached = cache.get(owner, offset).isPresent();
+                        cache.rename(owner, offset, owner, newOffset);
+                        if (isCached) {
+                            model.put(owner << 32 | newOffset, model.remove(name));
+                        }
                     }
                     default -> {
                         Optional<byte[]> found = cache.get(owner, offset);
