@@ -16,7 +16,7 @@ import java.util.concurrent.Executor;
 /// Reads ahead what the proposer will look up, so that the thread that all writers share seldom
 /// waits for the disk. While one batch is synced, the rows that the next one needs are loaded. This
 /// is only a hint: proposals keep their order, and what is not loaded in time is read by the
-/// proposer itself.
+/// proposer itself. An idle writer needs no hint, because it begins the same reads at once.
 ///
 /// Safe for concurrent use.
 ///

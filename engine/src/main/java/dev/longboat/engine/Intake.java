@@ -126,8 +126,11 @@ record Intake(
 
     private CompletableFuture<Commit> propose(Transaction transaction, Caller caller, long bytes) {
         CompletableFuture<Commit> done = new CompletableFuture<>();
+        boolean mustWait = !writer.isIdle();
         writer.propose(new Proposal.Transact(transaction, caller, bytes, done));
-        foresight.look(transaction, done);
+        if (mustWait) {
+            foresight.look(transaction, done);
+        }
         return done;
     }
 

@@ -17,6 +17,11 @@ interface Writer extends AutoCloseable {
         propose(proposal);
     }
 
+    /// Returns whether a proposal that came now would be carried out at once. This is only a hint.
+    default boolean isIdle() {
+        return false;
+    }
+
     /// Call this before waiting for the result of a proposal.
     ///
     /// @throws IllegalStateException when the calling thread is the one that carries out proposals,

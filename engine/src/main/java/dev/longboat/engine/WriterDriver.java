@@ -33,6 +33,9 @@ final class WriterDriver implements Writer {
     @GuardedBy("this")
     private boolean closing;
 
+    /// Whether the thread waits for work, and none has come. Written under the lock.
+    private volatile boolean isIdle;
+
     WriterDriver(Committer committer, StoreHealth health, Room room, Clock clock) {
         this.committer = committer;
         this.health = health;
@@ -71,10 +74,16 @@ final class WriterDriver implements Writer {
             return health.asException().orElseThrow();
         }
         if (came.isEmpty() && ownCame.isEmpty()) {
+            isIdle = false;
             notifyAll();
         }
         (own ? ownCame : came).addLast(proposal);
         return null;
+    }
+
+    @Override
+    public boolean isIdle() {
+        return isIdle;
     }
 
     @Override
@@ -121,7 +130,9 @@ final class WriterDriver implements Writer {
             boolean ending;
             synchronized (this) {
                 if (pause > 0 && came.isEmpty() && ownCame.isEmpty() && !closing) {
+                    isIdle = waiting.isEmpty();
                     wait(pause);
+                    isIdle = false;
                 }
                 ending = closing;
             }

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /// Tests that a write holds no more memory than is counted for it, and none once it is answered.
+/// Its rows are read ahead only while it waits.
 final class IntakeTest {
     private static final int MIB = 1 << 20;
 
@@ -40,6 +41,11 @@ final class IntakeTest {
                 @Override
                 public void propose(Proposal proposal) {
                     proposals.add(proposal);
+                }
+
+                @Override
+                public boolean isIdle() {
+                    return proposals.isEmpty();
                 }
 
                 @Override
@@ -68,6 +74,21 @@ final class IntakeTest {
         }
     }
 
+    @Test
+    void rowsAreReadAhead_onlyForATransactionThatMustWait() throws IOException {
+        store.parts.preload().stop();
+        store.put("cold", "");
+        store.flush();
+        Transaction transaction = Transaction.of(Operation.get("cold"));
+
+        assertThat(intake.commitAsync(transaction, new Caller())).isNotDone();
+        assertThat(hints).isEmpty();
+
+        assertThat(intake.commitAsync(transaction, new Caller())).isNotDone();
+        hints.forEach(Runnable::run);
+        assertThat(store.tryGet(Key.of("cold"), View.NEWEST)).isInstanceOf(Lookup.Found.class);
+    }
+
     /// The condition does not hold, so the writer answers without the row. A caller can send such
     /// transactions faster than their rows are read ahead.
     @Test
@@ -77,6 +98,8 @@ final class IntakeTest {
         store.flush();
         Transaction transaction = Transaction.when(Condition.on(Key.of("other")).author(Condition.Is.EQUAL, "ann"))
                 .then(Operation.get("cold"));
+        assertThat(intake.commitAsync(Transaction.of(Operation.get("earlier")), new Caller()))
+                .isNotDone();
         CompletableFuture<Commit> answer = intake.commitAsync(transaction, new Caller());
         proposals.forEach(store.parts.writer()::propose);
         assertThat(answer.join().succeeded()).isFalse();

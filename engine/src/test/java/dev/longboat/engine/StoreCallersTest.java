@@ -41,6 +41,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -76,6 +77,17 @@ final class StoreCallersTest {
             }
             assertThat(put.answer().ordinal()).isEqualTo(1);
             assertThat(sweep.answer()).isNotNegative();
+        }
+    }
+
+    @Test
+    void writer_isIdle_onlyWhileItHasNothingToDo() {
+        try (Store store = open(StoreOptions.tiny())) {
+            Writer writer = store.parts.writer();
+            try (HeldJournal _ = new HeldJournal(store)) {
+                assertThat(writer.isIdle()).isFalse();
+            }
+            Awaitility.await().until(writer::isIdle);
         }
     }
 
