@@ -28,18 +28,11 @@ final class ReplyPump {
     /// After a turn that took this long, the next one of the call waits among the lengthy work.
     private static final int LENGTHY_MILLIS = 2;
 
-    /// For this long after a group of writes has begun, its answers are not in the way. Patience
-    /// looks at least once meanwhile, and begins their time anew.
-    private static final int GRACE_MILLIS = 2500;
-
-    /// The grace lasts as long as the answers are read this fast. So a long delete is not cut off
-    /// while it frees a full store.
-    private static final int BRISK_BYTES_A_MILLI = 600;
-
     private final ServerCall<?, Reply> call;
     private final DoorResources resources;
     private final Account account;
     private final Outbox outbox;
+    private final Grace grace;
     private final Runnable whenEmpty;
     private final Consumer<Failure> whenFailed;
     private final AtomicInteger signals = new AtomicInteger();
@@ -72,10 +65,6 @@ final class ReplyPump {
     /// Whether the next turn waits among the lengthy work.
     private volatile boolean isLengthy;
 
-    /// When the grace of a source that reports done work ends, by the server's uptime. Set by the
-    /// thread that starts a source, and then only by the pump.
-    private volatile long graceEndMillis;
-
     /// @param whenEmpty runs when a source has been sent and closed, even if the call has ended;
     ///     another source may be started then
     /// @param whenFailed runs instead if a source failed
@@ -84,6 +73,7 @@ final class ReplyPump {
         this.resources = resources;
         this.account = CallMeter.account(call);
         this.outbox = new Outbox(call, account, Limits.STREAM_QUEUED_BYTES);
+        this.grace = new Grace(resources.statistics());
         this.whenEmpty = whenEmpty;
         this.whenFailed = whenFailed;
     }
@@ -97,18 +87,10 @@ final class ReplyPump {
             return Optional.of(account.refusal());
         }
         isLengthy = opened.beginsWithLengthyWork();
-        beginGrace();
+        grace.begin();
         source = opened;
         signal();
         return Optional.empty();
-    }
-
-    private void beginGrace() {
-        graceEndMillis = resources.statistics().uptimeMillis() + GRACE_MILLIS;
-    }
-
-    private static long lengthened(long graceEndMillis, Reply sent) {
-        return graceEndMillis + sent.bytes() / BRISK_BYTES_A_MILLI;
     }
 
     private boolean reserve(ReplySource from) {
@@ -169,9 +151,7 @@ final class ReplyPump {
     /// Returns whether the source keeps files whose room the store needs.
     boolean isInTheWay() {
         ReplySource from = source;
-        return from != null
-                && from.isInTheWay()
-                && (!from.reportsDoneWork() || resources.statistics().uptimeMillis() >= graceEndMillis);
+        return from != null && from.isInTheWay() && (!from.reportsDoneWork() || grace.isOver());
     }
 
     /// Sends one message that belongs to no source. No source may be open.
@@ -252,7 +232,7 @@ final class ReplyPump {
             from.noteRoom(account.room());
             Optional<Reply> next = from.next();
             if (next.isEmpty() && from.isWaiting()) {
-                beginGrace();
+                grace.begin();
                 if (from.keptBytes() == 0) {
                     unreserve();
                 }
@@ -267,7 +247,7 @@ final class ReplyPump {
             count(next.get(), from);
             sendCounted(next.get());
             bytes += next.get().bytes();
-            graceEndMillis = lengthened(graceEndMillis, next.get());
+            grace.lengthenFor(next.get());
             if (bytes >= TURN_BYTES || resources.statistics().uptimeMillis() - begunMillis >= TURN_MILLIS) {
                 return true;
             }
