@@ -73,7 +73,7 @@ final class ReplyPump {
         this.resources = resources;
         this.account = CallMeter.account(call);
         this.outbox = new Outbox(call, account, Limits.STREAM_QUEUED_BYTES);
-        this.grace = new Grace(resources.statistics());
+        this.grace = new Grace(resources.statistics()::uptimeMillis);
         this.whenEmpty = whenEmpty;
         this.whenFailed = whenFailed;
     }
@@ -87,7 +87,7 @@ final class ReplyPump {
             return Optional.of(account.refusal());
         }
         isLengthy = opened.beginsWithLengthyWork();
-        grace.begin();
+        grace.renew();
         source = opened;
         signal();
         return Optional.empty();
@@ -148,10 +148,15 @@ final class ReplyPump {
         return blocked && source != null ? UnderWay.UNREAD : UnderWay.AT_REST;
     }
 
-    /// Returns whether the source keeps files whose room the store needs.
+    /// Returns whether the source keeps files whose room the store needs. One that reports done
+    /// work may keep them during its [Grace], which each look renews until the room is needed.
     boolean isInTheWay() {
         ReplySource from = source;
-        return from != null && from.isInTheWay() && (!from.reportsDoneWork() || grace.isOver());
+        if (from == null || !from.isInTheWay()) {
+            grace.renew();
+            return false;
+        }
+        return !from.reportsDoneWork() || grace.isOver();
     }
 
     /// Sends one message that belongs to no source. No source may be open.
@@ -232,7 +237,7 @@ final class ReplyPump {
             from.noteRoom(account.room());
             Optional<Reply> next = from.next();
             if (next.isEmpty() && from.isWaiting()) {
-                grace.begin();
+                grace.renew();
                 if (from.keptBytes() == 0) {
                     unreserve();
                 }
@@ -247,7 +252,7 @@ final class ReplyPump {
             count(next.get(), from);
             sendCounted(next.get());
             bytes += next.get().bytes();
-            grace.lengthenFor(next.get());
+            grace.lengthenFor(next.get().bytes());
             if (bytes >= TURN_BYTES || resources.statistics().uptimeMillis() - begunMillis >= TURN_MILLIS) {
                 return true;
             }

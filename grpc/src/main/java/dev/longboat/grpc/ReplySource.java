@@ -13,7 +13,8 @@ public interface ReplySource extends AutoCloseable {
     Optional<Reply> next();
 
     /// Returns whether the source waits for something and will signal, instead of having ended.
-    /// Called after [#next()] returned nothing.
+    /// Called after [#next()] returned nothing. A source that reports done work must wait only for
+    /// its next group of writes, because each wait renews its [Grace].
     default boolean isWaiting() {
         return false;
     }

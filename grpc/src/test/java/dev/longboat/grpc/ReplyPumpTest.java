@@ -166,6 +166,7 @@ final class ReplyPumpTest {
         }
     }
 
+    /// After the first 2.5 seconds, each answer earns 1.75 more.
     @Test
     void largeGroupOfWrites_isNotInTheWay_whileItIsReadBriskly() {
         SimClock clock = new SimClock();
@@ -187,10 +188,28 @@ final class ReplyPumpTest {
         assertThat(inTheWay).containsExactly(false, false, false, true);
     }
 
-    /// A source that begins another group of writes whenever it has no answers, and is always in
-    /// the way.
+    @Test
+    void pauseWhileTheStoreHasRoom_doesNotUseUpTheGrace() {
+        SimClock clock = new SimClock();
+        RecordedCall<String> call = new RecordedCall<>(door.resources.budget().open());
+        ReplyPump pump = new ReplyPump(call, simulated(clock, new ArrayDeque<>()), () -> {}, _ -> {});
+        Purging source = new Purging();
+        source.isInTheWay = false;
+        assertThat(pump.start(source)).isEmpty();
+        clock.advance(Duration.ofSeconds(30));
+        assertThat(pump.isInTheWay()).isFalse();
+
+        source.isInTheWay = true;
+        clock.advance(Duration.ofSeconds(2));
+        assertThat(pump.isInTheWay()).isFalse();
+        clock.advance(Duration.ofSeconds(1));
+        assertThat(pump.isInTheWay()).isTrue();
+    }
+
+    /// A source that begins another group of writes whenever it has no answers.
     private static final class Purging implements ReplySource {
         private final Queue<Reply> answers = new ArrayDeque<>();
+        private boolean isInTheWay = true;
 
         @Override
         public Optional<Reply> next() {
@@ -209,7 +228,7 @@ final class ReplyPumpTest {
 
         @Override
         public boolean isInTheWay() {
-            return true;
+            return isInTheWay;
         }
 
         @Override
