@@ -12,7 +12,8 @@ import dev.longboat.api.Lookup;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
-import dev.longboat.api.StoreException;
+import dev.longboat.api.StoreClosedException;
+import dev.longboat.api.StoreFailedException;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
 import dev.longboat.grpc.Account;
@@ -188,7 +189,7 @@ public final class TimestampDoor {
     }
 
     private CompletableFuture<ReplySource> putAll(List<KeyValueRequest> requests, GuardedStore store, Account account) {
-        Optional<GuardedSnapshot> before = witness(store);
+        Optional<GuardedSnapshot> before = snapshotBefore(store);
         try {
             return InOrder.replies(requests, request -> beginPut(request, store, account))
                     .thenApply(replies -> before.map(held -> ReplySource.ofDoneWork(replies, held, held::close))
@@ -199,13 +200,13 @@ public final class TimestampDoor {
         }
     }
 
-    /// Returns a snapshot from which nothing is read. The results of puts keep the old values, but
-    /// cannot tell if they are in the way. A store that has failed gives none, and each put then
-    /// reports that for itself.
-    private static Optional<GuardedSnapshot> witness(GuardedStore store) {
+    /// Returns a snapshot from which nothing is read. It tells whether the files of the old values
+    /// are in the way, which the results of puts cannot. A store that has failed or is closed gives
+    /// none, and each put then reports that for itself.
+    private static Optional<GuardedSnapshot> snapshotBefore(GuardedStore store) {
         try {
             return Optional.of(store.locally(store::snapshot));
-        } catch (StoreException _) {
+        } catch (StoreFailedException | StoreClosedException _) {
             return Optional.empty();
         }
     }
