@@ -84,7 +84,7 @@ public final class Watch implements Iterator<WatchBatch>, AutoCloseable {
     /// - `REVISION_LOST`: the store was restored from a backup, and changes that were already
     ///   reported may be undone.
     /// - `REVISION_FUTURE`: the store is behind what it had reported, so it has been replaced.
-    ///   A new watch cannot notice that, because it may begin in the future.
+    ///   Only a watch that resumes notices this. A new one may begin in the future, and just waits.
     ///
     /// @return false if the watch is closed
     /// @throws LongboatException if the watch failed and could not be resumed

@@ -397,7 +397,7 @@ final class Committer {
                 payload, inFlight.baseRevision(), inFlight.commitTime(), inFlight.transactions(), inFlight.horizon());
     }
 
-    /// Seals the memtable at a close, as [MemtableLimit#end] says. No step may follow.
+    /// Seals the memtable at a close, if [MemtableLimit#end] asks for it. No step may follow.
     void end() {
         try {
             if (!health.hasFailed()) {

@@ -126,6 +126,7 @@ record Intake(
 
     private CompletableFuture<Commit> propose(Transaction transaction, Caller caller, long bytes) {
         CompletableFuture<Commit> done = new CompletableFuture<>();
+        // This is asked first, because the proposal makes the writer busy.
         boolean mustWait = !writer.isIdle();
         writer.propose(new Proposal.Transact(transaction, caller, bytes, done));
         if (mustWait) {

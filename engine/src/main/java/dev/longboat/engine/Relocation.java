@@ -192,7 +192,7 @@ final class Relocation {
             int at = 0;
             for (Pointer old : moving.values()) {
                 Pointer place = within(extent, at, old);
-                values.moved(old, place);
+                values.noteMove(old, place);
                 places.add(place);
                 at += old.length();
             }
@@ -262,7 +262,7 @@ final class Relocation {
                 pace.spend(from.length());
                 byte[] bytes = UnreadableException.unlessDamaged(() -> values.readOnce(from));
                 Pointer place = append(ByteBuffer.wrap(bytes));
-                values.moved(from, place);
+                values.noteMove(from, place);
                 pieces.add(piece.at(place));
             } else {
                 pieces.add(piece);

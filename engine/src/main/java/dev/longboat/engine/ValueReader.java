@@ -204,8 +204,8 @@ final class ValueReader {
     }
 
     /// Notes that bytes have been copied to another place. If they are in the cache, they stay
-    /// there for reads of the new place.
-    void moved(Pointer from, Pointer to) {
+    /// there for reads of the new place. Reads of the old place, as by older snapshots, miss them.
+    void noteMove(Pointer from, Pointer to) {
         cache.rename(owner(from), from.offset(), owner(to), to.offset());
     }
 

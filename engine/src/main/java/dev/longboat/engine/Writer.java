@@ -17,7 +17,8 @@ interface Writer extends AutoCloseable {
         propose(proposal);
     }
 
-    /// Returns whether a proposal that came now would be carried out at once. This is only a hint.
+    /// Returns whether a proposal that came now would be carried out at once. This is only a hint,
+    /// and a writer that cannot tell, such as that of a replica, says no.
     default boolean isIdle() {
         return false;
     }

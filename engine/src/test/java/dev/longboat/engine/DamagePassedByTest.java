@@ -516,14 +516,17 @@ final class DamagePassedByTest {
 
     /// Flips a bit of a value, wherever the value lies.
     static void flip(SimDisk on, byte[] value) {
+        int copies = 0;
         for (String name : files(on, "journal/")) {
             byte[] file = on.atRest().bytes(name);
             for (int at = 0; at < file.length - 100; at++) {
                 if (Arrays.equals(file, at, at + 100, value, 0, 100)) {
                     on.atRest().flipBit(name, 8L * (at + 50));
+                    copies++;
                 }
             }
         }
+        assertThat(copies).as("copies of the value in the journal").isPositive();
     }
 
     private void overwrite() {

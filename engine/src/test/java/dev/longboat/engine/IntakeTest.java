@@ -74,6 +74,7 @@ final class IntakeTest {
         }
     }
 
+    /// The first transaction finds the writer idle, and the second waits behind it.
     @Test
     void rowsAreReadAhead_onlyForATransactionThatMustWait() throws IOException {
         store.parts.preload().stop();
@@ -89,7 +90,8 @@ final class IntakeTest {
         assertThat(store.tryGet(Key.of("cold"), View.NEWEST)).isInstanceOf(Lookup.Found.class);
     }
 
-    /// The condition does not hold, so the writer answers without the row. A caller can send such
+    /// An earlier transaction keeps the writer busy, so that the rows of the next are read ahead.
+    /// Its condition does not hold, so the writer answers without the row. A caller can send such
     /// transactions faster than their rows are read ahead.
     @Test
     void keysOfAnAnsweredTransaction_waitForNoReader() throws IOException {

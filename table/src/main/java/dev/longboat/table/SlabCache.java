@@ -222,8 +222,9 @@ public final class SlabCache implements Closeable {
         }
     }
 
-    /// Gives an entry another key, and replaces the entry with that key. Does nothing if there is
-    /// no entry with the old key. Like a new entry, it has no chances.
+    /// Gives an entry another key, and drops any entry that has the new key. Does nothing if no
+    /// entry has the old key. The entry loses its chances, because whoever moves bytes has just
+    /// read them, and that does not show that they are wanted.
     public void rename(long owner, long offset, long newOwner, long newOffset) {
         long newHash = SlabStripe.hash(newOwner, newOffset);
         SlabStripe newStripe = stripe(newHash);
