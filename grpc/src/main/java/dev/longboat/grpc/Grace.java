@@ -29,10 +29,10 @@ final class Grace {
         endMillis.accumulateAndGet(uptimeMillis.getAsLong() + FIRST_MILLIS, Math::max);
     }
 
-    /// Adds the time that the caller may take to read an answer.
+    /// Adds the time that the caller may take to read an answer. The end never moves back.
     void lengthenFor(int bytes) {
         long savedEndMax = uptimeMillis.getAsLong() + SAVED_MILLIS_MAX;
-        endMillis.updateAndGet(end -> Math.min(end, savedEndMax) + bytes / BYTES_PER_MILLI);
+        endMillis.updateAndGet(end -> Math.max(end, Math.min(end, savedEndMax) + bytes / BYTES_PER_MILLI));
     }
 
     boolean isOver() {

@@ -20,6 +20,16 @@ final class GraceTest {
         assertEndsAt(102_500);
     }
 
+    /// The short answer goes into the network's buffers while the caller still reads the long one.
+    @Test
+    void shortAnswer_takesNoTimeFromALongOne() {
+        grace.renew();
+        grace.lengthenFor(25 * BYTES_PER_SECOND);
+        grace.lengthenFor(BYTES_PER_SECOND);
+
+        assertEndsAt(27_500);
+    }
+
     @Test
     void fastStart_savesFiveSecondsAtMost() {
         grace.renew();
