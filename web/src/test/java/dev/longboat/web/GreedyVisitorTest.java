@@ -7,6 +7,7 @@ import dev.longboat.grpc.Account;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.io.BufferedReader;
@@ -78,7 +79,7 @@ final class GreedyVisitorTest {
         try (Socket socket = web.connect()) {
             AtomicInteger longest = new AtomicInteger();
             Semaphore readBytes = new Semaphore(0);
-            served(socket).pipeline().addFirst(new ChannelInboundHandlerAdapter() {
+            addFirst(served(socket), new ChannelInboundHandlerAdapter() {
                 private int turnBytes;
 
                 @Override
@@ -140,6 +141,14 @@ final class GreedyVisitorTest {
         socket.getOutputStream().write("HEAD /health/live HTTP/1.1\r\n\r\n".getBytes(UTF_8));
         assertThat(socket.getInputStream().read()).isEqualTo('H');
         return web.connection();
+    }
+
+    /// Adds a handler on the event loop. One that another thread adds may miss the next read.
+    private static void addFirst(Channel connection, ChannelHandler handler) throws Exception {
+        var _ = connection
+                .eventLoop()
+                .submit(() -> connection.pipeline().addFirst(handler))
+                .get();
     }
 
     /// Hands bytes to a connection as one read.
