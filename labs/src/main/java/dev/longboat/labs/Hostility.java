@@ -175,7 +175,8 @@ record Hostility(String name, String words, Dose.Scale scale, Scene scene, Opene
                     "long-keys",
                     "write keys of 60,000 bytes",
                     Dose.Scale.count(30, 40).bytes(59_000, 65_000),
-                    Scene.of(Stock.NOTHING),
+                    // The keys stay in the store, and take up to 800 MiB.
+                    Scene.of(Stock.NOTHING).keeping(Footprint.Part.DISK),
                     (site, client, dose) -> new Writes(site, dose.count(), i -> longKeys(client, i, dose.bytes()))),
             new Hostility(
                     "other-watches",

@@ -83,6 +83,7 @@ record Raid(
         if (settings.contains("--retention=newest-1")) {
             parts.add(Footprint.Part.DISK);
         }
+        parts.removeAll(hostility.scene().kept());
         return parts;
     }
 }
