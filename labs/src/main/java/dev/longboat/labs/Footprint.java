@@ -51,6 +51,11 @@ record Footprint(long heapBytes, long handles, long diskBytes) {
         }
     }
 
+    /// Returns this footprint with more bytes in its store.
+    Footprint plusDisk(long bytes) {
+        return new Footprint(heapBytes, handles, diskBytes + bytes);
+    }
+
     /// Describes which of these parts are much larger than in `before`.
     List<String> faults(Footprint before, Set<Part> parts) {
         List<String> faults = new ArrayList<>();

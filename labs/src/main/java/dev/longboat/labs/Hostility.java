@@ -175,8 +175,7 @@ record Hostility(String name, String words, Dose.Scale scale, Scene scene, Opene
                     "long-keys",
                     "write keys of 60,000 bytes",
                     Dose.Scale.count(30, 40).bytes(59_000, 65_000),
-                    // The keys stay in the store, and take up to 800 MiB.
-                    Scene.of(Stock.NOTHING).keeping(Footprint.Part.DISK),
+                    Scene.of(Stock.NOTHING),
                     (site, client, dose) -> new Writes(site, dose.count(), i -> longKeys(client, i, dose.bytes()))),
             new Hostility(
                     "other-watches",
@@ -321,7 +320,8 @@ record Hostility(String name, String words, Dose.Scale scale, Scene scene, Opene
 
     private static Transaction longKeys(int client, int turn, int bytes) {
         return Transaction.of(IntStream.range(0, 16)
-                .mapToObj(i -> Operation.put(client + "/" + turn + "/" + i + "/" + "x".repeat(bytes), "v"))
+                .mapToObj(i ->
+                        Operation.put("hostile/long/" + client + "/" + turn + "/" + i + "/" + "x".repeat(bytes), "v"))
                 .toArray(Operation[]::new));
     }
 

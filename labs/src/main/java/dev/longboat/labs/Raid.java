@@ -83,7 +83,6 @@ record Raid(
         if (settings.contains("--retention=newest-1")) {
             parts.add(Footprint.Part.DISK);
         }
-        parts.removeAll(hostility.scene().kept());
         return parts;
     }
 }

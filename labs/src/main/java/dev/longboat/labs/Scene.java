@@ -12,43 +12,32 @@ import java.util.Set;
 /// @param settings options that the server must have
 /// @param filesMax how many files and connections the server may have open; 0 for the usual limit
 /// @param given what the server has to give back even before the hostile clients have gone
-/// @param kept what the server need not give back even after they have gone
 record Scene(
-        Stock stock,
-        Optional<Neighbour> neighbour,
-        List<String> settings,
-        int filesMax,
-        Set<Footprint.Part> given,
-        Set<Footprint.Part> kept) {
+        Stock stock, Optional<Neighbour> neighbour, List<String> settings, int filesMax, Set<Footprint.Part> given) {
     Scene {
         settings = List.copyOf(settings);
         given = Set.copyOf(given);
-        kept = Set.copyOf(kept);
     }
 
     static Scene of(Stock stock) {
-        return new Scene(stock, Optional.empty(), List.of(), 0, Set.of(), Set.of());
+        return new Scene(stock, Optional.empty(), List.of(), 0, Set.of());
     }
 
     Scene with(Neighbour suffering) {
-        return new Scene(stock, Optional.of(suffering), settings, filesMax, given, kept);
+        return new Scene(stock, Optional.of(suffering), settings, filesMax, given);
     }
 
     Scene settings(String... options) {
         List<String> more = new ArrayList<>(settings);
         more.addAll(List.of(options));
-        return new Scene(stock, neighbour, more, filesMax, given, kept);
+        return new Scene(stock, neighbour, more, filesMax, given);
     }
 
     Scene files(int most) {
-        return new Scene(stock, neighbour, settings, most, given, kept);
+        return new Scene(stock, neighbour, settings, most, given);
     }
 
     Scene giving(Footprint.Part... parts) {
-        return new Scene(stock, neighbour, settings, filesMax, Set.of(parts), kept);
-    }
-
-    Scene keeping(Footprint.Part... parts) {
-        return new Scene(stock, neighbour, settings, filesMax, given, Set.of(parts));
+        return new Scene(stock, neighbour, settings, filesMax, Set.of(parts));
     }
 }

@@ -2,6 +2,8 @@ package dev.longboat.labs;
 
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
+import dev.longboat.client.RangeCursor;
+import dev.longboat.client.RangeQuery;
 import dev.longboat.rig.ServerSettings;
 import java.io.IOException;
 import java.time.Duration;
@@ -121,7 +123,22 @@ final class Siege {
         }
         if (!stuck && !site.hasEnded()) {
             judge(besieged.service(), beside.service());
-            await(site, "what hostile clients took comes back", before, raid.givenAfterwards());
+            await(
+                    site,
+                    "what hostile clients took comes back",
+                    before.plusDisk(keyBytesLeft(site)),
+                    raid.givenAfterwards());
+        }
+    }
+
+    /// Returns the length of all keys that the hostile clients have left. The store must keep these.
+    private long keyBytesLeft(Site site) {
+        try (LongboatClient client = LongboatClient.connect(site.endpoint());
+                RangeCursor pairs = client.range(RangeQuery.prefix("hostile/").withoutValues())) {
+            return pairs.stream().mapToLong(pair -> pair.key().size()).sum();
+        } catch (LongboatException e) {
+            complaints.expectAnswer(false, "at rest everything can be read", e);
+            return 0;
         }
     }
 

@@ -25,6 +25,15 @@ final class FootprintTest {
     }
 
     @Test
+    void diskThatLivingKeysTake_isNoFault_butASecondCopyOfThemIs() {
+        Footprint withKeys = BEFORE.plusDisk(500 * MIB);
+        assertThat(new Footprint(50 * MIB, 100, 700 * MIB).faults(withKeys, ALL))
+                .isEmpty();
+        assertThat(new Footprint(50 * MIB, 100, 1_200 * MIB).faults(withKeys, ALL))
+                .hasSize(1);
+    }
+
+    @Test
     void diskThatStays_isAFault_ofAServerThatHasToGiveItBack() {
         Footprint after = new Footprint(50 * MIB, 100, 900 * MIB);
         assertThat(after.faults(BEFORE, Set.of(Footprint.Part.HEAP, Footprint.Part.HANDLES)))

@@ -45,23 +45,6 @@ final class RaidTest {
     }
 
     @Test
-    void diskSpace_mustComeBack_whenOnlyTheNewestVersionIsKept() {
-        assertThat(Raid.draw(7, 10 * ALL.size(), ALL, HEAPS))
-                .filteredOn(raid -> raid.settings().contains("--retention=newest-1"))
-                .filteredOn(raid -> !raid.hostility().name().equals("long-keys"))
-                .isNotEmpty()
-                .allMatch(raid -> raid.givenAfterwards().contains(Footprint.Part.DISK));
-    }
-
-    @Test
-    void diskSpace_needNotComeBack_whenTheAttackLeavesItsKeysInTheStore() {
-        Raid longKeys = Raid.draw(721, 2, ALL, List.of("300m")).getLast();
-        assertThat(longKeys.hostility().name()).isEqualTo("long-keys");
-        assertThat(longKeys.settings()).contains("--retention=newest-1");
-        assertThat(longKeys.givenAfterwards()).containsExactlyInAnyOrder(Footprint.Part.HEAP, Footprint.Part.HANDLES);
-    }
-
-    @Test
     void everyNeighbour_isThereSometimes() {
         Set<Neighbour> seen = new HashSet<>();
         Raid.draw(7, 10 * ALL.size(), ALL, HEAPS).forEach(raid -> seen.addAll(raid.neighbours()));
