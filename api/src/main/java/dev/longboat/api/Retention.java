@@ -8,7 +8,7 @@ public sealed interface Retention {
     /// Keeps every version.
     record All() implements Retention {}
 
-    /// Keeps the newest `count` versions of an existing key, and nothing of a deleted one. No read
+    /// Keeps the newest `count` versions of an existing key, and none of a deleted one. No read
     /// that begins later sees older versions, whether or not their space has been freed.
     ///
     /// @param count at least 1
