@@ -54,6 +54,12 @@ final class LaunchTest {
     }
 
     @Test
+    void server_hasHeapRegionsThatHoldSeveralPiecesOfALongValue() throws Exception {
+        shell.write("target/lib/longboat-server-1.jar", "");
+        assertThat(shell.run(environment, "bin/lbserver").output()).contains("<-XX:G1HeapRegionSize=4m>");
+    }
+
+    @Test
     void launcherVariables_winAndStayOutsideTheProgram() throws Exception {
         shell.write("target/lib/longboat-server-1.jar", "");
         Map<String, String> own = Map.of(
