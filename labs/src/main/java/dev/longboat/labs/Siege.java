@@ -131,7 +131,7 @@ final class Siege {
         }
     }
 
-    /// Returns the length of all keys that the hostile clients have left. The store must keep these.
+    /// Returns the length of all keys that hostile clients have left. The store must keep these.
     private long keyBytesLeft(Site site) {
         try (LongboatClient client = LongboatClient.connect(site.endpoint());
                 RangeCursor pairs = client.range(RangeQuery.prefix("hostile/").withoutValues())) {
