@@ -25,7 +25,7 @@ final class BrokenUploads implements Guest {
     @Override
     public void act() throws IOException, InterruptedException {
         try {
-            var _ = client.putStream(Key.of("hostile/broken"), new Breaking(bytes), -1, Progress.SILENT);
+            var _ = client.putStream(Key.of(HostileKeys.PREFIX + "broken"), new Breaking(bytes), -1, Progress.SILENT);
         } catch (UncheckedIOException _) {
             Thread.sleep(PAUSE_MILLIS); // The upload failed as intended.
         }

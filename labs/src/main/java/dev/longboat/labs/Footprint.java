@@ -51,13 +51,10 @@ record Footprint(long heapBytes, long handles, long diskBytes) {
         }
     }
 
-    /// Returns this footprint with more bytes in its store.
-    Footprint plusDisk(long bytes) {
-        return new Footprint(heapBytes, handles, diskBytes + bytes);
-    }
-
     /// Describes which of these parts are much larger than in `before`.
-    List<String> faults(Footprint before, Set<Part> parts) {
+    ///
+    /// @param keyBytes the length of the keys that were added since, which the store must keep
+    List<String> faults(Footprint before, Set<Part> parts, long keyBytes) {
         List<String> faults = new ArrayList<>();
         if (parts.contains(Part.HEAP) && heapBytes > before.heapBytes + FREE.heapBytes) {
             faults.add("it holds " + mib(heapBytes) + " of heap, and held " + mib(before.heapBytes));
@@ -65,8 +62,9 @@ record Footprint(long heapBytes, long handles, long diskBytes) {
         if (parts.contains(Part.HANDLES) && handles > before.handles + FREE.handles) {
             faults.add("it has " + handles + " handles, and had " + before.handles);
         }
-        if (parts.contains(Part.DISK) && diskBytes > before.diskBytes + FREE.diskBytes) {
-            faults.add("its store takes " + mib(diskBytes) + ", and took " + mib(before.diskBytes));
+        if (parts.contains(Part.DISK) && diskBytes > before.diskBytes + keyBytes + FREE.diskBytes) {
+            faults.add("its store takes " + mib(diskBytes) + ", and took " + mib(before.diskBytes) + " before it got "
+                    + mib(keyBytes) + " of keys");
         }
         return faults;
     }

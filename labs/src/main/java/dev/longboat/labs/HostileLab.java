@@ -90,6 +90,10 @@ final class HostileLab implements Callable<Integer> {
                     }
                 }
             }
+            List<String> left = Raid.notTried(choices(), raids.subList(0, findings.rounds()));
+            if (!left.isEmpty()) {
+                System.err.println("These attacks were not tried: " + String.join(",", left));
+            }
             return findings;
         });
     }

@@ -92,7 +92,7 @@ record Hostility(String name, String words, Dose.Scale scale, Scene scene, Opene
                                     dose.count(),
                                     _ -> Opening.endless(
                                             LongboatGrpc.getSetStreamMethod(),
-                                            List.of(Requests.head("hostile/upload")))),
+                                            List.of(Requests.head(HostileKeys.PREFIX + "upload")))),
                             // Smaller and smaller calls take what the others leave of the budget.
                             new HeldCalls(site, 24, i -> gathering(50, 60_000 >> i % 12)))),
             new Hostility(
@@ -282,7 +282,10 @@ record Hostility(String name, String words, Dose.Scale scale, Scene scene, Opene
     private static Opening<?, ?> hangingUpload() {
         return Opening.endless(
                 LongboatGrpc.getSetStreamMethod(),
-                List.of(Requests.head("hostile/upload"), Requests.chunk(1 << 20), Requests.chunk(1 << 20)));
+                List.of(
+                        Requests.head(HostileKeys.PREFIX + "upload"),
+                        Requests.chunk(1 << 20),
+                        Requests.chunk(1 << 20)));
     }
 
     private static Opening<?, ?> gathering(int keys, int bytes) {
@@ -315,13 +318,13 @@ record Hostility(String name, String words, Dose.Scale scale, Scene scene, Opene
 
     private static Transaction overwriting(int client, int bytes) {
         return Transaction.of(Operation.put(
-                dev.longboat.client.Key.of("hostile/overwritten/" + client), Value.wrap(new byte[bytes])));
+                dev.longboat.client.Key.of(HostileKeys.PREFIX + "overwritten/" + client), Value.wrap(new byte[bytes])));
     }
 
     private static Transaction longKeys(int client, int turn, int bytes) {
         return Transaction.of(IntStream.range(0, 16)
-                .mapToObj(i ->
-                        Operation.put("hostile/long/" + client + "/" + turn + "/" + i + "/" + "x".repeat(bytes), "v"))
+                .mapToObj(i -> Operation.put(
+                        HostileKeys.PREFIX + "long/" + client + "/" + turn + "/" + i + "/" + "x".repeat(bytes), "v"))
                 .toArray(Operation[]::new));
     }
 
@@ -355,12 +358,13 @@ record Hostility(String name, String words, Dose.Scale scale, Scene scene, Opene
     private static Transaction manyRows(int client, int turn, int keyBytes) {
         return Transaction.of(IntStream.range(0, 128)
                 .mapToObj(i -> Operation.put(
-                        "hostile/rows/" + client + "/" + turn % 10 + "/" + i + "/" + "x".repeat(keyBytes), "v" + turn))
+                        HostileKeys.PREFIX + "rows/" + client + "/" + turn % 10 + "/" + i + "/" + "x".repeat(keyBytes),
+                        "v" + turn))
                 .toArray(Operation[]::new));
     }
 
     private static Guest resetting(Site site, Dose dose) {
-        byte[] set = Requests.set("hostile/reset", dose.bytes()).toByteArray();
+        byte[] set = Requests.set(HostileKeys.PREFIX + "reset", dose.bytes()).toByteArray();
         return new Monologue(site.process().port(), () -> Http2.resetSets(dose.count(), set));
     }
 

@@ -63,6 +63,15 @@ record Raid(
                 random.nextLong());
     }
 
+    /// Returns the names of those choices that none of these raids has drawn.
+    static List<String> notTried(List<Hostility> choices, List<Raid> raids) {
+        return choices.stream()
+                .filter(choice ->
+                        raids.stream().noneMatch(raid -> raid.hostility().equals(choice)))
+                .map(Hostility::name)
+                .toList();
+    }
+
     /// Returns this raid with the chosen neighbours in place of the one that was drawn. A neighbour
     /// that the attack requires stays.
     Raid beside(List<Neighbour> chosen) {

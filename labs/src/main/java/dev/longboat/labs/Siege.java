@@ -2,8 +2,6 @@ package dev.longboat.labs;
 
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.RangeCursor;
-import dev.longboat.client.RangeQuery;
 import dev.longboat.rig.ServerSettings;
 import java.io.IOException;
 import java.time.Duration;
@@ -123,22 +121,7 @@ final class Siege {
         }
         if (!stuck && !site.hasEnded()) {
             judge(besieged.service(), beside.service());
-            await(
-                    site,
-                    "what hostile clients took comes back",
-                    before.plusDisk(keyBytesLeft(site)),
-                    raid.givenAfterwards());
-        }
-    }
-
-    /// Returns the length of all keys that hostile clients have left. The store must keep these.
-    private long keyBytesLeft(Site site) {
-        try (LongboatClient client = LongboatClient.connect(site.endpoint());
-                RangeCursor pairs = client.range(RangeQuery.prefix("hostile/").withoutValues())) {
-            return pairs.stream().mapToLong(pair -> pair.key().size()).sum();
-        } catch (LongboatException e) {
-            complaints.expectAnswer(false, "at rest everything can be read", e);
-            return 0;
+            await(site, "what hostile clients took comes back", before, raid.givenAfterwards());
         }
     }
 
@@ -179,13 +162,23 @@ final class Siege {
         List<String> faults = List.of();
         for (int i = 0; i < RESTS_MAX && !given.isEmpty() && !stuck && !site.hasEnded(); i++) {
             Thread.sleep(REST);
-            faults = Footprint.of(site).faults(before, given);
+            long keyBytes = given.contains(Footprint.Part.DISK) ? hostileKeyBytes(site) : 0;
+            faults = Footprint.of(site).faults(before, given, keyBytes);
             if (faults.isEmpty()) {
                 return;
             }
         }
         List<String> left = faults;
         complaints.expect(left.isEmpty(), promise, () -> String.join("; ", left));
+    }
+
+    /// Returns 0 if the keys cannot be read just now, so that nothing is excused.
+    private static long hostileKeyBytes(Site site) {
+        try (LongboatClient client = LongboatClient.connect(site.endpoint())) {
+            return HostileKeys.bytes(client);
+        } catch (LongboatException _) {
+            return 0;
+        }
     }
 
     private void leave(Site site) {

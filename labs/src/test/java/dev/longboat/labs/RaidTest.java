@@ -27,6 +27,14 @@ final class RaidTest {
     }
 
     @Test
+    void runThatEndsEarly_namesWhatItHasNotTried() {
+        List<Raid> raids = Raid.draw(7, ALL.size(), ALL, HEAPS);
+        assertThat(Raid.notTried(ALL, raids)).isEmpty();
+        assertThat(Raid.notTried(ALL, raids.subList(1, raids.size())))
+                .containsExactly(raids.getFirst().hostility().name());
+    }
+
+    @Test
     void whatAnAttackWants_isWhatTheServerGets() {
         for (Raid raid : Raid.draw(7, 10 * ALL.size(), ALL, HEAPS)) {
             Scene scene = raid.hostility().scene();
