@@ -79,7 +79,8 @@ public final class ResourceExhaustedException extends StoreException {
                 Reason.QUOTA_REACHED,
                 "the store takes " + usedBytes + " bytes, its quota is " + quotaBytes + ": puts are refused until it "
                         + "takes " + quotaBytesToReturn
-                        + "; reads, deletes, trims and purges go on: delete, or raise the quota",
+                        + "; reads, deletes, trims and purges go on: delete, or raise the quota"
+                        + " (deleted keys still take the room of their names)",
                 usedBytes,
                 quotaBytes);
     }

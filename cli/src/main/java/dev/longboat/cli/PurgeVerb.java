@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
         description = {
             "Remove keys with all their versions, also those of keys that were deleted before.",
             "However many there are: in batches of up to 1,024 keys, each at one revision. Others may write",
-            "meanwhile."
+            "meanwhile. The names of the keys stay in the store's files, and in new backups."
         },
         footer = {
             "",
