@@ -19,8 +19,9 @@ final class StartScreen {
         StoreStatistics store = server.store().statistics();
         String holds = String.format(
                 Locale.ROOT,
-                "  holds       %,d keys at revision %,d, in %s; %s",
+                "  holds       %,d %s at revision %,d, in %s; %s",
                 store.keys(),
+                store.keys() == 1 ? "key" : "keys",
                 store.revision(),
                 mib(store.journalBytes() + store.tableBytes()),
                 RetentionText.told(server.store().settings().retention()));

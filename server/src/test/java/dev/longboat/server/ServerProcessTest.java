@@ -84,7 +84,7 @@ final class ServerProcessTest {
             assertThat(server.log()).contains("SIGTERM: stopping").contains("everything acknowledged is on disk");
         }
         try (ServerChild server = ServerChild.start(data(), "--log-format=json")) {
-            assertThat(server.screen()).anyMatch(line -> line.contains("holds       1 keys at revision 2"));
+            assertThat(server.screen()).anyMatch(line -> line.contains("holds       1 key at revision 2"));
             server.terminate();
             assertThat(server.exitStatus()).isZero();
             assertThat(server.log().lines()).isNotEmpty().allMatch(line -> line.startsWith("{"));
