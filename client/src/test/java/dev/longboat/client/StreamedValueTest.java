@@ -188,6 +188,21 @@ final class StreamedValueTest {
         }
     }
 
+    @Test
+    void brokenDownload_whoseKeyWasOverwrittenMeanwhile_finishesTheOldValue() throws IOException {
+        byte[] film = noise(2 * MIB);
+        KeyVersion written = client.put(key, Value.wrap(film));
+        server.order(new Fault.BreakAfter(4, Faults.lost()));
+        ByteArrayOutputStream sink = new ByteArrayOutputStream();
+        Progress overwriting = (done, _) -> {
+            if (done == MIB / 4) {
+                client.put(key, Value.of("newer"));
+            }
+        };
+        assertThat(client.getStream(key, View.NEWEST, sink, overwriting)).contains(written);
+        assertThat(sink.toByteArray()).isEqualTo(film);
+    }
+
     /// The sink has the beginning of a version that no longer exists.
     @Test
     void brokenDownload_whoseVersionWasRemovedMeanwhile_fails() {

@@ -69,6 +69,16 @@ final class WatchTest {
     }
 
     @Test
+    void watch_withoutDeletes_isToldOfPutsOnly() {
+        client.put("a", "1");
+        client.delete("a");
+        client.put("a", "2");
+        try (Watch watch = client.watch(WatchQuery.key("a").from(1).withoutDeletes())) {
+            assertThat(told(watch, 2)).containsExactly("1 a=1", "3 a=2");
+        }
+    }
+
+    @Test
     void revision_comesWhole() {
         client.commit(Transaction.of(Operation.put("a", "1"), Operation.put("b", "2"), Operation.put("c", "3")));
         try (Watch watch = client.watch(WatchQuery.prefix("").from(1))) {

@@ -362,6 +362,13 @@ final class ConsoleSiteTest {
     }
 
     @Test
+    void downloadAtAnEarlierMoment_hasTheValueOfThatMoment() {
+        String then = "r" + console.store.put("limit", "250").revision();
+        console.store.put("limit", "300");
+        assertThat(page.get("/value/raw", "key", "limit", "at", then).body()).isEqualTo("250".getBytes(UTF_8));
+    }
+
+    @Test
     void questionThatMakesNoSense_isRefusedWithAReason() {
         assertThat(refused(() -> page.get("/entries", "at", "yesterday"))).isEqualTo("MESSAGE_MALFORMED");
         assertThat(refused(() -> page.get("/entries", "at", "r0"))).isEqualTo("MESSAGE_MALFORMED");

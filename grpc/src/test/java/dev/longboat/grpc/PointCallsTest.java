@@ -192,6 +192,24 @@ final class PointCallsTest {
                 .hasSize(1000);
     }
 
+    /// A read of the past always takes the way by the disk.
+    @Test
+    void get_atAnEarlierRevision_leavesOutTheValue_whenAsked() {
+        KeyVersion first = door.set("k", "one").getWritten();
+        door.set("k", "two");
+
+        GetResponse found = door.stub()
+                .get(GetRequest.newBuilder()
+                        .setKey(bytes("k"))
+                        .setView(ReadView.newBuilder().setRevision(first.getRevision()))
+                        .setKeysOnly(true)
+                        .build());
+
+        assertThat(found.getVersion()).isEqualTo(first);
+        assertThat(found.getValue()).isEqualTo(ByteString.EMPTY);
+        assertThat(found.getValueOmitted()).isTrue();
+    }
+
     @Test
     void values_ofEverySize_comeBackAsTheyWere() {
         int[] sizes = {1, 100, 511, 512, 513, 4096, 70_000, 1 << 20, (1 << 20) + 1, 5_000_000, (8 << 20) - 100};

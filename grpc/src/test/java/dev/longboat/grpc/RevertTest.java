@@ -101,6 +101,15 @@ final class RevertTest {
         assertThat(door.get("conf/c").getValue()).isEqualTo(bytes("4"));
     }
 
+    @Test
+    void revertThatKeepsNewerKeys_bringsBackTheOthers_andDeletesNothing() {
+        door.stub().revert(revert().setKeepNewer(true).build());
+
+        assertThat(door.get("conf/a").getValue()).isEqualTo(bytes("1"));
+        assertThat(door.get("conf/b").getValue()).isEqualTo(bytes("2"));
+        assertThat(door.get("conf/c").getValue()).isEqualTo(bytes("4"));
+    }
+
     /// A colleague puts a new key into the folder after the caller has seen the dry run.
     @Test
     void revertOfKeysThatHaveChangedSinceTheDryRun_isRefused() {

@@ -181,6 +181,17 @@ final class SiteTest {
                 .startsWith("HTTP/1.1 400 ");
     }
 
+    @Test
+    void failureOfAWrite_saysWhetherItMayHaveBeenApplied() throws Exception {
+        assertThat(post("/api/v1/conflict")).contains("\"applied\": \"no\"");
+        assertThat(post("/api/v1/broken")).contains("\"applied\": \"unknown\"");
+    }
+
+    private String post(String path) throws Exception {
+        HttpRequest.Builder request = web.request(path).header("X-Longboat", "1");
+        return web.send(request.POST(HttpRequest.BodyPublishers.noBody())).body();
+    }
+
     /// Tests invariant W5.
     @Test
     void foreignPages_canNeitherReadNorChangeAnything() throws Exception {
