@@ -1,6 +1,8 @@
 package dev.longboat.engine;
 
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /// A merge that is worth doing. Immutable.
@@ -9,7 +11,8 @@ import java.util.OptionalLong;
 /// @param run the run to which the new tables belong; empty for a run of their own
 /// @param bottom whether no older table holds a row of their keys
 /// @param reason why the merge was chosen
-record Compaction(List<LiveTable> inputs, OptionalLong run, boolean bottom, Reason reason) {
+/// @param border an older table, at whose first key a new table is begun
+record Compaction(List<LiveTable> inputs, OptionalLong run, boolean bottom, Reason reason, Optional<LiveTable> border) {
     /// The reason for a merge.
     enum Reason {
         /// The merge leaves fewer runs for reads to search.
@@ -22,6 +25,17 @@ record Compaction(List<LiveTable> inputs, OptionalLong run, boolean bottom, Reas
 
     Compaction {
         inputs = List.copyOf(inputs);
+    }
+
+    Compaction(List<LiveTable> inputs, OptionalLong run, boolean bottom, Reason reason) {
+        this(inputs, run, bottom, reason, Optional.empty());
+    }
+
+    /// Whether the border lies behind the first of two keys, and not behind the second.
+    boolean separates(byte[] key, byte[] next) {
+        return border.isPresent()
+                && Arrays.compareUnsigned(key, border.get().firstKey()) < 0
+                && Arrays.compareUnsigned(border.get().firstKey(), next) <= 0;
     }
 
     long fileBytes() {

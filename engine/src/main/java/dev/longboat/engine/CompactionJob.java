@@ -129,12 +129,12 @@ final class CompactionJob {
         relocation.row(key, change, shadows, this::write);
     }
 
-    /// Writes a row. A new table is begun when this one is full, and where the keys of an obstacle
-    /// begin or end. That is always between two keys, because no two tables of a run may hold the
-    /// same key.
+    /// Writes a row. A new table is begun when this one is full, at the border of the merge, and
+    /// where the keys of an obstacle begin or end. That is always between two keys, because no two
+    /// tables of a run may hold the same key.
     private void write(byte[] key, Change change, boolean shadows) throws IOException {
         boolean isFull = output != null && output.bytes() >= tableBytesMax && !Arrays.equals(key, lastKey);
-        if (isFull || obstacles.separate(lastKey, key)) {
+        if (isFull || compaction.separates(lastKey, key) || obstacles.separate(lastKey, key)) {
             finishTable();
         }
         if (output == null) {

@@ -27,6 +27,9 @@ import java.util.stream.Stream;
 /// merges, the best one first. A damaged table stays where it is, and holds up only the rows whose
 /// keys meet its own; see [Obstacles].
 ///
+/// Even a small table may span the whole bottom. In a store that has no room left, such a table is
+/// cut in halves until each of them can sink in a small merge.
+///
 /// @param fanIn how many runs make a merge worthwhile
 /// @param tableBytesMax the size at which a run goes on in another table
 record CompactionPicker(int fanIn, long tableBytesMax) {
@@ -55,7 +58,7 @@ record CompactionPicker(int fanIn, long tableBytesMax) {
                 obstacles,
                 fits,
                 () -> fewerRuns(runs, obstacles),
-                () -> garbageAbove(runs, obstacles, reach, GARBAGE_SHARE),
+                () -> garbageAbove(runs, obstacles, reach),
                 () -> garbageWithin(runs, reach, GARBAGE_SHARE),
                 () -> values(runs, victims));
     }
@@ -89,7 +92,7 @@ record CompactionPicker(int fanIn, long tableBytesMax) {
         return first(
                 obstacles,
                 fits,
-                () -> garbageAbove(runs, obstacles, reach, Integer.MAX_VALUE),
+                () -> anyGarbageAbove(runs, obstacles, reach),
                 () -> garbageWithin(runs, reach, Integer.MAX_VALUE),
                 () -> unsettled(runs, reach, settled),
                 () -> values(runs, victims),
@@ -131,7 +134,7 @@ record CompactionPicker(int fanIn, long tableBytesMax) {
     }
 
     /// Returns merges into the bottom if the rows above it may let enough older rows be forgotten.
-    private Stream<Compaction> garbageAbove(List<SortedRun> runs, Obstacles obstacles, Reach reach, int share) {
+    private Stream<Compaction> garbageAbove(List<SortedRun> runs, Obstacles obstacles, Reach reach) {
         if (runs.size() < 2) {
             return Stream.empty();
         }
@@ -139,9 +142,41 @@ record CompactionPicker(int fanIn, long tableBytesMax) {
                 .map(LiveTable::entry)
                 .mapToLong(entry -> forgettable(entry, reach) + entry.history().removals())
                 .sum();
-        return isWorthwhile(garbage, runs.getLast().rows(), share)
+        return isWorthwhile(garbage, runs.getLast().rows(), GARBAGE_SHARE)
                 ? sink(runs, obstacles, Compaction.Reason.LESS_GARBAGE)
                 : Stream.empty();
+    }
+
+    /// Returns small merges towards the bottom if any row above it may let an older one be
+    /// forgotten. The smallest comes first, so that few halves wait and take room at a time.
+    private Stream<Compaction> anyGarbageAbove(List<SortedRun> runs, Obstacles obstacles, Reach reach) {
+        if (sinking(runs, obstacles).noneMatch(table -> mayHideGarbage(table.entry(), reach))) {
+            return Stream.empty();
+        }
+        return Stream.concat(
+                sinkAll(runs, Compaction.Reason.LESS_GARBAGE),
+                sinkEach(runs, obstacles, Compaction.Reason.LESS_GARBAGE)
+                        .sorted(Comparator.comparingLong(Compaction::fileBytes))
+                        .flatMap(this::orHalved));
+    }
+
+    private static boolean mayHideGarbage(ManifestState.TableEntry entry, Reach reach) {
+        boolean forgets = reach.limitsVersions() || entry.revisionMin() <= reach.horizon();
+        return entry.history().removals() > 0 || (forgets && entry.history().shadowing() > 0);
+    }
+
+    /// Returns a merge that sinks a table, and the one that cuts this table in two instead, so that
+    /// each half meets fewer tables of the bottom. The cut comes first if the merge is large.
+    private Stream<Compaction> orHalved(Compaction sink) {
+        LiveTable table = sink.inputs().getFirst();
+        List<LiveTable> below = sink.inputs().subList(1, sink.inputs().size());
+        if (below.size() < 2) {
+            return Stream.of(sink);
+        }
+        Optional<LiveTable> middle = Optional.of(below.get(below.size() / 2));
+        Compaction cut =
+                new Compaction(List.of(table), OptionalLong.of(table.entry().run()), false, sink.reason(), middle);
+        return isLarge(sink.fileBytes()) ? Stream.of(cut, sink) : Stream.of(sink, cut);
     }
 
     /// Returns merges of single tables that may hold much garbage, because the horizon has passed
@@ -216,18 +251,23 @@ record CompactionPicker(int fanIn, long tableBytesMax) {
     }
 
     /// Returns merges into the bottom. If the bottom is small, the best one is that of all runs.
-    /// Otherwise, or if that cannot be done, one table sinks at a time. Those of older runs come
-    /// first.
+    /// Otherwise, or if that cannot be done, one table sinks at a time.
     private Stream<Compaction> sink(List<SortedRun> runs, Obstacles obstacles, Compaction.Reason reason) {
-        int bottom = runs.size() - 1;
-        Stream<Compaction> whole =
-                isLargeBottom(runs, bottom) ? Stream.empty() : Stream.of(merge(runs, 0, runs.size(), reason));
-        Stream<Compaction> pieces = IntStream.iterate(bottom - 1, at -> at >= 0, at -> at - 1)
+        return Stream.concat(sinkAll(runs, reason), sinkEach(runs, obstacles, reason));
+    }
+
+    /// Returns the merge of all runs, unless the bottom is large.
+    private Stream<Compaction> sinkAll(List<SortedRun> runs, Compaction.Reason reason) {
+        return isLargeBottom(runs, runs.size() - 1) ? Stream.empty() : Stream.of(merge(runs, 0, runs.size(), reason));
+    }
+
+    /// Returns merges that bring one table each into the bottom. Those of older runs come first.
+    private static Stream<Compaction> sinkEach(List<SortedRun> runs, Obstacles obstacles, Compaction.Reason reason) {
+        return IntStream.iterate(runs.size() - 2, at -> at >= 0, at -> at - 1)
                 .boxed()
                 .flatMap(at -> runs.get(at).tables().stream()
                         .sorted(Comparator.comparingLong(table -> table.entry().id()))
                         .flatMap(table -> sink(runs, at, table, obstacles, reason).stream()));
-        return Stream.concat(whole, pieces);
     }
 
     /// Returns the merge that brings a table of the run at `at` into the bottom. If an obstacle is
@@ -251,7 +291,11 @@ record CompactionPicker(int fanIn, long tableBytesMax) {
     }
 
     private boolean isLargeBottom(List<SortedRun> runs, int at) {
-        return at == runs.size() - 1 && runs.get(at).fileBytes() > WHOLE_TABLES_MAX * tableBytesMax;
+        return at == runs.size() - 1 && isLarge(runs.get(at).fileBytes());
+    }
+
+    private boolean isLarge(long fileBytes) {
+        return fileBytes > WHOLE_TABLES_MAX * tableBytesMax;
     }
 
     private static Compaction merge(List<SortedRun> runs, int from, int to, Compaction.Reason reason) {

@@ -147,7 +147,10 @@ final class MergeScript implements ScriptInterpreter, AutoCloseable {
         String reason = merge.map(
                         each -> each.reason().name().toLowerCase(Locale.ROOT).replace('_', ' '))
                 .orElse("nothing to merge");
-        return runs.collect(Collectors.joining(" ")) + "  " + reason;
+        String cut = merge.flatMap(Compaction::border)
+                .map(table -> ", cut before " + names.get(table.entry().id()))
+                .orElse("");
+        return runs.collect(Collectors.joining(" ")) + "  " + reason + cut;
     }
 
     private void clear() throws IOException {

@@ -1,0 +1,102 @@
+package dev.longboat.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.Operation;
+import dev.longboat.api.ResourceExhaustedException;
+import dev.longboat.api.Retention;
+import dev.longboat.api.Transaction;
+import dev.longboat.testkit.SimClock;
+import dev.longboat.testkit.SimDisk;
+import dev.longboat.testkit.SimRandomness;
+import java.util.HexFormat;
+import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Tests that a full disk gets room back even if the tables are many times as large as the ballast,
+/// so that only a few of them can be merged at a time.
+final class DiskFullOfTablesTest {
+    private static final StoreOptions OPTIONS = StoreOptions.tiny().toBuilder()
+            .retention(Retention.all())
+            .memtableRowsMax(300)
+            .replayBytesMax(128 << 10)
+            .mergeFanIn(4)
+            .tableBytesMax(128 << 10)
+            .ballastBytes(512 << 10)
+            .build();
+    private static final int VALUES = 100;
+    private static final int KEYS_AT_ONCE = 50;
+
+    private final SimDisk disk = new SimDisk();
+    private final Random random = new Random(1);
+
+    /// The values sort before all other keys, among them, or behind them.
+    @ParameterizedTest
+    @ValueSource(strings = {"!", "8-", "z"})
+    void purgedValues_giveTheirRoomBack(String prefix) {
+        try (Store store = open()) {
+            int keys = fill(store, prefix);
+            store.commit(Transaction.of(new Operation.Purge(KeyRange.prefix(prefix))));
+            assertThat(store.statistics().keys()).isEqualTo(keys);
+            assertThat(takesAPutSoon(store)).isTrue();
+        }
+    }
+
+    @Test
+    void deletedValues_giveTheirRoomBack_whenTheHorizonHasPassedThem() {
+        try (Store store = open()) {
+            fill(store, "8-");
+            store.commit(Transaction.of(new Operation.Delete(KeyRange.prefix("8-"))));
+            store.trimTo(store.revision());
+            assertThat(takesAPutSoon(store)).isTrue();
+        }
+    }
+
+    private Store open() {
+        disk.capacityBytes(8 << 20);
+        return open(OPTIONS);
+    }
+
+    private Store open(StoreOptions options) {
+        return Store.open(
+                new StorePorts(disk, new SimClock(ModelledStore.EPOCH_MILLIS), new SimRandomness(7), false), options);
+    }
+
+    /// Puts long values under a prefix, and then random keys until the disk is full. Returns the
+    /// number of those keys.
+    private int fill(Store store, String prefix) {
+        IntStream.range(0, VALUES).forEach(i -> store.put(Key.of(prefix + i), new byte[10_000]));
+        int keys = 0;
+        while (takesAPutSoon(store)) {
+            keys += KEYS_AT_ONCE;
+        }
+        return keys;
+    }
+
+    /// Each refusal gives the housekeeping a turn.
+    private boolean takesAPutSoon(Store store) {
+        return IntStream.range(0, 5).anyMatch(_ -> takesAPut(store));
+    }
+
+    private boolean takesAPut(Store store) {
+        try {
+            store.commit(Transaction.of(
+                    Stream.generate(this::randomPut).limit(KEYS_AT_ONCE).toArray(Operation[]::new)));
+            return true;
+        } catch (ResourceExhaustedException _) {
+            return false;
+        }
+    }
+
+    private Operation randomPut() {
+        byte[] name = new byte[200];
+        random.nextBytes(name);
+        return Operation.put(HexFormat.of().formatHex(name), "v");
+    }
+}
