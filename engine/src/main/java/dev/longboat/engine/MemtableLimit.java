@@ -19,6 +19,7 @@ final class MemtableLimit {
     private final AppliedState state;
     private final Manifest manifest;
     private final long bytesMax;
+    private final long tableBytesMax;
     private final long rowsMax;
     private final long replayBytesMax;
 
@@ -46,6 +47,7 @@ final class MemtableLimit {
         this.state = state;
         this.manifest = manifest;
         this.bytesMax = budget.memtableBytes();
+        this.tableBytesMax = Math.max(QUICK_BYTES, options.tableBytesMax());
         this.rowsMax = options.memtableRowsMax();
         this.replayBytesMax = options.replayBytesMax();
         this.journalBytesAtSeal = -replayedBytes;
@@ -62,7 +64,8 @@ final class MemtableLimit {
     /// @throws DiskFullException when memtables cannot be flushed, so that no more rows can be
     ///     taken
     void enforce() throws IOException {
-        if (state.active().bytes() >= bytesMax || isReached(rowsMax, replayBytesMax)) {
+        Memtable active = state.active();
+        if (active.bytes() >= bytesMax || active.tableBytes() >= tableBytesMax || isReached(rowsMax, replayBytesMax)) {
             sealMemtable();
         }
     }

@@ -323,7 +323,8 @@ public final class StoreOptions {
         }
 
         /// The size at which a merge continues in another table of the same run, at least 4 KiB.
-        /// Large runs are merged, and their space is given back, in steps of this size.
+        /// Large runs are merged, and their space is given back, in steps of this size. A memtable
+        /// is flushed at this size too, unless it is less than 2 MiB.
         public Builder tableBytesMax(long bytes) {
             tableBytesMax = bytes;
             return this;
@@ -357,7 +358,8 @@ public final class StoreOptions {
 
         /// The size of the ballast: disk space held in reserve, so that deletes, flushes and merges
         /// still have room when the disk is full. A multiple of 4,096, at most 64 GiB; 0 for none.
-        /// It should be about as much as a memtable and a merge write. The default is 16 MiB.
+        /// A full disk gets all its garbage back only if this is four times [#tableBytesMax(long)],
+        /// or four times all tables together. The default is 16 MiB.
         public Builder ballastBytes(long bytes) {
             ballastBytes = bytes;
             return this;

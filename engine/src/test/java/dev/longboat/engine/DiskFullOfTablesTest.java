@@ -58,6 +58,20 @@ final class DiskFullOfTablesTest {
         }
     }
 
+    /// A larger table could not be merged in the room that the ballast leaves.
+    @Test
+    void longKeys_areFlushed_whenTheyFillATable() {
+        StoreOptions options = StoreOptions.builder()
+                .memoryBytes(64 << 20)
+                .tableBytesMax(2 << 20)
+                .ballastBytes(0)
+                .build();
+        try (Store store = open(options)) {
+            IntStream.range(0, 50).forEach(i -> store.put(i + "k".repeat(50_000), "v"));
+            assertThat(store.statistics().tables()).isEqualTo(1);
+        }
+    }
+
     private Store open() {
         disk.capacityBytes(8 << 20);
         return open(OPTIONS);

@@ -7,8 +7,8 @@ import java.nio.file.Path;
 
 /// Chooses the sizes of a store's files by the size of its disk, so that deleting makes room again
 /// on a full disk: the live values of a segment, a memtable and a table fit into the room that the
-/// ballast holds. On disks of 4 GiB and more, all sizes are the usual ones. Immutable; holds no
-/// state.
+/// ballast holds. On disks of 4 GiB and more, all sizes but that of tables are the usual ones.
+/// Immutable; holds no state.
 final class DiskShare {
     private static final long MIB = 1L << 20;
     private static final long BLOCK_BYTES = 4096;
@@ -16,6 +16,9 @@ final class DiskShare {
 
     /// The smallest segment holds the largest transaction and what surrounds it.
     private static final long SEGMENT_BYTES_MIN = 9 * MIB;
+
+    /// A merge of two tables must fit into the ballast, after a flush and the removals before it.
+    private static final long TABLE_BYTES_MAX = BALLAST_BYTES_MAX / 4;
 
     private DiskShare() {}
 
@@ -52,7 +55,7 @@ final class DiskShare {
         long zeroAheadBytes = Math.max(MIB / 4, diskBytes / 256) & -BLOCK_BYTES;
         return usual.toBuilder()
                 .segmentBytes((int) Math.min(usual.segmentBytes(), segmentBytes))
-                .tableBytesMax(Math.min(usual.tableBytesMax(), piece))
+                .tableBytesMax(Math.min(TABLE_BYTES_MAX, piece))
                 .replayBytesMax(Math.min(usual.replayBytesMax(), piece))
                 .zeroAheadBytes((int) Math.min(usual.zeroAheadBytes(), zeroAheadBytes));
     }

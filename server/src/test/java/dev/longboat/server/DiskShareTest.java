@@ -28,12 +28,18 @@ final class DiskShareTest {
         assertThat(options.zeroAheadBytes()).isLessThanOrEqualTo((int) (ballast / 4));
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {64, 1024, 2048, 4096, 1 << 20})
+    void everyDisk_hasRoomInItsBallast_forFourTables(long mib) {
+        StoreOptions options = DiskShare.options(mib * MIB).build();
+        assertThat(4 * options.tableBytesMax()).isLessThanOrEqualTo(DiskShare.ballastBytes(mib * MIB));
+    }
+
     @Test
-    void diskFromFourGibOn_hasTheUsualOptions() {
-        assertThat(DiskShare.options(4096 * MIB).build())
-                .hasToString(StoreOptions.defaults().toString());
-        assertThat(DiskShare.options(Long.MAX_VALUE).build())
-                .hasToString(StoreOptions.defaults().toString());
+    void diskFromFourGibOn_hasTheUsualOptions_withSmallerTables() {
+        StoreOptions usual = StoreOptions.builder().tableBytesMax(16 * MIB).build();
+        assertThat(DiskShare.options(4096 * MIB).build()).hasToString(usual.toString());
+        assertThat(DiskShare.options(Long.MAX_VALUE).build()).hasToString(usual.toString());
         assertThat(DiskShare.ballastBytes(Long.MAX_VALUE)).isEqualTo(64 * MIB);
     }
 
