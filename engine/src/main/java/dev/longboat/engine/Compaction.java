@@ -19,6 +19,8 @@ record Compaction(List<LiveTable> inputs, OptionalLong run, boolean bottom, Reas
         FEWER_RUNS,
         /// The merge removes rows that no read can see.
         LESS_GARBAGE,
+        /// The merge removes most of a table that one key has made too large for other merges.
+        LONG_HISTORY,
         /// The merge moves values out of segments that are mostly garbage.
         VALUES_MOVE
     }

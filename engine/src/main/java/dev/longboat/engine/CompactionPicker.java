@@ -189,8 +189,7 @@ record CompactionPicker(int fanIn, long tableBytesMax) {
     }
 
     /// Returns merges of one table each, with those of the newest runs first.
-    private static Stream<Compaction> rewrites(
-            List<SortedRun> runs, Compaction.Reason reason, Predicate<LiveTable> wanted) {
+    static Stream<Compaction> rewrites(List<SortedRun> runs, Compaction.Reason reason, Predicate<LiveTable> wanted) {
         return IntStream.range(0, runs.size())
                 .boxed()
                 .flatMap(at ->

@@ -38,6 +38,7 @@ final class Compactor {
     private final SpaceGuard space;
     private final StoreOptions options;
     private final CompactionPicker picker;
+    private final LongHistories longHistories;
     private final SegmentCollector collector;
     private final DamagedFiles damaged;
     private final PassedTables passed;
@@ -80,6 +81,7 @@ final class Compactor {
         this.space = space;
         this.options = options;
         this.picker = new CompactionPicker(options.mergeFanIn(), options.tableBytesMax());
+        this.longHistories = new LongHistories(options.tableBytesMax());
         this.tally = tally;
         this.ageing = ageing;
         this.nextMove = firstMove;
@@ -112,7 +114,7 @@ final class Compactor {
             Set<Integer> victims = collector.victims(set, pressed, space.roomBytes() / 4 * 3);
             return compact(set, reach, victims, pressed, pace)
                     || (!victims.isEmpty() && compact(set, reach, Set.of(), pressed, pace))
-                    || (pressed && seal(set));
+                    || (pressed && (seal(set) || shortenHistory(set, reach, pace)));
         } finally {
             set.release();
             files.deleteReleased();
@@ -135,6 +137,21 @@ final class Compactor {
                         table -> settled.contains(table.entry().id()),
                         fits)
                 : picker.pick(set.runs(), obstacles, reach, victims, fits);
+        return carryOut(picked, obstacles, reach, victims, pace);
+    }
+
+    /// Writes a table anew that is too large for other merges, if little of it stays.
+    ///
+    /// @return whether there was such a table
+    private boolean shortenHistory(TableSet set, Reach reach, Pace pace) throws IOException {
+        Obstacles obstacles = passed.among(set.runs());
+        Optional<Compaction> picked = longHistories.pick(set, obstacles, reach, space.roomBytes(), pace);
+        return carryOut(picked, obstacles, reach, Set.of(), pace);
+    }
+
+    private boolean carryOut(
+            Optional<Compaction> picked, Obstacles obstacles, Reach reach, Set<Integer> victims, Pace pace)
+            throws IOException {
         if (picked.isPresent()) {
             try {
                 compact(picked.get(), obstacles, reach, victims, pace);
@@ -180,19 +197,6 @@ final class Compactor {
         }
     }
 
-    /// Returns the revision of a key's newest removal that reads must still look for; 0 when there
-    /// is none. If damage hides this, there may be one, so the highest revision is returned and
-    /// more rows stay.
-    private static long newestRemoval(TableSet whole, byte[] storedKey) throws IOException {
-        try {
-            return UnreadableException.unlessDamaged(() -> whole.find(storedKey, Long.MAX_VALUE))
-                    .map(change -> change.at().openRemoval())
-                    .orElse(0L);
-        } catch (UnreadableException _) {
-            return Long.MAX_VALUE;
-        }
-    }
-
     /// Returns whether a key belongs to a lease. If damage hides this, it may, so the answer is
     /// yes.
     private static boolean holds(TableSet whole, Reach reach, long lease, Key key) throws IOException {
@@ -220,7 +224,7 @@ final class Compactor {
                     files,
                     reach,
                     SiteStore.mayBeSite(whole),
-                    whole.hasRemovals() ? key -> newestRemoval(whole, key) : _ -> 0,
+                    new RemovalsAbove(whole, compaction.reason()),
                     new OwnRows(
                             reach,
                             compaction.bottom(),

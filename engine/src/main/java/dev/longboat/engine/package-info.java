@@ -73,7 +73,8 @@
 ///   TablePreload, Compressor.
 /// - Upkeep: Background, BackgroundDriver, InlineBackground, WorkerDriver, Pace, Flush,
 ///   Compactor, Compaction, CompactionPicker, CompactionJob, CompactionTally, OwnRows,
-///   PassedTables, Obstacles, Relocation, SegmentCollector, SegmentPins, Ageing.
+///   RemovalsAbove, LongHistories, PassedTables, Obstacles, Relocation, SegmentCollector,
+///   SegmentPins, Ageing.
 /// - Space: SpaceGuard, Quota, LiveBytes, FileWalk.
 /// - Times to live: Leases, LeaseEvaluation, LeaseListing, Lessor, LessorDriver, Revocations.
 /// - Watches: Watch, WatchReader, ChangeFeed, RecentChanges, ChangedKeys, QuietFollowers,

@@ -8,6 +8,7 @@ import dev.longboat.api.Operation;
 import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.api.Retention;
 import dev.longboat.api.Transaction;
+import dev.longboat.api.View;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
@@ -17,6 +18,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests that a full disk gets room back even if the tables are many times as large as the ballast,
@@ -31,7 +33,15 @@ final class DiskFullOfTablesTest {
             .ballastBytes(512 << 10)
             .build();
     private static final int VALUES = 100;
+    private static final Key HOT = Key.of("hot");
     private static final int KEYS_AT_ONCE = 50;
+
+    /// How a user gets rid of a history.
+    enum Farewell {
+        PURGE,
+        TRIM,
+        HORIZON
+    }
 
     private final SimDisk disk = new SimDisk();
     private final Random random = new Random(1);
@@ -58,6 +68,40 @@ final class DiskFullOfTablesTest {
         }
     }
 
+    /// A table never ends within a key, so the tables of this one are larger than the ballast.
+    @ParameterizedTest
+    @EnumSource
+    void longHistoryOfOneKey_givesItsRoomBack(Farewell farewell) {
+        try (Store store = open(OPTIONS.toBuilder().inlineValueBytesMax(512).build(), 4 << 20)) {
+            store.put("other", "1");
+            store.put("other", "2");
+            long last = overwriteUntilFull(store);
+            switch (farewell) {
+                case PURGE -> store.commit(Transaction.of(new Operation.Purge(KeyRange.only(HOT))));
+                case TRIM -> store.commit(Transaction.of(new Operation.Trim(KeyRange.only(HOT), 2)));
+                case HORIZON -> store.trimTo(last - 1);
+            }
+            assertThat(takesAPutSoon(store)).isTrue();
+            assertThat(store.get(HOT, View.at(last - 1)).isPresent()).isEqualTo(farewell != Farewell.PURGE);
+            assertThat(store.get("other").orElseThrow().value().text()).isEqualTo("2");
+        }
+    }
+
+    /// Returns the revision of the last put.
+    private long overwriteUntilFull(Store store) {
+        for (int refusals = 0; refusals < 5; ) {
+            byte[] value = new byte[500];
+            random.nextBytes(value);
+            try {
+                store.put(HOT, value);
+                refusals = 0;
+            } catch (ResourceExhaustedException _) {
+                refusals++;
+            }
+        }
+        return store.revision();
+    }
+
     /// A larger table could not be merged in the room that the ballast leaves.
     @Test
     void longKeys_areFlushed_whenTheyFillATable() {
@@ -66,18 +110,18 @@ final class DiskFullOfTablesTest {
                 .tableBytesMax(2 << 20)
                 .ballastBytes(0)
                 .build();
-        try (Store store = open(options)) {
+        try (Store store = open(options, 64 << 20)) {
             IntStream.range(0, 50).forEach(i -> store.put(i + "k".repeat(50_000), "v"));
             assertThat(store.statistics().tables()).isEqualTo(1);
         }
     }
 
     private Store open() {
-        disk.capacityBytes(8 << 20);
-        return open(OPTIONS);
+        return open(OPTIONS, 8 << 20);
     }
 
-    private Store open(StoreOptions options) {
+    private Store open(StoreOptions options, long capacityBytes) {
+        disk.capacityBytes(capacityBytes);
         return Store.open(
                 new StorePorts(disk, new SimClock(ModelledStore.EPOCH_MILLIS), new SimRandomness(7), false), options);
     }

@@ -29,6 +29,12 @@ public final class HistoryFilter {
         /// Returns the revision of a key's newest removal in the whole store, or 0 when there is
         /// none.
         long newestRemoval(byte[] key) throws IOException;
+
+        /// Whether a removal is known to take this change away. If not, the change stays until a
+        /// merge meets its removal.
+        default boolean takesAway(byte[] key, long revision) throws IOException {
+            return false;
+        }
     }
 
     private final Reach reach;
@@ -129,7 +135,7 @@ public final class HistoryFilter {
     }
 
     private boolean isSeen(byte[] rowKey, Change change) throws IOException {
-        if (ended || isRemoved(change)) {
+        if (ended || isRemoved(change) || above.takesAway(rowKey, change.at().revision())) {
             return false;
         }
         if (reach.isBeyond(change.at(), lastOrdinal) && firstLeft > 0 && !isRemovedAbove(rowKey, firstLeft)) {
