@@ -39,8 +39,8 @@ final class LongHistories {
         this.tableBytesMax = tableBytesMax;
     }
 
-    /// Returns the merge of an oversized table that loses at least a quarter of its rows in it, and
-    /// whose other rows fit into the room.
+    /// Returns the merge of an oversized table that loses rows in it, and at least a quarter of its
+    /// bytes, and whose other rows fit into the room.
     Optional<Compaction> pick(TableSet set, Obstacles obstacles, Reach reach, long roomBytes, Pace pace)
             throws IOException {
         Optional<Circumstances> now =
@@ -64,7 +64,7 @@ final class LongHistories {
 
     private boolean isWorthALook(LiveTable table) {
         return table.entry().fileBytes() - tableBytesMax > tableBytesMax / 4
-                && table.entry().history().shadowing() >= table.entry().rows() / 4
+                && table.entry().history().shadowing() > 0
                 && !tooLarge.contains(table.entry().id());
     }
 
@@ -72,7 +72,8 @@ final class LongHistories {
     private static boolean shrinks(Compaction merge, TableSet set, Reach reach, long roomBytes, Pace pace)
             throws IOException {
         LiveTable table = merge.inputs().getFirst();
-        Allowance left = new Allowance(table.entry().rows() * 3 / 4, roomBytes - 2 * Disk.BLOCK_BYTES);
+        long bytesMax = Math.min(table.entry().fileBytes() / 4 * 3, roomBytes - 2 * Disk.BLOCK_BYTES);
+        Allowance left = new Allowance(table.entry().rows() - 1, bytesMax);
         HistoryFilter filter = new HistoryFilter(
                 reach, merge.bottom(), SiteStore.mayBeSite(set), new RemovalsAbove(set, merge.reason()), left);
         try (RowCursor rows = table.table().scan()) {

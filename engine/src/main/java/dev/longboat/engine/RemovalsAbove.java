@@ -2,6 +2,7 @@ package dev.longboat.engine;
 
 import dev.longboat.rows.Change;
 import dev.longboat.rows.HistoryFilter;
+import dev.longboat.rows.Removals;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Optional;
@@ -13,10 +14,10 @@ final class RemovalsAbove implements HistoryFilter.Above {
     private final boolean hasRemovals;
     private final boolean areApplied;
 
-    /// The key that was asked about last, and its newest removal.
+    /// The key that was asked about last, and its removals.
     private byte[] lastKey = {};
 
-    private Optional<Change.Removal> lastRemoval = Optional.empty();
+    private Removals lastRemovals = new Removals();
 
     /// Only the merge of a long history leaves out what removals above it take away, because that
     /// costs a search for each key.
@@ -32,41 +33,43 @@ final class RemovalsAbove implements HistoryFilter.Above {
     @Override
     public long newestRemoval(byte[] storedKey) throws IOException {
         try {
-            return hasRemovals
-                    ? find(storedKey, Long.MAX_VALUE)
-                            .map(change -> change.at().openRemoval())
-                            .orElse(0L)
-                    : 0;
+            return hasRemovals ? removalUpTo(storedKey, Long.MAX_VALUE) : 0;
         } catch (UnreadableException _) {
             return Long.MAX_VALUE;
         }
     }
 
-    /// Considers only the newest removal of the key, and only once it has been flushed, because
-    /// every read of the new tables then knows it.
+    /// Considers only removals that have been flushed, because every read of the new tables knows
+    /// those.
     @Override
     public boolean takesAway(byte[] storedKey, long revision) throws IOException {
         if (areApplied && !Arrays.equals(storedKey, lastKey)) {
             lastKey = storedKey.clone();
-            lastRemoval = flushedRemoval(storedKey);
+            lastRemovals = flushedRemovals(storedKey);
         }
-        return lastRemoval
-                .filter(removal -> removal.from() <= revision && revision <= removal.to())
-                .isPresent();
+        return lastRemovals.cover(revision);
     }
 
-    private Optional<Change.Removal> flushedRemoval(byte[] storedKey) throws IOException {
-        long revision = newestRemoval(storedKey);
-        if (revision == 0 || revision > whole.flushedRevision()) {
-            return Optional.empty();
-        }
+    /// Follows the chain of a key's removals: each row names the newest one up to itself.
+    private Removals flushedRemovals(byte[] storedKey) throws IOException {
+        Removals removals = new Removals();
         try {
-            return find(storedKey, revision)
-                    .filter(Change.Removal.class::isInstance)
-                    .map(Change.Removal.class::cast);
+            long revision = removalUpTo(storedKey, whole.flushedRevision());
+            for (; revision > 0; revision = removalUpTo(storedKey, revision - 1)) {
+                if (find(storedKey, revision).orElse(null) instanceof Change.Removal removal) {
+                    removals.add(removal);
+                }
+            }
         } catch (UnreadableException _) {
-            return Optional.empty();
+            // The rows of the removals that damage hides stay.
         }
+        return removals;
+    }
+
+    private long removalUpTo(byte[] storedKey, long revision) throws IOException {
+        return find(storedKey, revision)
+                .map(change -> change.at().openRemoval())
+                .orElse(0L);
     }
 
     private Optional<Change> find(byte[] storedKey, long revision) throws IOException {

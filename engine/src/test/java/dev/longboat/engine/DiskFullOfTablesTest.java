@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.api.Retention;
@@ -12,8 +13,11 @@ import dev.longboat.api.View;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -32,6 +36,12 @@ final class DiskFullOfTablesTest {
             .tableBytesMax(128 << 10)
             .ballastBytes(512 << 10)
             .build();
+    private static final StoreOptions INLINE = OPTIONS.toBuilder()
+            .inlineValueBytesMax(512)
+            .memtableRowsMax(100_000)
+            .blockBytes(4096)
+            .segmentBytes(512 << 10)
+            .build();
     private static final int VALUES = 100;
     private static final Key HOT = Key.of("hot");
     private static final int KEYS_AT_ONCE = 50;
@@ -44,6 +54,7 @@ final class DiskFullOfTablesTest {
     }
 
     private final SimDisk disk = new SimDisk();
+    private final SimClock clock = new SimClock(ModelledStore.EPOCH_MILLIS);
     private final Random random = new Random(1);
 
     /// The values sort before all other keys, among them, or behind them.
@@ -72,10 +83,10 @@ final class DiskFullOfTablesTest {
     @ParameterizedTest
     @EnumSource
     void longHistoryOfOneKey_givesItsRoomBack(Farewell farewell) {
-        try (Store store = open(OPTIONS.toBuilder().inlineValueBytesMax(512).build(), 4 << 20)) {
+        try (Store store = open(INLINE, 4 << 20)) {
             store.put("other", "1");
             store.put("other", "2");
-            long last = overwriteUntilFull(store);
+            long last = repeatUntilFull(store, () -> overwrite(HOT));
             switch (farewell) {
                 case PURGE -> store.commit(Transaction.of(new Operation.Purge(KeyRange.only(HOT))));
                 case TRIM -> store.commit(Transaction.of(new Operation.Trim(KeyRange.only(HOT), 2)));
@@ -87,16 +98,52 @@ final class DiskFullOfTablesTest {
         }
     }
 
-    /// Returns the revision of the last put.
-    private long overwriteUntilFull(Store store) {
+    @Test
+    void purgedHistory_givesItsRoomBack_althoughALaterVersionWasErased() {
+        try (Store store = open(INLINE, 4 << 20)) {
+            repeatUntilFull(store, () -> overwrite(HOT));
+            store.commit(Transaction.of(new Operation.Purge(KeyRange.only(HOT))));
+            assertThat(takesAPutSoon(store)).isTrue();
+            store.commit(Transaction.of(
+                    new Operation.Erase(HOT, store.put(HOT, new byte[1]).revision())));
+            long erased = store.revision();
+            long full = repeatUntilFull(store, () -> Transaction.of(randomPut()));
+            assertThat((full - erased) * 400).as("bytes of new keys").isGreaterThan(2 << 20);
+        }
+    }
+
+    @Test
+    void historyOfALongKey_givesItsRoomBack_althoughShortKeysHaveMostRows() {
+        Key longKey = Key.of("hot" + "x".repeat(4000));
+        AtomicInteger count = new AtomicInteger();
+        try (Store store = open(INLINE, 4 << 20)) {
+            repeatUntilFull(
+                    store,
+                    () -> count.incrementAndGet() % 9 == 0
+                            ? overwrite(longKey)
+                            : Transaction.of(Operation.put("a" + count, "1")));
+            store.commit(Transaction.of(new Operation.Purge(KeyRange.only(longKey))));
+            long purged = store.revision();
+            long full = repeatUntilFull(store, () -> Transaction.of(randomPut()));
+            assertThat((full - purged) * 400).as("bytes of new keys").isGreaterThan(1 << 20);
+        }
+    }
+
+    private Transaction overwrite(Key key) {
+        byte[] value = new byte[500];
+        random.nextBytes(value);
+        return Transaction.of(new Operation.Put(key, NewValue.of(value)));
+    }
+
+    /// Returns the revision of the last transaction that was taken.
+    private long repeatUntilFull(Store store, Supplier<Transaction> transactions) {
         for (int refusals = 0; refusals < 5; ) {
-            byte[] value = new byte[500];
-            random.nextBytes(value);
             try {
-                store.put(HOT, value);
+                store.commit(transactions.get());
                 refusals = 0;
             } catch (ResourceExhaustedException _) {
                 refusals++;
+                clock.advance(Duration.ofSeconds(11)); // The ballast is tried again after ten.
             }
         }
         return store.revision();
@@ -122,8 +169,7 @@ final class DiskFullOfTablesTest {
 
     private Store open(StoreOptions options, long capacityBytes) {
         disk.capacityBytes(capacityBytes);
-        return Store.open(
-                new StorePorts(disk, new SimClock(ModelledStore.EPOCH_MILLIS), new SimRandomness(7), false), options);
+        return Store.open(new StorePorts(disk, clock, new SimRandomness(7), false), options);
     }
 
     /// Puts long values under a prefix, and then random keys until the disk is full. Returns the
