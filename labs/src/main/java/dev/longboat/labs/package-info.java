@@ -57,7 +57,7 @@
 /// - Honest guests: HonestGuest, Keeper, Neighbour, Archivist, Copier, Follower, Lister, Newcomer,
 ///   Publisher, Pulse, Quitter, Tenant, Valve, TextGuest.
 /// - Hostile guests: Hostility, Dose, BrokenUploads, DroppedCalls, HeavyCalls, HeldCalls,
-///   Monologue, RawBytes, Trims, Writes.
+///   HostileKeys, Monologue, RawBytes, Trims, Writes.
 /// - What they send: Opening, BegunCall, Requests, Http2.
 /// - Judging a raid: Complaints, Service, ServiceClock, Processors, Footprint.
 @NullMarked
