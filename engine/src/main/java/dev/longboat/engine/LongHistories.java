@@ -26,10 +26,10 @@ final class LongHistories {
 
     private final long tableBytesMax;
 
-    /// The ids of the tables of which too much would stay, and the state of the store in which that
-    /// was found.
+    /// The ids of the tables of which too much would stay.
     private final Set<Long> tooLarge = new HashSet<>();
 
+    /// The state of the store in which those tables were measured.
     private Optional<Circumstances> measuredIn = Optional.empty();
 
     /// What decides whether the rest of a table fits.
@@ -39,8 +39,8 @@ final class LongHistories {
         this.tableBytesMax = tableBytesMax;
     }
 
-    /// Returns the merge of an oversized table that loses rows in it, and at least a quarter of its
-    /// bytes, and whose other rows fit into the room.
+    /// Returns a merge that makes an oversized table at least a quarter smaller, and fits into the
+    /// room. It also drops at least one row, so the same table cannot be chosen for ever.
     Optional<Compaction> pick(TableSet set, Obstacles obstacles, Reach reach, long roomBytes, Pace pace)
             throws IOException {
         Optional<Circumstances> now =

@@ -324,7 +324,7 @@ public final class StoreOptions {
 
         /// The size at which a merge continues in another table of the same run, at least 4 KiB.
         /// Large runs are merged, and their space is given back, in steps of this size. A memtable
-        /// is flushed at this size too, unless it is less than 2 MiB.
+        /// is also flushed when its rows reach this size, or 2 MiB if that is more.
         public Builder tableBytesMax(long bytes) {
             tableBytesMax = bytes;
             return this;
@@ -358,8 +358,8 @@ public final class StoreOptions {
 
         /// The size of the ballast: disk space held in reserve, so that deletes, flushes and merges
         /// still have room when the disk is full. A multiple of 4,096, at most 64 GiB; 0 for none.
-        /// A full disk gets all its garbage back only if this is four times [#tableBytesMax(long)],
-        /// or four times all tables together. The default is 16 MiB.
+        /// In a store with many tables, it should be four times [#tableBytesMax(long)], or merges
+        /// may not fit. The default is 16 MiB.
         public Builder ballastBytes(long bytes) {
             ballastBytes = bytes;
             return this;

@@ -44,6 +44,7 @@ final class DiskFullOfTablesTest {
             .build();
     private static final int VALUES = 100;
     private static final Key HOT = Key.of("hot");
+    private static final int KEY_BYTES = 400;
     private static final int KEYS_AT_ONCE = 50;
 
     /// How a user gets rid of a history.
@@ -108,7 +109,7 @@ final class DiskFullOfTablesTest {
                     new Operation.Erase(HOT, store.put(HOT, new byte[1]).revision())));
             long erased = store.revision();
             long full = repeatUntilFull(store, () -> Transaction.of(randomPut()));
-            assertThat((full - erased) * 400).as("bytes of new keys").isGreaterThan(2 << 20);
+            assertThat((full - erased) * KEY_BYTES).as("bytes of new keys").isGreaterThan(2 << 20);
         }
     }
 
@@ -125,7 +126,7 @@ final class DiskFullOfTablesTest {
             store.commit(Transaction.of(new Operation.Purge(KeyRange.only(longKey))));
             long purged = store.revision();
             long full = repeatUntilFull(store, () -> Transaction.of(randomPut()));
-            assertThat((full - purged) * 400).as("bytes of new keys").isGreaterThan(1 << 20);
+            assertThat((full - purged) * KEY_BYTES).as("bytes of new keys").isGreaterThan(1 << 20);
         }
     }
 
@@ -143,7 +144,7 @@ final class DiskFullOfTablesTest {
                 refusals = 0;
             } catch (ResourceExhaustedException _) {
                 refusals++;
-                clock.advance(Duration.ofSeconds(11)); // The ballast is tried again after ten.
+                clock.advance(Duration.ofSeconds(11)); // The ballast is retried after 10 s.
             }
         }
         return store.revision();
@@ -199,7 +200,7 @@ final class DiskFullOfTablesTest {
     }
 
     private Operation randomPut() {
-        byte[] name = new byte[200];
+        byte[] name = new byte[KEY_BYTES / 2];
         random.nextBytes(name);
         return Operation.put(HexFormat.of().formatHex(name), "v");
     }
