@@ -334,9 +334,12 @@ final class Committer {
         } catch (InvalidRequestException e) {
             return () -> extent.fail(e);
         }
-        Pointer pointer = log.append(extent.upload(), extent.number(), content);
+        Pointer pointer;
         if (extent.moves()) {
+            pointer = log.appendMoved(extent.upload(), extent.number(), content);
             limit.moved(pointer.length());
+        } else {
+            pointer = log.append(extent.upload(), extent.number(), content);
         }
         return () -> extent.done().complete(pointer);
     }

@@ -3,7 +3,6 @@ package dev.longboat.engine;
 import dev.longboat.api.Key;
 import dev.longboat.api.View;
 import dev.longboat.disk.ExhaustedException;
-import dev.longboat.journal.Position;
 import dev.longboat.manifest.Manifest;
 import dev.longboat.manifest.ManifestEdit;
 import dev.longboat.manifest.ManifestState;
@@ -15,7 +14,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 /// Keeps reads fast and the directory small, one piece of work at a time: it merges tables, moves
@@ -44,10 +42,8 @@ final class Compactor {
     private final PassedTables passed;
     private final CompactionTally tally;
     private final Ageing ageing;
+    private final EarlySeal earlySeal;
     private long nextMove;
-
-    /// How many bytes of values were live when the memtable was last sealed for want of room.
-    private long liveBytesAtSeal = Long.MAX_VALUE;
 
     /// The ids of the tables that a merge at the bottom has written.
     private final Set<Long> settled = new HashSet<>();
@@ -68,6 +64,7 @@ final class Compactor {
             StoreOptions options,
             CompactionTally tally,
             Ageing ageing,
+            EarlySeal earlySeal,
             long firstMove) {
         this.state = state;
         this.manifest = manifest;
@@ -84,6 +81,7 @@ final class Compactor {
         this.longHistories = new LongHistories(options.tableBytesMax());
         this.tally = tally;
         this.ageing = ageing;
+        this.earlySeal = earlySeal;
         this.nextMove = firstMove;
     }
 
@@ -114,7 +112,7 @@ final class Compactor {
             Set<Integer> victims = collector.victims(set, pressed, space.roomBytes() / 4 * 3);
             return compact(set, reach, victims, pressed, pace)
                     || (!victims.isEmpty() && compact(set, reach, Set.of(), pressed, pace))
-                    || (pressed && (seal(set) || shortenHistory(set, reach, pace)));
+                    || (pressed && (earlySeal.step(set, space.roomBytes()) || shortenHistory(set, reach, pace)));
         } finally {
             set.release();
             files.deleteReleased();
@@ -160,28 +158,6 @@ final class Compactor {
             }
         }
         return picked.isPresent();
-    }
-
-    /// Has the memtable sealed when nothing else gives room back. Its rows may turn more of the
-    /// older ones into garbage, and the segments from which a replay begins may be full of garbage.
-    /// If the memtable is empty, this helps only when fewer bytes of values are live than the last
-    /// time.
-    ///
-    /// @return whether the memtable was sealed
-    private boolean seal(TableSet set) throws IOException {
-        Memtable active = state.active();
-        if (!set.sealed().isEmpty() || active.tableBytes() > space.roomBytes()) {
-            return false;
-        }
-        long live = SegmentCollector.liveBytes(set);
-        if (active.isEmpty() && live >= liveBytesAtSeal) {
-            return false;
-        }
-        liveBytesAtSeal = live;
-        CompletableFuture<Position> done = new CompletableFuture<>();
-        writer.proposeOwn(new Proposal.Seal(done));
-        Relocation.join(done);
-        return true;
     }
 
     /// Does one merge. What it leaves out depends on removals in other tables and memtables. The

@@ -308,6 +308,7 @@ final class StoreOpening implements FrameVisitor {
                 options,
                 compactions,
                 new Ageing(state, writer, commits),
+                new EarlySeal(state, log, manifest, writer, ports.clock()),
                 ports.randomness().nextLong());
         Background background = ports.threads()
                 ? new BackgroundDriver(flush, compactor, ports.clock(), health, options.compactionBytesPerSecond())

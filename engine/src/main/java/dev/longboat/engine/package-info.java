@@ -74,7 +74,7 @@
 /// - Upkeep: Background, BackgroundDriver, InlineBackground, WorkerDriver, Pace, Flush,
 ///   Compactor, Compaction, CompactionPicker, CompactionJob, CompactionTally, OwnRows,
 ///   RemovalsAbove, LongHistories, PassedTables, Obstacles, Relocation, SegmentCollector,
-///   SegmentPins, Ageing.
+///   SegmentPins, Ageing, EarlySeal.
 /// - Space: SpaceGuard, Quota, LiveBytes, FileWalk.
 /// - Times to live: Leases, LeaseEvaluation, LeaseListing, Lessor, LessorDriver, Revocations.
 /// - Watches: Watch, WatchReader, ChangeFeed, RecentChanges, ChangedKeys, QuietFollowers,

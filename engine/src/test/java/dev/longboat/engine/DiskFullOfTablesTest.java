@@ -130,10 +130,29 @@ final class DiskFullOfTablesTest {
         }
     }
 
-    private Transaction overwrite(Key key) {
+    /// With these sizes it is a flush that finds the disk full the second time, so the memtable is
+    /// empty then, while the journal still has its entries.
+    @ParameterizedTest
+    @ValueSource(ints = {2112 << 10, 2496 << 10})
+    void diskThatIsFullAgain_takesAPurgeAgain(int capacityBytes) {
+        Key[] keys = IntStream.range(0, 20).mapToObj(i -> Key.of("hot" + i)).toArray(Key[]::new);
+        try (Store store = open(INLINE, capacityBytes)) {
+            for (int round = 0; round < 2; round++) {
+                repeatUntilFull(store, () -> overwrite(keys));
+                store.commit(Transaction.of(new Operation.Purge(KeyRange.prefix("hot"))));
+                assertThat(takesAPutSoon(store)).isTrue();
+            }
+        }
+    }
+
+    private Transaction overwrite(Key... keys) {
+        return Transaction.of(Stream.of(keys).map(this::putOfRandomValue).toArray(Operation[]::new));
+    }
+
+    private Operation putOfRandomValue(Key key) {
         byte[] value = new byte[500];
         random.nextBytes(value);
-        return Transaction.of(new Operation.Put(key, NewValue.of(value)));
+        return new Operation.Put(key, NewValue.of(value));
     }
 
     /// Returns the revision of the last transaction that was taken.

@@ -1,0 +1,92 @@
+package dev.longboat.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.longboat.api.ResourceExhaustedException;
+import dev.longboat.api.SpaceAlarm;
+import dev.longboat.rows.Draft;
+import dev.longboat.rows.Sheet;
+import dev.longboat.testkit.SimClock;
+import dev.longboat.testkit.SimDisk;
+import dev.longboat.testkit.SimRandomness;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/// Tests that an upload which is larger than the room that is left gives all of it back, however
+/// often it is tried. Nothing is committed in between, and the room is less than a start may
+/// replay, so no flush comes by itself.
+final class RefusedUploadsTest {
+    private static final int ROOM_BYTES = 1 << 20;
+
+    private final SimDisk disk = new SimDisk();
+    private final SimClock clock = new SimClock(ModelledStore.EPOCH_MILLIS);
+    private final StoreOptions.Builder options =
+            StoreOptions.tiny().toBuilder().replayBytesMax(8 * ROOM_BYTES).ballastBytes(ROOM_BYTES / 4);
+
+    @Test
+    void uploadsThatFillTheDisk_giveTheirRoomBack() {
+        disk.capacityBytes(ROOM_BYTES);
+        checkThatRoomComesBack();
+    }
+
+    @Test
+    void uploadsThatExceedTheQuota_giveTheirRoomBack() {
+        options.quotaBytes(ROOM_BYTES);
+        checkThatRoomComesBack();
+    }
+
+    /// Until then no seal helps, and the housekeeping must come to rest all the same.
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void uploadBehindAnOpenDraft_givesItsRoomBack_whenTheDraftIsGivenUp() {
+        options.quotaBytes(ROOM_BYTES);
+        Draft draft = new Draft(1, List.of(new Sheet(List.of(), ByteBuffer.allocate(0))));
+        AtomicBoolean isOpen = new AtomicBoolean(true);
+        Proposal sheet = new Proposal.DraftSheet(draft, 0, false, isOpen::get, new Caller(), new CompletableFuture<>());
+        try (Store store = open()) {
+            store.parts.writer().propose(sheet);
+            assertThatThrownBy(() -> uploadTooMuch(store)).hasCauseInstanceOf(ResourceExhaustedException.class);
+            assertThat(alarmAfterAWhile(store)).isEqualTo(SpaceAlarm.OVER_QUOTA);
+
+            isOpen.set(false);
+
+            assertThat(alarmAfterAWhile(store)).isEqualTo(SpaceAlarm.NONE);
+        }
+    }
+
+    private Store open() {
+        return Store.open(new StorePorts(disk, clock, new SimRandomness(7), false), options.build());
+    }
+
+    private SpaceAlarm alarmAfterAWhile(Store store) {
+        clock.advance(Duration.ofMinutes(1));
+        store.statistics(); // This gives the housekeeping a turn.
+        return store.statistics().space().alarm();
+    }
+
+    private void checkThatRoomComesBack() {
+        try (Store store = open()) {
+            for (int attempt = 1; attempt <= 3; attempt++) {
+                assertThatThrownBy(() -> uploadTooMuch(store)).hasCauseInstanceOf(ResourceExhaustedException.class);
+                assertThat(alarmAfterAWhile(store))
+                        .as("after attempt %d", attempt)
+                        .isEqualTo(SpaceAlarm.NONE);
+            }
+            assertThat(store.put("key", "value").revision()).isPositive();
+        }
+    }
+
+    private static void uploadTooMuch(Store store) {
+        try (Upload upload = store.upload()) {
+            for (int piece = 0; piece < 64; piece++) {
+                upload.append(ByteBuffer.allocate(ROOM_BYTES / 32)).join();
+            }
+        }
+    }
+}
