@@ -78,7 +78,7 @@ final class Compactor {
         this.space = space;
         this.options = options;
         this.picker = new CompactionPicker(options.mergeFanIn(), options.tableBytesMax());
-        this.longHistories = new LongHistories(options.tableBytesMax());
+        this.longHistories = new LongHistories(options);
         this.tally = tally;
         this.ageing = ageing;
         this.earlySeal = earlySeal;
@@ -138,13 +138,18 @@ final class Compactor {
         return carryOut(picked, obstacles, reach, victims, pace);
     }
 
-    /// Writes a table anew that is too large for other merges, if little of it stays.
+    /// Measures one table that is too large for other merges, and writes it anew if little of it
+    /// stays.
     ///
     /// @return whether there was such a table
     private boolean shortenHistory(TableSet set, Reach reach, Pace pace) throws IOException {
         Obstacles obstacles = passed.among(set.runs());
-        Optional<Compaction> picked = longHistories.pick(set, obstacles, reach, space.roomBytes(), pace);
-        return carryOut(picked, obstacles, reach, Set.of(), pace);
+        long roomBytes = space.roomBytes();
+        Optional<Compaction> next = longHistories.next(set, obstacles, reach, roomBytes);
+        if (next.isPresent()) {
+            carryOut(longHistories.measure(next.get(), set, reach, roomBytes, pace), obstacles, reach, Set.of(), pace);
+        }
+        return next.isPresent();
     }
 
     private boolean carryOut(
@@ -168,6 +173,9 @@ final class Compactor {
         TableSet whole = state.hold();
         try {
             compact(compaction, obstacles, reach, whole, victims, pace);
+        } catch (IOException | RuntimeException e) {
+            earlySeal.mergeFailed();
+            throw e;
         } finally {
             whole.release();
         }

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 ///
 /// - The memtable has rows, which may turn older ones into garbage.
 /// - The segments that a start would replay hold flushed entries or an abandoned upload.
-/// - Values have died since the last seal, and a merge may have moved them into those segments.
+/// - Those segments may hold moved values that have died since, or whose merge has failed.
 ///
 /// A move alone is no reason, or each seal would let a merge move the same values again.
 final class EarlySeal {
@@ -51,13 +51,18 @@ final class EarlySeal {
         if (active.isEmpty() && !isDue(lastSegment) && liveBytes >= liveBytesAtSeal) {
             return false;
         }
-        liveBytesAtSeal = liveBytes;
         CompletableFuture<Position> applied = new CompletableFuture<>();
         writer.proposeOwn(new Proposal.Seal(applied));
         if (Relocation.join(applied).segment() <= lastSegment) {
             retryNanos = clock.monotonicNanos() + PAUSE_NANOS;
         }
+        liveBytesAtSeal = liveBytes;
         return true;
+    }
+
+    /// Notes that a merge has failed, so that the values it has moved are garbage.
+    void mergeFailed() {
+        liveBytesAtSeal = Long.MAX_VALUE;
     }
 
     /// Whether a start would still replay this segment, and no pause is under way.

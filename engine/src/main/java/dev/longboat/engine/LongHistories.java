@@ -11,8 +11,8 @@ import dev.longboat.rows.StoredKeys;
 import dev.longboat.rows.VersionReader;
 import dev.longboat.table.RowCursor;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -22,44 +22,52 @@ import java.util.Set;
 /// the store-compaction thread.
 final class LongHistories {
     /// The bytes that a row takes in a table besides its key and payload, generously estimated.
-    private static final int ROW_OVERHEAD_BYTES = 16;
+    private static final int ROW_OVERHEAD_BYTES = 32;
 
     private final long tableBytesMax;
+    private final int blockBytes;
 
-    /// The ids of the tables of which too much would stay.
+    /// The ids of the tables of which too much would stay, as far as this pass has found.
     private final Set<Long> tooLarge = new HashSet<>();
 
-    /// The state of the store in which those tables were measured.
-    private Optional<Circumstances> measuredIn = Optional.empty();
+    /// The state of the store when this pass over the tables began.
+    private Optional<Circumstances> passBeganIn = Optional.empty();
 
     /// What decides whether the rest of a table fits.
-    private record Circumstances(long flushedRevision, Reach reach, long roomInTables) {}
+    ///
+    /// @param removalsRevision the newest revision of the tables that have removals
+    private record Circumstances(long removalsRevision, Reach reach, long roomInTables) {}
 
-    LongHistories(long tableBytesMax) {
-        this.tableBytesMax = tableBytesMax;
+    LongHistories(StoreOptions options) {
+        this.tableBytesMax = options.tableBytesMax();
+        this.blockBytes = options.blockBytes();
     }
 
-    /// Returns a merge that makes an oversized table at least a quarter smaller, and fits into the
-    /// room. It also drops at least one row, so the same table cannot be chosen for ever.
-    Optional<Compaction> pick(TableSet set, Obstacles obstacles, Reach reach, long roomBytes, Pace pace)
-            throws IOException {
+    /// Returns the merge of the next oversized table that is to be measured. When all have had
+    /// their turn, another pass begins only if the circumstances have changed.
+    Optional<Compaction> next(TableSet set, Obstacles obstacles, Reach reach, long roomBytes) {
         Optional<Circumstances> now =
-                Optional.of(new Circumstances(set.flushedRevision(), reach, roomBytes / tableBytesMax));
-        if (!now.equals(measuredIn)) {
-            measuredIn = now;
+                Optional.of(new Circumstances(removalsRevision(set), reach, roomBytes / tableBytesMax));
+        if (tooLarge.isEmpty()
+                || (!now.equals(passBeganIn) && unmeasured(set, obstacles).isEmpty())) {
+            passBeganIn = now;
             tooLarge.clear();
         }
-        List<Compaction> merges = CompactionPicker.rewrites(
-                        set.runs(), Compaction.Reason.LONG_HISTORY, this::isWorthALook)
+        return unmeasured(set, obstacles);
+    }
+
+    private static long removalsRevision(TableSet set) {
+        return set.tables().stream()
+                .filter(table -> table.entry().history().removals() > 0)
+                .mapToLong(table -> table.entry().revisionMax())
+                .max()
+                .orElse(0);
+    }
+
+    private Optional<Compaction> unmeasured(TableSet set, Obstacles obstacles) {
+        return CompactionPicker.rewrites(set.runs(), Compaction.Reason.LONG_HISTORY, this::isWorthALook)
                 .filter(merge -> !obstacles.areAmong(merge.inputs()))
-                .toList();
-        for (Compaction merge : merges) {
-            if (shrinks(merge, set, reach, roomBytes, pace)) {
-                return Optional.of(merge);
-            }
-            tooLarge.add(merge.inputs().getFirst().entry().id());
-        }
-        return Optional.empty();
+                .findFirst();
     }
 
     private boolean isWorthALook(LiveTable table) {
@@ -68,9 +76,19 @@ final class LongHistories {
                 && !tooLarge.contains(table.entry().id());
     }
 
-    /// Goes through the merge without writing anything, until too much has stayed.
-    private static boolean shrinks(Compaction merge, TableSet set, Reach reach, long roomBytes, Pace pace)
+    /// Measures a merge, and returns it if it makes its table at least a quarter smaller and fits
+    /// into the room. It also drops at least one row, so the same table cannot be chosen for ever.
+    Optional<Compaction> measure(Compaction merge, TableSet set, Reach reach, long roomBytes, Pace pace)
             throws IOException {
+        if (shrinks(merge, set, reach, roomBytes, pace)) {
+            return Optional.of(merge);
+        }
+        tooLarge.add(merge.inputs().getFirst().entry().id());
+        return Optional.empty();
+    }
+
+    /// Goes through the merge without writing anything, until too much has stayed.
+    private boolean shrinks(Compaction merge, TableSet set, Reach reach, long roomBytes, Pace pace) throws IOException {
         LiveTable table = merge.inputs().getFirst();
         long bytesMax = Math.min(table.entry().fileBytes() / 4 * 3, roomBytes - 2 * Disk.BLOCK_BYTES);
         Allowance left = new Allowance(table.entry().rows() - 1, bytesMax);
@@ -95,10 +113,13 @@ final class LongHistories {
         }
     }
 
-    /// The rows and bytes that may still stay.
-    private static final class Allowance implements HistoryFilter.Sink {
+    /// The rows and bytes that may still stay. The rows of a key share its bytes: a table repeats
+    /// it only after half a block, or after twice the key's length.
+    private final class Allowance implements HistoryFilter.Sink {
         private long rows;
         private long bytes;
+        private byte[] lastKey = {};
+        private long bytesSinceKey;
 
         Allowance(long rows, long bytes) {
             this.rows = rows;
@@ -108,7 +129,14 @@ final class LongHistories {
         @Override
         public void row(byte[] key, Change change, boolean shadows) {
             rows--;
-            bytes -= key.length + RowCodec.encode(change).length + ROW_OVERHEAD_BYTES;
+            int rowBytes = RowCodec.encode(change).length + ROW_OVERHEAD_BYTES;
+            bytes -= rowBytes;
+            bytesSinceKey += rowBytes;
+            if (bytesSinceKey > Math.min(blockBytes / 2, 2 * key.length) || !Arrays.equals(key, lastKey)) {
+                bytes -= key.length;
+                bytesSinceKey = rowBytes;
+                lastKey = key.clone();
+            }
         }
 
         boolean suffices() {

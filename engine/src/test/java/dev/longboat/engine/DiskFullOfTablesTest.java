@@ -10,10 +10,16 @@ import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.api.Retention;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
+import dev.longboat.table.Table;
+import dev.longboat.testkit.CallKind;
+import dev.longboat.testkit.Fault;
+import dev.longboat.testkit.FaultEffect;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -128,6 +134,71 @@ final class DiskFullOfTablesTest {
             long full = repeatUntilFull(store, () -> Transaction.of(randomPut()));
             assertThat((full - purged) * KEY_BYTES).as("bytes of new keys").isGreaterThan(1 << 20);
         }
+    }
+
+    /// The erases stay until the purge has sunk, but they share the bytes of their key.
+    @Test
+    void historyOfALongKey_givesItsRoomBack_althoughManyVersionsWereErased() {
+        Key longKey = Key.of("hot" + "x".repeat(4100));
+        try (Store store = open(INLINE, 4 << 20)) {
+            for (int version = 1; version <= 1000; version++) {
+                store.commit(overwrite(longKey));
+                if (version % 5 == 0) {
+                    store.commit(Transaction.of(new Operation.Erase(longKey, store.revision())));
+                }
+            }
+            repeatUntilFull(store, () -> overwrite(longKey));
+            store.commit(Transaction.of(new Operation.Purge(KeyRange.only(longKey))));
+            repeatUntilFull(store, () -> longPut("new" + store.revision()));
+            assertThat(store.parts.manifest().state().tableBytes()).isLessThan(500_000);
+        }
+    }
+
+    @Test
+    void deletesInAFullStore_doNotHaveOversizedTablesMeasuredAgain() throws IOException {
+        try (Store store = open(INLINE, 64 << 20)) {
+            IntStream.range(0, 4000).forEach(_ -> store.commit(overwrite(HOT)));
+            IntStream.range(0, 1000).forEach(i -> store.commit(overwrite(Key.of("z" + i))));
+        }
+        try (Store store = open(INLINE.toBuilder().quotaBytes(1 << 20).build(), 64 << 20)) {
+            store.flush();
+            long largest = store.parts.manifest().state().tables().stream()
+                    .max(Comparator.comparingLong(table -> table.fileBytes()))
+                    .orElseThrow()
+                    .id();
+            AtomicInteger reads = new AtomicInteger();
+            disk.plan(Fault.nth(CallKind.READ, 1, new FaultEffect.Delay(reads::incrementAndGet))
+                    .under(Table.nameOf(largest))
+                    .forGood());
+
+            store.delete(Key.of("z999"));
+            store.flush();
+
+            assertThat(reads).hasValue(0);
+        }
+    }
+
+    /// The copies that the merge has made take the room that its next try needs.
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3, 4})
+    void valuesThatAFailedMergeHasMoved_giveTheirRoomBack(int failingWrite) {
+        try (Store store = open(INLINE, 4 << 20)) {
+            repeatUntilFull(store, () -> longPut((store.revision() % 2 == 1 ? "z" : "b") + store.revision()));
+            store.commit(Transaction.of(new Operation.Purge(KeyRange.prefix("z"))));
+            disk.plan(Fault.nth(CallKind.WRITE, failingWrite, new FaultEffect.NoSpace())
+                    .under("tables")
+                    .forGood());
+            IntStream.range(0, 6).forEach(_ -> store.statistics());
+
+            disk.clearFaults();
+            clock.advance(Duration.ofMinutes(1));
+
+            assertThat(takesAPutSoon(store)).isTrue();
+        }
+    }
+
+    private static Transaction longPut(String key) {
+        return Transaction.of(new Operation.Put(Key.of(key), NewValue.of(new byte[20_000])));
     }
 
     /// With these sizes it is a flush that finds the disk full the second time, so the memtable is

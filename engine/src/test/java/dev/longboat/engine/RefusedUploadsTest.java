@@ -7,6 +7,9 @@ import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.api.SpaceAlarm;
 import dev.longboat.rows.Draft;
 import dev.longboat.rows.Sheet;
+import dev.longboat.testkit.CallKind;
+import dev.longboat.testkit.Fault;
+import dev.longboat.testkit.FaultEffect;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
@@ -24,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 final class RefusedUploadsTest {
     private static final int ROOM_BYTES = 1 << 20;
 
-    private final SimDisk disk = new SimDisk();
+    private SimDisk disk = new SimDisk();
     private final SimClock clock = new SimClock(ModelledStore.EPOCH_MILLIS);
     private final StoreOptions.Builder options =
             StoreOptions.tiny().toBuilder().replayBytesMax(8 * ROOM_BYTES).ballastBytes(ROOM_BYTES / 4);
@@ -55,6 +58,27 @@ final class RefusedUploadsTest {
             assertThat(alarmAfterAWhile(store)).isEqualTo(SpaceAlarm.OVER_QUOTA);
 
             isOpen.set(false);
+
+            assertThat(alarmAfterAWhile(store)).isEqualTo(SpaceAlarm.NONE);
+        }
+    }
+
+    @Test
+    void uploadBeforeACrash_givesItsRoomBack_althoughTheFirstSealFails() {
+        options.quotaBytes(ROOM_BYTES);
+        Store crashed = open();
+        Upload upload = crashed.upload();
+        while (upload.refusal().isEmpty()) {
+            upload.append(ByteBuffer.allocate(4096)).join();
+        }
+        SimDisk before = disk;
+        disk = before.killProcess();
+        ModelledStore.abandon(before, crashed);
+        try (Store store = open()) {
+            disk.plan(Fault.nth(CallKind.WRITE, 1, new FaultEffect.NoSpace()).forGood());
+            store.statistics();
+
+            disk.clearFaults();
 
             assertThat(alarmAfterAWhile(store)).isEqualTo(SpaceAlarm.NONE);
         }
