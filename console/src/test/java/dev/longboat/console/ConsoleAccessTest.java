@@ -16,7 +16,9 @@ import dev.longboat.api.Transaction;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.web.Site;
+import java.lang.ref.WeakReference;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -229,5 +231,19 @@ final class ConsoleAccessTest {
                 .isEqualTo(IntStream.range(0, 200)
                         .mapToObj(i -> revision + (i < 199 ? "." + (i + 1) : "") + " v" + i)
                         .toList());
+    }
+
+    @Test
+    void watchOfAForbiddenFolder_isRefused_andTheStoreKeepsNoPartOfIt() {
+        Caller eva = eva();
+        assertThatThrownBy(() -> eva.follow("/watch", 1, "prefix", "prod/")).isInstanceOf(DeniedException.class);
+
+        GuardedStore store = new GuardedStore(console.store, eva.principal());
+        List<KeyRange> ranges = new ArrayList<>(List.of(KeyRange.prefix("dev/"), KeyRange.prefix("prod/")));
+        assertThatThrownBy(() -> JoinedWatch.open(store, ranges, 0, eva.account()))
+                .isInstanceOf(DeniedException.class);
+        WeakReference<KeyRange> allowed = new WeakReference<>(ranges.removeFirst());
+        System.gc();
+        assertThat(allowed.get()).isNull();
     }
 }

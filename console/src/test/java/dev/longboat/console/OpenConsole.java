@@ -3,15 +3,21 @@ package dev.longboat.console;
 import dev.longboat.access.Access;
 import dev.longboat.access.GuardedStore;
 import dev.longboat.access.Principal;
+import dev.longboat.api.Operation;
+import dev.longboat.api.Transaction;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.engine.StorePorts;
 import dev.longboat.grpc.ByteBudget;
 import dev.longboat.grpc.DoorResources;
 import dev.longboat.grpc.DoorStatistics;
 import dev.longboat.grpc.Draining;
 import dev.longboat.grpc.ReaderPool;
 import dev.longboat.grpc.SingleServer;
+import dev.longboat.testkit.SimClock;
+import dev.longboat.testkit.SimDisk;
+import dev.longboat.testkit.SimRandomness;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -19,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.stream.IntStream;
 
 /// The API of the console over a real, small store. Confined to the test's thread.
 final class OpenConsole implements AutoCloseable {
@@ -41,7 +48,16 @@ final class OpenConsole implements AutoCloseable {
 
     /// @param running tells when the server started, how long it has run, and who must wait
     OpenConsole(Path directory, StoreOptions options, Clock running) {
-        store = Store.open(directory.resolve("data"), options);
+        this(Store.open(directory.resolve("data"), options), running);
+    }
+
+    /// Opens a store that has no threads of its own.
+    OpenConsole(SimDisk disk, StoreOptions options) {
+        this(Store.open(new StorePorts(disk, new SimClock(1000), new SimRandomness(1), false), options), Clock.system());
+    }
+
+    private OpenConsole(Store store, Clock running) {
+        this.store = store;
         access = Access.open(store, running);
         resources = new DoorResources(
                 access,
@@ -55,6 +71,14 @@ final class OpenConsole implements AutoCloseable {
                 new SingleServer("localhost:50051", "0.1.0-test", store::revision),
                 sites);
         site = new ConsoleSite(resources, new GuardedStore(store, Principal.EVERYBODY), SETTINGS, measurements::add);
+    }
+
+    /// Puts keys that end in a number from 0 on, and returns their one revision.
+    long putMany(String prefix, int count) {
+        Operation[] puts = IntStream.range(0, count)
+                .mapToObj(i -> Operation.put(prefix + i, "v"))
+                .toArray(Operation[]::new);
+        return store.commit(Transaction.of(puts)).revision();
     }
 
     /// Finds out what the files hold, as often as somebody has asked for it.

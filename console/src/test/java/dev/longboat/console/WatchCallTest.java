@@ -351,4 +351,26 @@ final class WatchCallTest {
                         .mapToObj(i -> revision + (i < 2999 ? "." + (i + 1) : "") + " v" + i)
                         .toList());
     }
+
+    @Test
+    void emptyId_countsAsNone() throws Exception {
+        assertThat(page.with("last-event-id", "").follow("/watch", 1, "from_revision", 2))
+                .extracting(Event::id)
+                .containsExactly("2");
+    }
+
+    @Test
+    void toldKeysThatArePurged_areNotTakenForOthersWithTheSameBytesInARow() throws Exception {
+        List<String> keys = List.of("x\0", "y", "x", "\0y", "z");
+        Operation[] puts = keys.stream().map(key -> Operation.put(key, "v")).toArray(Operation[]::new);
+        long revision = console.store.commit(Transaction.of(puts)).revision();
+        Event second = page.follow("/watch", 2, "from_revision", revision).getLast();
+        for (String told : keys.subList(0, 2)) {
+            console.store.commit(Transaction.of(new Operation.Purge(KeyRange.only(Key.of(told)))));
+        }
+
+        assertThat(page.with("last-event-id", second.id()).follow("/watch", 1))
+                .extracting(event -> event.text("key"))
+                .containsExactly("x");
+    }
 }
