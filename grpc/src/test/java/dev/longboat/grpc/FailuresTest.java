@@ -2,9 +2,29 @@ package dev.longboat.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.rpc.ErrorInfo;
+import com.google.rpc.RetryInfo;
+import dev.longboat.api.BackupException;
+import dev.longboat.api.CorruptionException;
 import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.NotLeadingException;
+import dev.longboat.api.ResourceExhaustedException;
+import dev.longboat.api.StoreFailedException;
+import dev.longboat.api.StoreFormatException;
+import dev.longboat.api.StoreLockedException;
+import dev.longboat.disk.DamagedFileException;
+import dev.longboat.engine.StoreOptions;
 import dev.longboat.proto.v1.ErrorReason;
+import io.grpc.Status;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -37,5 +57,81 @@ final class FailuresTest {
         assertThat(unknown.metadata()).containsEntry("applied", "unknown");
         assertThat(Failures.ofWrite(new RefusedException(unknown))).isEqualTo(unknown);
         assertThat(Failures.ofRead(NotLeadingException.meanwhile())).isEqualTo(unknown);
+    }
+
+    @Test
+    void details_haveTheCodeTheMessageTheDomainAndTheDelay() throws IOException {
+        var details = new Failure(ErrorReason.OVERLOADED, "busy", Map.of(), 2050).details();
+
+        assertThat(details.getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED.value());
+        assertThat(details.getMessage()).isEqualTo("busy");
+        assertThat(details.getDetails(0).unpack(ErrorInfo.class).getDomain()).isEqualTo("longboat.dev");
+        assertThat(details.getDetails(1).unpack(RetryInfo.class))
+                .isEqualTo(MessageText.parse("retry_delay{seconds:2 nanos:50000000}", RetryInfo.class));
+    }
+
+    @Test
+    void longMessage_losesItsMiddle() {
+        assertThat(Failure.of(ErrorReason.CONFLICT, "a".repeat(300) + "z".repeat(300)).message())
+                .isEqualTo("a".repeat(249) + "…" + "z".repeat(249));
+    }
+
+    /// G4.
+    @Test
+    void writeThatMeetsATroubledStore_isToldWhatIsKnown() {
+        IOException cause = new IOException("the disk");
+
+        assertThat(told(new StoreFailedException("failed", cause))).isEqualTo("STORE_FAILED {applied=unknown}");
+        assertThat(told(ResourceExhaustedException.diskFull("a put", 1, 9)))
+                .isEqualTo("DISK_FULL {applied=no, free_bytes=1, needed_bytes=9}");
+        assertThat(told(ResourceExhaustedException.diskFull("a put", -1, 9))).isEqualTo("DISK_FULL {applied=no}");
+        assertThat(List.of(new BackupException("odd"), new StoreFormatException("odd", cause), new StoreLockedException("odd", cause)))
+                .allMatch(odd -> told(odd).startsWith("INTERNAL_ERROR {applied=unknown, incident="));
+        assertThat(told(new CompletionException("without a cause", null))).startsWith("INTERNAL_ERROR");
+        assertThat(told(new RefusedException(Failure.overloaded("bytes", 1).applied())))
+                .isEqualTo("OVERLOADED {applied=yes, limit=bytes}");
+    }
+
+    /// G7.
+    @Test
+    void writeWhoseAnswerCannotBeMade_isToldAsDone() {
+        List<RecordedResponder.Outcome> outcomes = new ArrayList<>();
+        Failure failure = Failure.of(ErrorReason.CORRUPTION, "damaged");
+        try (StillDoor door = new StillDoor(StoreOptions.tiny())) {
+            Writing.tell(new RecordedResponder(door.access.withoutCredentials(), door.account, outcomes::add), () -> {
+                throw new RefusedException(failure);
+            });
+        }
+
+        assertThat(outcomes).containsExactly(new RecordedResponder.Failed(failure.applied()));
+    }
+
+    @Test
+    void log_hasEveryIncident_andRepeatedFailuresLessAndLessOften() {
+        String file = UUID.randomUUID().toString(); // The process counts failures by file.
+        List<String> lines = new CopyOnWriteArrayList<>();
+        Logger logger = Logger.getLogger(Failures.class.getName());
+        logger.setFilter(entry -> {
+            lines.add(new SimpleFormatter().formatMessage(entry));
+            return false;
+        });
+        try {
+            for (int i = 0; i < 3; i++) {
+                var _ = Failures.ofRead(new CorruptionException("rot", new DamagedFileException(file, 0, "rot")));
+                var _ = Failures.counted(Failure.of(ErrorReason.DISK_FULL, "full", "file", file));
+            }
+            Failure incident = Failures.ofRead(new IllegalStateException());
+
+            assertThat(lines)
+                    .contains("rot (failure 1)", "rot (failure 2)", "DISK_FULL, refusal 2: full")
+                    .doesNotContain("rot (failure 3)", "DISK_FULL, refusal 3: full")
+                    .contains("incident " + incident.metadata().get("incident"));
+        } finally {
+            logger.setFilter(null);
+        }
+    }
+
+    private static String told(Throwable thrown) {
+        return OpenDoor.reason(Failures.ofWrite(thrown).details());
     }
 }

@@ -311,4 +311,14 @@ final class LeasesTest {
         door.set("a", "without");
         assertThat(door.stub().transact(ifNine).getSucceeded()).isFalse();
     }
+
+    @Test
+    void streamOnAnUnknownLease_isRefusedWhileItIsStillOpen() {
+        CompletableFuture<SetResponse> answer = new CompletableFuture<>();
+        LongboatGrpc.newStub(door.channel)
+                .setStream(new OpenDoor.Answer(answer))
+                .onNext(MessageText.parse("head{key:'k' lease:7}", SetStreamRequest.class));
+
+        assertThat(refused(answer)).isEqualTo("NOT_FOUND LEASE_NOT_FOUND {applied=no}");
+    }
 }

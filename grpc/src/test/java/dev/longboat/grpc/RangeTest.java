@@ -197,7 +197,7 @@ final class RangeTest {
         for (int i = 0; i < 25; i++) {
             List<Operation> puts = new ArrayList<>();
             for (int j = 0; j < 1000; j++) {
-                puts.add(new Operation.Put(Key.of("n/" + i + "/" + j), NewValue.of(new byte[0])));
+                puts.add(new Operation.Put(Key.of("n/" + i + "/" + j), NewValue.of(new byte[j == 0 ? 5000 : 0])));
             }
             door.store.commit(new Transaction(List.of(), puts, List.of()));
         }
@@ -208,6 +208,7 @@ final class RangeTest {
             assertThat(source.next()).isEmpty();
             assertThat(source.isWaiting()).isTrue();
             assertThat(signals).hasValue(1);
+            assertThat(source.heldBytes()).as("values that were read ahead").isZero();
         }
         assertThat(range(prefix("n/").setCountOnly(true)).end.getCount()).isEqualTo(25_000);
     }

@@ -4,6 +4,10 @@ import static dev.longboat.grpc.OpenDoor.bytes;
 import static dev.longboat.grpc.OpenDoor.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longboat.api.Key;
+import dev.longboat.api.NewValue;
+import dev.longboat.api.Operation;
+import dev.longboat.api.Transaction;
 import dev.longboat.proto.v1.DeleteRequest;
 import dev.longboat.proto.v1.FolderEntry;
 import dev.longboat.proto.v1.FoldersRequest;
@@ -237,5 +241,18 @@ final class RevertTest {
                         .sum())
                 .isEqualTo(1);
         assertThat(timeline.getEstimated()).isFalse();
+    }
+
+    @Test
+    void figuresOfVeryManyKeys_sayThatTheyAreEstimated() {
+        for (int from = 0; from < 60_000; from += 10_000) {
+            door.store.commit(Transaction.of(IntStream.range(from, from + 10_000)
+                    .mapToObj(i -> new Operation.Put(Key.of("k/" + i), NewValue.of(new byte[0])))
+                    .toArray(Operation[]::new)));
+        }
+        TimelineRequest timeline = MessageText.parse("prefix:'k/' to_ms:9000000000000", TimelineRequest.class);
+
+        assertThat(door.stub().timeline(timeline).getEstimated()).isTrue();
+        assertThat(door.stub().folders(FoldersRequest.getDefaultInstance()).getHolds().getEstimated()).isTrue();
     }
 }

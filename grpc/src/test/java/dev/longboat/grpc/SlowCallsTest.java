@@ -123,6 +123,18 @@ final class SlowCallsTest {
     }
 
     @Test
+    void setThatWaitsForItsPreviousValue_isListed_withThatTimeAsARead() {
+        door.store.put("k", "v".repeat(5000));
+        slowDownTheDisk();
+        whileReadersAreBusy(() -> {
+            var _ = LongboatGrpc.newFutureStub(channel)
+                    .set(set("k").toBuilder().setReturnPrevious(true).build());
+            await().until(() -> !readers.getQueue().isEmpty());
+        });
+        assertThat(listed().stages().get("read")).isGreaterThanOrEqualTo(300.0);
+    }
+
+    @Test
     void setOfASession_isListedLikeACall() {
         StreamObserver<SessionRequest> session = LongboatGrpc.newStub(channel).session(new Ignored());
         slowDownTheDisk();

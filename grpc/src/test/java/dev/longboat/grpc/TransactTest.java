@@ -6,6 +6,7 @@ import static dev.longboat.grpc.OpenDoor.reason;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.longboat.api.Key;
 import dev.longboat.proto.v1.Condition;
 import dev.longboat.proto.v1.Condition.Comparison;
 import dev.longboat.proto.v1.DeleteRangeRequest;
@@ -211,6 +212,18 @@ final class TransactTest {
         assertThat(refused(nested(5))).isEqualTo("INVALID_ARGUMENT TRANSACTION_TOO_DEEP {applied=no, depth_max=4}");
         assertThat(transact(nested(4)).getSucceeded()).isTrue();
         assertThat(refused(nested(150))).startsWith("INVALID_ARGUMENT MESSAGE_MALFORMED {");
+    }
+
+    /// The keys cannot be left out, and our clients take 16 MiB.
+    @Test
+    void answerToAWrite_leavesRoomForTheKeysOfLaterOperations() {
+        door.store.put(Key.of("big"), new byte[2 << 20]);
+        Transaction.Builder write = Transaction.newBuilder().addThen(get("big"));
+        for (int i = 0; i < 110; i++) {
+            write.addThen(set(i + "k".repeat(65_000), ""));
+        }
+
+        assertThat(transact(write).getResults(0).getGet().getValueOmitted()).isTrue();
     }
 
     private static Transaction.Builder nested(int depth) {

@@ -1,0 +1,24 @@
+package dev.longboat.grpc;
+
+import dev.longboat.api.Retention;
+import dev.longboat.engine.StoreOptions;
+import dev.longboat.testkit.GoldenScripts;
+import java.io.IOException;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+
+/// Goal: calls obey every field of a request, fill in every field of an answer, and leave the disk
+/// to the readers. Method: the golden scripts in `calls`, which [CallScript] runs.
+final class CallScriptsTest {
+    @TestFactory
+    Stream<DynamicTest> calls_areAnsweredAsTheScriptsSay() throws IOException {
+        return GoldenScripts.in("calls", () -> new CallScript(StoreOptions.defaults().withMemoryBytes(32 << 20)));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> calls_areAnsweredSo_whereOnlyTheNewestVersionIsKept() throws IOException {
+        StoreOptions options = StoreOptions.tiny().toBuilder().retention(Retention.newest()).build();
+        return GoldenScripts.in("calls/newest", () -> new CallScript(options));
+    }
+}
