@@ -28,6 +28,12 @@ final class ClassicDoorsTest {
         return GoldenScripts.in("text", ClassicScript::new);
     }
 
+    /// Every call is counted, and gives back its bytes and its snapshots.
+    @TestFactory
+    Stream<DynamicTest> bookkeeping() throws IOException {
+        return GoldenScripts.in("bookkeeping", () -> new ClassicScript(ClassicServer.withATable()));
+    }
+
     /// C8.
     @TestFactory
     Stream<DynamicTest> interplay() throws IOException {

@@ -7,6 +7,8 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
+import dev.longboat.grpc.DoorStatistics;
+import dev.longboat.proto.keyvalue.GetPrefixRequest;
 import dev.longboat.proto.keyvalue.GetRequest;
 import dev.longboat.proto.keyvalue.KeyValueGrpc;
 import dev.longboat.proto.keyvalue.SetRequest;
@@ -40,8 +42,17 @@ import java.util.function.Function;
 /// The clock stands still unless it is moved, so that stamps are the same in each run. Confined to
 /// the test's thread.
 final class ClassicScript implements ScriptInterpreter, AutoCloseable {
-    private final ClassicServer server = new ClassicServer();
+    private final ClassicServer server;
     private final TextClient text = new TextClient();
+
+    ClassicScript() {
+        this(new ClassicServer());
+    }
+
+    /// @param server is closed with the script
+    ClassicScript(ClassicServer server) {
+        this.server = server;
+    }
 
     @Override
     public String run(ScriptCommand command) throws IOException {
@@ -220,6 +231,16 @@ final class ClassicScript implements ScriptInterpreter, AutoCloseable {
                         .get(GetRequest.newBuilder()
                                 .setKey(Shown.text(command.word(0)))
                                 .build()));
+            case "basic.getprefix" ->
+                shown(KeyValueGrpc.newBlockingStub(server.channel)
+                        .getPrefix(GetPrefixRequest.newBuilder()
+                                .setPrefix(Shown.text(command.word(0)))
+                                .build()));
+            case "counted" -> counted();
+            case "nothing-is-held" -> {
+                server.assertNothingIsHeld();
+                yield "";
+            }
             case "store.put" -> {
                 server.store.put(Key.of(Shown.bytes(command.word(0))), Shown.bytes(command.word(1)));
                 yield "";
@@ -253,6 +274,17 @@ final class ClassicScript implements ScriptInterpreter, AutoCloseable {
             }
             default -> throw command.unknown();
         };
+    }
+
+    /// Shows what the doors have counted since this was last asked.
+    private String counted() {
+        DoorStatistics counts = server.resources.statistics();
+        return "sets %d gets %d ranges %d deletes %d\n"
+                .formatted(
+                        counts.sets().sumThenReset(),
+                        counts.gets().sumThenReset(),
+                        counts.ranges().sumThenReset(),
+                        counts.deletes().sumThenReset());
     }
 
     private static String shown(MessageOrBuilder message) {

@@ -7,6 +7,7 @@ import dev.longboat.disk.Randomness;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.engine.StorePorts;
+import dev.longboat.grpc.Account;
 import dev.longboat.grpc.ByteBudget;
 import dev.longboat.grpc.DoorResources;
 import dev.longboat.grpc.DoorStatistics;
@@ -31,13 +32,16 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.awaitility.core.ConditionFactory;
 
 /// Every door of the room over a store on a simulated disk, with a channel to the gRPC ones. The
 /// store has its own threads, so that commits are under way while the next request arrives.
@@ -76,6 +80,30 @@ final class ClassicServer implements AutoCloseable {
         start();
     }
 
+    /// Returns a server without keys whose store has a table. A snapshot or a cursor that is never
+    /// closed keeps the file of that table open, which [#assertNothingIsHeld()] notices.
+    static ClassicServer withATable() {
+        ClassicServer server = new ClassicServer(
+                0, 320 << 20, StoreOptions.builder().memtableRowsMax(20).build());
+        for (int i = 0; i < 11; i++) {
+            server.store.put("filler", "");
+            server.store.delete("filler");
+        }
+        soon().until(() -> server.store.statistics().tables() > 0);
+        return server;
+    }
+
+    /// Waits until all bytes are given back, closes the store, and waits until no file is open.
+    void assertNothingIsHeld() {
+        soon().until(resources.budget()::bytesOfConnections, bytes -> bytes == 0);
+        store.close();
+        soon().until(disk::openFiles, List::isEmpty);
+    }
+
+    private static ConditionFactory soon() {
+        return await().pollInterval(Duration.ofMillis(2));
+    }
+
     private void start() {
         Randomness counting = new Counting();
         store = Store.open(new StorePorts(disk, clock, counting, true), options.withMemoryBytes(32 << 20));
@@ -110,6 +138,13 @@ final class ClassicServer implements AutoCloseable {
                 .syncUninterruptibly()
                 .channel();
         channel = connect();
+    }
+
+    /// Takes the whole budget, so that each connection has only its own few bytes.
+    void exhaustBudget() {
+        try (Account other = resources.budget().open()) {
+            other.take(2 * bytesMax);
+        }
     }
 
     /// Waits until the readers have done all that they were given.

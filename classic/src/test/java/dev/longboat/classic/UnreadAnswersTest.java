@@ -178,6 +178,7 @@ final class UnreadAnswersTest {
                 new TimestampRange(store, dev.longboat.api.KeyRange.all(), new View.Unbounded()),
                 new CounterSnapshot(store, View.NEWEST))) {
             try (source) {
+                assertThat(source.heldBytes()).isZero();
                 assertThat(source.next()).isPresent();
                 assertThat(source.heldBytes()).isGreaterThanOrEqualTo(200_000);
                 source.release();
