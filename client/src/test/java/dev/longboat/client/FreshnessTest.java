@@ -3,6 +3,8 @@ package dev.longboat.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.io.OutputStream;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -77,5 +79,22 @@ final class FreshnessTest {
         own.get(Key.of("a"), View.at(known));
         assertThat(askedBy(own)).isEmpty();
         assertThat(askedBy(own)).isEqualTo("revision=" + (known + 1));
+    }
+
+    @Test
+    void afterAFailureInASession_ownWritesAreReadAsTheNewest() {
+        try (Session session = client.session()) {
+            assertThatThrownBy(session.put(Key.of(""), Value.EMPTY)::join).hasCauseInstanceOf(LongboatException.class);
+            assertThat(askedBy(own)).isEmpty();
+        }
+    }
+
+    @Test
+    void ownWrites_areAskedForByRangesAndDownloadsToo() throws IOException {
+        String expected = "revision=" + client.put("a", "one").revision();
+        own.count(RangeQuery.prefix(""));
+        assertThat(server.freshness()).isEqualTo(expected);
+        own.getStream(Key.of("a"), View.NEWEST, OutputStream.nullOutputStream(), Progress.SILENT);
+        assertThat(server.freshness()).isEqualTo(expected);
     }
 }

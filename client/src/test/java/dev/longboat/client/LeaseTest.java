@@ -3,6 +3,8 @@ package dev.longboat.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.grpc.ManagedChannel;
+import io.grpc.ManagedChannelBuilder;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.time.Duration;
@@ -24,9 +26,11 @@ final class LeaseTest {
 
     private final MemoryServer server = MemoryServer.start();
     private final LongboatClient client = LongboatClient.connect(server.endpoint());
+    private final ManagedChannel channel = ManagedChannelBuilder.forTarget(server.endpoint()).usePlaintext().build();
 
     @AfterEach
     void close() {
+        channel.shutdownNow();
         client.close();
         server.close();
     }
@@ -167,5 +171,63 @@ final class LeaseTest {
         assertThat(kept.isHeld()).isFalse();
         kept.close();
         assertThat(client.lease(kept.lease().id()).keys()).isEmpty();
+    }
+
+    @Test
+    void revoke_ofALeaseThatEndsMeanwhile_tellsHowFarItHasCome() {
+        long id = client.grant(HOUR).id();
+        set("a", Lifetime.ofLease(id));
+        set("b", Lifetime.ofLease(id));
+        long ended = client.revoke(id, keys -> {
+            assertThat(keys).isEqualTo(1);
+            client.revoke(id);
+        });
+        assertThat(ended).isEqualTo(1);
+    }
+
+    @Test
+    void keptLease_whoseOnlyServerLosesAnAnswer_saysSo() {
+        KeptLease kept = client.keepLease(HOUR);
+        server.order(new Fault.LoseAnswer(Faults.lost()), new Fault.LoseAnswer(Faults.lost()));
+        assertThatThrownBy(kept::close).isInstanceOf(LongboatException.OutcomeUnknown.class);
+        assertThatThrownBy(() -> client.keepLease(HOUR)).isInstanceOf(LongboatException.OutcomeUnknown.class);
+    }
+
+    @Test
+    void keptLease_givesEachCallerAFutureOfItsOwn() {
+        try (KeptLease kept = client.keepLease(HOUR)) {
+            kept.lost().cancel(false);
+            assertThat(kept.lost()).isNotDone();
+        }
+    }
+
+    @Test
+    void threadOfAKeptLease_rests_holdsUpNoExit_andEndsWithIt() throws InterruptedException {
+        RenewalDriver renewals = new RenewalDriver(calls(), new Lease(4711, HOUR, 1), RenewalDriver.now());
+        renewals.start();
+        Thread thread = Thread.getAllStackTraces().keySet().stream()
+                .filter(each -> each.getName().equals("lb-lease-4711"))
+                .findAny()
+                .orElseThrow();
+        while (thread.getState() != Thread.State.TIMED_WAITING) {
+            Thread.onSpinWait(); // The thread is still starting.
+        }
+        assertThat(renewals.stop()).isTrue();
+        assertThat(thread.isDaemon()).isTrue();
+        assertThat(thread.join(Duration.ofSeconds(30))).isTrue();
+    }
+
+    /// A renewal is due at once, and the next regular one only ten minutes later.
+    @Test
+    void renewalThatFails_isSoonRepeated() throws Exception {
+        Tenure.Moment asked = new Tenure.Moment(System.nanoTime() - HOUR.toNanos() / 2, 0);
+        RenewalDriver renewals = new RenewalDriver(calls(), new Lease(7, HOUR, 1), asked);
+        server.order(new Fault.Refuse(Faults.lost()));
+        renewals.start();
+        assertThat(renewals.lost().get(30, TimeUnit.SECONDS).reason()).isEqualTo("LEASE_NOT_FOUND");
+    }
+
+    private CallDriver calls() {
+        return new CallDriver(channel, ClientOptions.DEFAULTS, false);
     }
 }

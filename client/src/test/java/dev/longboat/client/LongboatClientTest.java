@@ -3,6 +3,10 @@ package dev.longboat.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -287,5 +291,32 @@ final class LongboatClientTest {
         assertThat(value.isText()).isTrue();
         assertThat(Value.wrap(new byte[] {(byte) 0xc3}).isText()).isFalse();
         assertThat(value.buffer().isReadOnly()).isTrue();
+    }
+
+    @Test
+    void answer_mayBeLongerThanGrpcAllowsByDefault() {
+        client.put(Key.of("long"), Value.wrap(new byte[5 << 20]));
+        assertThat(client.get("long").orElseThrow().value().size()).isEqualTo(5 << 20);
+    }
+
+    @Test
+    void close_leavesAnInterruptRaised() {
+        Thread.currentThread().interrupt();
+        client.close();
+        assertThat(Thread.interrupted()).isTrue();
+    }
+
+    /// HTTP/2 begins with 24 fixed bytes and a frame of settings, of which number 4 is the window.
+    @Test
+    void windowOfTheOptions_isAnnouncedToTheServer() throws IOException {
+        ClientOptions options = ClientOptions.DEFAULTS.windowBytes(0x123456);
+        try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                LongboatClient other = LongboatClient.connect("127.0.0.1:" + port.getLocalPort(), options);
+                RangeCursor _ = other.prefix("");
+                InputStream sent = port.accept().getInputStream()) {
+            sent.skipNBytes(24);
+            int settingsBytes = sent.readNBytes(9)[2];
+            assertThat(sent.readNBytes(settingsBytes)).containsSequence(0, 4, 0, 0x12, 0x34, 0x56);
+        }
     }
 }

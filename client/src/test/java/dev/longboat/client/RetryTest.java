@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.proto.v1.TransactResponse;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -223,5 +226,28 @@ final class RetryTest {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             return socket.getLocalPort();
         }
+    }
+
+    @Test
+    void upload_thatHasNotReadItsSource_isSentAgain() throws Exception {
+        int port = freePort();
+        ClientOptions patient = ClientOptions.DEFAULTS.deadline(Duration.ofMinutes(1)).retryAttemptsMax(100);
+        try (LongboatClient early = LongboatClient.connect("127.0.0.1:" + port, patient)) {
+            var upload = new FutureTask<>(() -> early.putStream(Key.of("a"), new ByteArrayInputStream(new byte[3]), 3, Progress.SILENT));
+            try (ServerSocket rude = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+                Thread.ofPlatform().start(upload);
+                rude.accept().close();
+            }
+            server.stop();
+            server.restart(port);
+            assertThat(upload.get().valueBytes()).isEqualTo(3);
+        }
+    }
+
+    @Test
+    void upload_toNobody_failsAfterItsAttempts() {
+        server.stop();
+        assertThatThrownBy(() -> client.putStream(Key.of("a"), InputStream.nullInputStream(), 0, Progress.SILENT))
+                .isInstanceOf(LongboatException.Unavailable.class);
     }
 }

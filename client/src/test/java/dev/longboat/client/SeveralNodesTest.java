@@ -234,6 +234,15 @@ final class SeveralNodesTest {
         assertThat(client.get("a")).isEmpty();
     }
 
+    @Test
+    void keptLease_isRevokedAgain_ifItMayNotHaveEnded() {
+        try (KeptLease kept = client.keepLease(Duration.ofHours(1))) {
+            client.put(Operation.put("a", "one").living(kept.lifetime()));
+            second.order(new Fault.Refuse(Faults.noLeader("unknown")));
+        }
+        assertThat(client.get("a")).isEmpty();
+    }
+
     private static List<CompletableFuture<OperationResult.Put>> put(Session session, int from, int to) {
         return IntStream.range(from, to)
                 .mapToObj(number -> session.put(Key.of("k" + number), Value.EMPTY))

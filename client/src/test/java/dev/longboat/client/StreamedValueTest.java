@@ -278,4 +278,10 @@ final class StreamedValueTest {
         }
         assertThat(ahead).hasSize(chunks).allMatch(lead -> lead <= 8);
     }
+
+    @Test
+    void upload_onTheThreadThatDeliversAnswers_isRefused() {
+        Delivery.run(() -> assertThatThrownBy(() -> client.putStream(key, InputStream.nullInputStream(), 0, Progress.SILENT))
+                .isInstanceOf(IllegalStateException.class));
+    }
 }
