@@ -2,6 +2,7 @@ package dev.longboat.engine;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.View;
+import dev.longboat.disk.DiskFullException;
 import dev.longboat.disk.ExhaustedException;
 import dev.longboat.manifest.Manifest;
 import dev.longboat.manifest.ManifestEdit;
@@ -146,10 +147,19 @@ final class Compactor {
         Obstacles obstacles = passed.among(set.runs());
         long roomBytes = space.roomBytes();
         Optional<Compaction> next = longHistories.next(set, obstacles, reach, roomBytes);
-        if (next.isPresent()) {
-            carryOut(longHistories.measure(next.get(), set, reach, roomBytes, pace), obstacles, reach, Set.of(), pace);
+        if (next.isEmpty()) {
+            return false;
         }
-        return next.isPresent();
+        if (!longHistories.shrinks(next.get(), set, reach, roomBytes, pace)) {
+            longHistories.passOver(next.get());
+            return true;
+        }
+        try {
+            return carryOut(next, obstacles, reach, Set.of(), pace);
+        } catch (DiskFullException e) {
+            longHistories.passOver(next.get()); // Otherwise no other table would get its turn.
+            throw e;
+        }
     }
 
     private boolean carryOut(

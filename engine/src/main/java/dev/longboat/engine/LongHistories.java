@@ -24,6 +24,9 @@ final class LongHistories {
     /// The bytes that a row takes in a table besides its key and payload, generously estimated.
     private static final int ROW_OVERHEAD_BYTES = 32;
 
+    /// How often a key may stand outside the blocks of a table: in its index and in its facts.
+    private static final int KEY_COPIES = 4;
+
     private final long tableBytesMax;
     private final int blockBytes;
 
@@ -76,19 +79,15 @@ final class LongHistories {
                 && !tooLarge.contains(table.entry().id());
     }
 
-    /// Measures a merge, and returns it if it makes its table at least a quarter smaller and fits
-    /// into the room. It also drops at least one row, so the same table cannot be chosen for ever.
-    Optional<Compaction> measure(Compaction merge, TableSet set, Reach reach, long roomBytes, Pace pace)
-            throws IOException {
-        if (shrinks(merge, set, reach, roomBytes, pace)) {
-            return Optional.of(merge);
-        }
+    /// Leaves the table of this merge alone for the rest of the pass.
+    void passOver(Compaction merge) {
         tooLarge.add(merge.inputs().getFirst().entry().id());
-        return Optional.empty();
     }
 
-    /// Goes through the merge without writing anything, until too much has stayed.
-    private boolean shrinks(Compaction merge, TableSet set, Reach reach, long roomBytes, Pace pace) throws IOException {
+    /// Estimates, without writing anything, whether a merge makes its table at least a quarter
+    /// smaller and fits into the room. It must also drop a row, so that the same table cannot be
+    /// chosen for ever.
+    boolean shrinks(Compaction merge, TableSet set, Reach reach, long roomBytes, Pace pace) throws IOException {
         LiveTable table = merge.inputs().getFirst();
         long bytesMax = Math.min(table.entry().fileBytes() / 4 * 3, roomBytes - 2 * Disk.BLOCK_BYTES);
         Allowance left = new Allowance(table.entry().rows() - 1, bytesMax);
@@ -120,6 +119,7 @@ final class LongHistories {
         private long bytes;
         private byte[] lastKey = {};
         private long bytesSinceKey;
+        private long keyBytesMax;
 
         Allowance(long rows, long bytes) {
             this.rows = rows;
@@ -132,15 +132,17 @@ final class LongHistories {
             int rowBytes = RowCodec.encode(change).length + ROW_OVERHEAD_BYTES;
             bytes -= rowBytes;
             bytesSinceKey += rowBytes;
-            if (bytesSinceKey > Math.min(blockBytes / 2, 2 * key.length) || !Arrays.equals(key, lastKey)) {
+            if (bytesSinceKey + ROW_OVERHEAD_BYTES > Math.min(blockBytes / 2, 2 * key.length)
+                    || !Arrays.equals(key, lastKey)) {
                 bytes -= key.length;
                 bytesSinceKey = rowBytes;
                 lastKey = key.clone();
+                keyBytesMax = Math.max(keyBytesMax, key.length);
             }
         }
 
         boolean suffices() {
-            return rows >= 0 && bytes >= 0;
+            return rows >= 0 && bytes >= KEY_COPIES * keyBytesMax;
         }
     }
 }

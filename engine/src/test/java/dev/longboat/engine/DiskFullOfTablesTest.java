@@ -178,6 +178,31 @@ final class DiskFullOfTablesTest {
         }
     }
 
+    /// What stays of the trimmed key nearly fits into the room, and its table comes first.
+    @ParameterizedTest
+    @ValueSource(ints = {39, 42, 45})
+    void purgedHistory_givesItsRoomBack_althoughAnotherIsALittleTooLongToMerge(int kept) throws IOException {
+        Key longKey = Key.of("a".repeat(30_000));
+        StoreOptions options = INLINE.toBuilder().frameBytesMax(256 << 10).build();
+        StoreOptions largeTables = options.toBuilder()
+                .replayBytesMax(32 << 20)
+                .tableBytesMax(32 << 20)
+                .memoryBytes(256 << 20)
+                .build();
+        try (Store store = open(largeTables, 64 << 20)) {
+            IntStream.range(0, 4000).forEach(_ -> store.commit(overwrite(HOT)));
+            store.flush();
+            IntStream.range(0, 126).forEach(_ -> store.commit(overwrite(longKey)));
+            store.flush();
+        }
+        try (Store store = open(options, disk.atRest().size() + (200 << 10))) {
+            repeatUntilFull(store, () -> longPut("new" + store.revision()));
+            store.commit(Transaction.of(
+                    new Operation.Trim(KeyRange.only(longKey), kept), new Operation.Purge(KeyRange.only(HOT))));
+            assertThat(takesAPutSoon(store)).isTrue();
+        }
+    }
+
     /// The copies that the merge has made take the room that its next try needs.
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 4})
