@@ -576,16 +576,19 @@ public final class LongboatClient implements AutoCloseable {
 
     private static void close(ManagedChannel channel, Optional<EventLoopGroup> threads) {
         channel.shutdownNow();
-        if (Delivery.isRunning()) {
-            return; // The wait below would wait for this very thread.
-        }
         try {
+            if (Delivery.isRunning()) {
+                return; // The wait below would wait for this very thread.
+            }
             channel.awaitTermination(KEEP_ALIVE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
             if (threads.isPresent()) {
                 threads.get().shutdownGracefully(0, 1, TimeUnit.SECONDS).await(1, TimeUnit.SECONDS);
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
+        } finally {
+            // If nobody has waited for the channel, its thread ends once it is quiet.
+            threads.ifPresent(EventLoopGroup::shutdownGracefully);
         }
     }
 }

@@ -52,6 +52,18 @@ final class LongboatClientTest {
         assertThat(loops.getFirst().join(Duration.ofSeconds(30))).isTrue();
     }
 
+    @Test
+    void briefClient_thatIsClosedInACallback_endsItsThreadToo() throws Exception {
+        Set<Thread> before = Thread.getAllStackTraces().keySet();
+        LongboatClient brief = LongboatClient.connectBriefly(server.endpoint(), ClientOptions.DEFAULTS);
+        brief.put("a", "one");
+        Thread loop = loopsSince(before).getFirst();
+
+        Delivery.run(brief::close);
+
+        assertThat(loop.join(Duration.ofSeconds(30))).isTrue();
+    }
+
     private static List<Thread> loopsSince(Set<Thread> before) {
         return Thread.getAllStackTraces().keySet().stream()
                 .filter(thread -> !before.contains(thread) && thread.getName().startsWith("multiThreadIoEventLoop"))
