@@ -36,22 +36,25 @@ final class CounterRemovalsTest {
     }
 
     private List<Integer> remove(Supplier<GuardedStore> from, ChaveVersao... items) {
-        return new CounterRemovals(from, server.readers).remove(List.of(items), new Caller()).stream()
-                .map(CompletableFuture::join)
-                .toList();
+        return new CounterRemovals(from, server.readers)
+                .remove(List.of(items), new Caller()).stream()
+                        .map(CompletableFuture::join)
+                        .toList();
     }
 
     @Test
     void versionsAndWholeKeys_shareOneTransaction() {
         long before = server.store.revision();
-        assertThat(remove(() -> store, item("aaa", 1), item("none", 0), item("bbb", 0))).containsExactly(1, -1, 0);
+        assertThat(remove(() -> store, item("aaa", 1), item("none", 0), item("bbb", 0)))
+                .containsExactly(1, -1, 0);
         assertThat(server.store.revision()).isEqualTo(before + 1);
     }
 
     @Test
     void versionOfADeletedKey_hasATransactionOfItsOwn() {
         long before = server.store.revision();
-        assertThat(remove(() -> store, item("aaa", 0), item("past", 1), item("bbb", 0))).containsExactly(0, 1, 0);
+        assertThat(remove(() -> store, item("aaa", 0), item("past", 1), item("bbb", 0)))
+                .containsExactly(0, 1, 0);
         assertThat(server.store.revision()).isEqualTo(before + 3);
     }
 

@@ -30,7 +30,8 @@ final class RefusedRemovalsTest {
     private final ClassicServer server = ClassicServer.withATable();
     private final GuardedStore store = server.resources.access().withoutCredentials();
     private final Account account = server.resources.budget().open();
-    private final Removals removals = new Removals(() -> store, server.resources.readers().steps(account), account);
+    private final Removals removals =
+            new Removals(() -> store, server.resources.readers().steps(account), account);
 
     @AfterEach
     void nothingStaysHeld() {
@@ -44,7 +45,8 @@ final class RefusedRemovalsTest {
     }
 
     private PurgedRange everything(Executor steps, Runnable signal) {
-        return new PurgedRange(store, new Removals(() -> store, steps, account), new byte[0], new byte[] {'z'}, () -> {}, signal);
+        return new PurgedRange(
+                store, new Removals(() -> store, steps, account), new byte[0], new byte[] {'z'}, () -> {}, signal);
     }
 
     private static void assertIsNotAppliedForLackOfRoom(Throwable thrown) {

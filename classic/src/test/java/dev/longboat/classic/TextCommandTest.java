@@ -16,7 +16,8 @@ final class TextCommandTest {
         for (String verb : List.of("POST", "PUT")) {
             String longest = verb + " key " + "v".repeat(TextCommand.PROMPT_BYTES_MAX);
             assertThat(TextCommand.of(longest.getBytes(UTF_8)).mayOverlap()).isTrue();
-            assertThat(TextCommand.of((longest + "v").getBytes(UTF_8)).mayOverlap()).isFalse();
+            assertThat(TextCommand.of((longest + "v").getBytes(UTF_8)).mayOverlap())
+                    .isFalse();
         }
     }
 

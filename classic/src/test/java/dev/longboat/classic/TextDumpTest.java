@@ -43,8 +43,7 @@ final class TextDumpTest {
     void controlCharacters_andAKeyThatEndsWithinACharacter_areEscaped() {
         server.store.put("a\r\t\b\f\"\\\n\0~", "");
         server.store.put(Key.of(Shown.bytes("b\\xe2\\x82")), Shown.bytes("\\xac"));
-        assertThat(whole())
-                .isEqualTo("{\"a\\r\\t\\b\\f\\\"\\\\\\n\\u0000~\": \"\", \"b\\\\xe2\\\\x82\": \"\\\\xac\"}");
+        assertThat(whole()).isEqualTo("{\"a\\r\\t\\b\\f\\\"\\\\\\n\\u0000~\": \"\", \"b\\\\xe2\\\\x82\": \"\\\\xac\"}");
     }
 
     @Test

@@ -37,7 +37,10 @@ final class TextOperationsTest {
     private CompletableFuture<String> start(String command, Supplier<GuardedStore> from) {
         CompletableFuture<String> answer = new CompletableFuture<>();
         new TextOperations(server.resources, account, from)
-                .start(TextCommand.of(command.getBytes(UTF_8)), true, bytes -> answer.complete(new String(bytes, UTF_8)));
+                .start(
+                        TextCommand.of(command.getBytes(UTF_8)),
+                        true,
+                        bytes -> answer.complete(new String(bytes, UTF_8)));
         return answer.orTimeout(30, TimeUnit.SECONDS);
     }
 
@@ -66,7 +69,8 @@ final class TextOperationsTest {
 
     @Test
     void failure_isShownOnOneLine() {
-        assertThat(TextOperations.shown(Failure.of(ErrorReason.STORE_FAILED, "a\nb").perhapsApplied()))
+        assertThat(TextOperations.shown(
+                        Failure.of(ErrorReason.STORE_FAILED, "a\nb").perhapsApplied()))
                 .asString(UTF_8)
                 .isEqualTo("ERROR STORE_FAILED a b (it may have been applied)");
     }
@@ -89,7 +93,8 @@ final class TextOperationsTest {
             throw new RefusedException(Failure.of(ErrorReason.UNAUTHENTICATED, "who are you?"));
         };
         assertThat(start("POST a 1", refusing)).isCompletedWithValue("ERROR UNAUTHENTICATED who are you?");
-        assertThat(start("POST a 1", () -> new GuardedStore(server.store, Principal.NOBODY)).getNow(""))
+        assertThat(start("POST a 1", () -> new GuardedStore(server.store, Principal.NOBODY))
+                        .getNow(""))
                 .startsWith("ERROR ");
     }
 

@@ -31,8 +31,10 @@ final class WireLimitsTest {
 
     @Test
     void textBeyondTheLongestKey_isNoKey() {
-        assertThat(Texts.key(ByteString.copyFromUtf8("k".repeat(Key.BYTES_MAX)))).isPresent();
-        assertThat(Texts.key(ByteString.copyFromUtf8("k".repeat(Key.BYTES_MAX + 1)))).isEmpty();
+        assertThat(Texts.key(ByteString.copyFromUtf8("k".repeat(Key.BYTES_MAX))))
+                .isPresent();
+        assertThat(Texts.key(ByteString.copyFromUtf8("k".repeat(Key.BYTES_MAX + 1))))
+                .isEmpty();
     }
 
     @Test
@@ -61,7 +63,8 @@ final class WireLimitsTest {
     @Test
     void insertBeyondTheLastVersion_isRefused() {
         try (ClassicServer server = new ClassicServer()) {
-            CounterInserts inserts = new CounterInserts(server.resources.access().withoutCredentials(), new Caller());
+            CounterInserts inserts =
+                    new CounterInserts(server.resources.access().withoutCredentials(), new Caller());
             Commit failed = new Commit(1, false, false, List.of());
             assertThat(inserts.answer(failed).join().get().bytes())
                     .isEqualTo(CounterReplies.version(CounterReplies.REFUSED).bytes());
@@ -74,7 +77,10 @@ final class WireLimitsTest {
         try (ClassicServer server = new ClassicServer(0, 1 << 20)) {
             server.store.put(Key.of("key"), new byte[BasicDoor.COMMON_ANSWER_BYTES_MAX + 1]);
             CompletableFuture<byte[]> text = new CompletableFuture<>();
-            new TextOperations(server.resources, server.resources.budget().open(), server.resources.access()::withoutCredentials)
+            new TextOperations(
+                            server.resources,
+                            server.resources.budget().open(),
+                            server.resources.access()::withoutCredentials)
                     .start(new TextCommand.Get("key".getBytes(UTF_8)), true, text::complete);
             assertThat(text.join()).asString(UTF_8).startsWith("ERROR ANSWER_TOO_LARGE");
             assertThatThrownBy(() -> KeyValueStoreGrpc.newBlockingStub(server.channel)

@@ -73,7 +73,8 @@ final class AbandonedStreamsTest {
                 .usePlaintext()
                 .intercept(new ClientInterceptor() {
                     @Override
-                    public <Q, R> ClientCall<Q, R> interceptCall(MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
+                    public <Q, R> ClientCall<Q, R> interceptCall(
+                            MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
                         Optional.ofNullable(begun.get()).ifPresent(Watch::close);
                         return next.newCall(method, options);
                     }
@@ -103,7 +104,8 @@ final class AbandonedStreamsTest {
 
     @Test
     void silentRangeOrWatch_ends() throws InterruptedException {
-        LongboatClient hasty = server.connect(Faults.quick().idleDeadline(Duration.ofMillis(1)).retryAttemptsMax(1));
+        LongboatClient hasty =
+                server.connect(Faults.quick().idleDeadline(Duration.ofMillis(1)).retryAttemptsMax(1));
         server.answer("");
         hasty.stat(); // Once connected, even a call that is given up at once reaches the server.
         server.hangAfter();
@@ -134,7 +136,9 @@ final class AbandonedStreamsTest {
     void getOfALongValue_endsWithItsFuture() throws InterruptedException {
         server.answer("version { key: 'k' } value_omitted: true");
         server.hangAfter();
-        CompletableFuture<?> value = server.connect(Faults.quick().deadline(Duration.ofHours(1))).async().get(KEY);
+        CompletableFuture<?> value = server.connect(Faults.quick().deadline(Duration.ofHours(1)))
+                .async()
+                .get(KEY);
         server.awaitHanging();
         value.cancel(false);
         server.awaitGivenUp();

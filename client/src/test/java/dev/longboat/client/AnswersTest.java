@@ -50,8 +50,11 @@ final class AnswersTest {
         server.breakAfter();
         server.breakAfter();
         server.answer("keys: 2");
-        assertThatThrownBy(() -> client.sweep(KEYS, new Sweep.Delete())).isInstanceOf(LongboatException.OutcomeUnknown.class);
-        assertThat(client.sweepBatch(new SweepQuery(KEYS, new Sweep.Delete(), true), KEY).keys()).isEqualTo(2);
+        assertThatThrownBy(() -> client.sweep(KEYS, new Sweep.Delete()))
+                .isInstanceOf(LongboatException.OutcomeUnknown.class);
+        assertThat(client.sweepBatch(new SweepQuery(KEYS, new Sweep.Delete(), true), KEY)
+                        .keys())
+                .isEqualTo(2);
     }
 
     @Test

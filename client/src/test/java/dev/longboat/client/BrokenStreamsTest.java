@@ -59,7 +59,8 @@ final class BrokenStreamsTest {
     void rangeOfThePast_thatBreaksAtOnce_isAskedForUnchanged() {
         server.breakAfter();
         server.answer("end { revision: 3 }");
-        assertThat(client.range(RangeQuery.prefix("k").in(View.at(3))).hasNext()).isFalse();
+        assertThat(client.range(RangeQuery.prefix("k").in(View.at(3))).hasNext())
+                .isFalse();
         assertThat(server.requests()).hasSize(2).allMatch(request -> request.contains("view { revision: 3 }"));
     }
 
@@ -135,7 +136,8 @@ final class BrokenStreamsTest {
     void watchThatTheServerEnds_goesOn_howeverShortTheDeadlineOfCallsIs() {
         server.answer("revision: 7");
         server.hangAfter("revision: 7");
-        try (Watch watch = server.connect(Faults.quick().deadline(Duration.ofMillis(1))).watch(WatchQuery.key("k"))) {
+        try (Watch watch =
+                server.connect(Faults.quick().deadline(Duration.ofMillis(1))).watch(WatchQuery.key("k"))) {
             assertThat(List.of(watch.next(), watch.next())).containsOnly(new WatchBatch(List.of(), 7));
         }
         assertThat(server.requests().getLast()).contains("from_revision: 8");

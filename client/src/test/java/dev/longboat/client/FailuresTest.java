@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 
 /// The message of a failure is the server's own, or else names the server and the deepest cause.
 final class FailuresTest {
-    private final ManagedChannel channel = ManagedChannelBuilder.forTarget("host:1").usePlaintext().build();
+    private final ManagedChannel channel =
+            ManagedChannelBuilder.forTarget("host:1").usePlaintext().build();
 
     @AfterEach
     void close() {

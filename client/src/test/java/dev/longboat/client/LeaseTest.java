@@ -26,7 +26,8 @@ final class LeaseTest {
 
     private final MemoryServer server = MemoryServer.start();
     private final LongboatClient client = LongboatClient.connect(server.endpoint());
-    private final ManagedChannel channel = ManagedChannelBuilder.forTarget(server.endpoint()).usePlaintext().build();
+    private final ManagedChannel channel =
+            ManagedChannelBuilder.forTarget(server.endpoint()).usePlaintext().build();
 
     @AfterEach
     void close() {

@@ -41,10 +41,15 @@ final class RequestsTest {
         assertSends(() -> client.put(leased), "key: 'k' value: 'vw' lease: 7");
         assertSends(() -> streaming.put(leased), "head { key: 'k' lease: 7 total_bytes: 2 }", "chunk: 'vw'");
         assertSends(() -> streaming.put(timed), "head { key: 'k' total_bytes: 2 ttl_ms: 8 }", "chunk: 'vw'");
-        assertSends(() -> streaming.put(timed.returningPrevious()), "key: 'k' value: 'vw' return_previous: true ttl_ms: 8");
+        assertSends(
+                () -> streaming.put(timed.returningPrevious()), "key: 'k' value: 'vw' return_previous: true ttl_ms: 8");
         InputStream empty = InputStream.nullInputStream();
-        assertSends(() -> client.putStream(KEY, leased.lifetime(), empty, 0, Progress.SILENT), "head { key: 'k' lease: 7 total_bytes: 0 }");
-        assertSends(() -> client.putStream(KEY, timed.lifetime(), empty, -1, Progress.SILENT), "head { key: 'k' ttl_ms: 8 }");
+        assertSends(
+                () -> client.putStream(KEY, leased.lifetime(), empty, 0, Progress.SILENT),
+                "head { key: 'k' lease: 7 total_bytes: 0 }");
+        assertSends(
+                () -> client.putStream(KEY, timed.lifetime(), empty, -1, Progress.SILENT),
+                "head { key: 'k' ttl_ms: 8 }");
     }
 
     @Test
@@ -58,7 +63,8 @@ final class RequestsTest {
         Transaction transaction = Transaction.when(Condition.on(KEY).author(Condition.Is.EQUAL, "ada"))
                 .then(new Operation.DeleteRange(BETWEEN))
                 .otherwise(new Operation.Range(RangeQuery.of(PREFIX)));
-        assertSends(() -> client.commit(transaction),
+        assertSends(
+                () -> client.commit(transaction),
                 "conditions { key: 'k' comparison: EQUAL author: 'ada' } then { delete_range { " + RANGE
                         + " } } otherwise { range { prefix: 'p' } }");
     }
@@ -66,7 +72,9 @@ final class RequestsTest {
     @Test
     void watch_sendsItsFilters_andAsksForSignsOfLife() {
         LongboatClient watching = server.connect(Faults.quick().idleDeadline(Duration.ofSeconds(27)));
-        assertSends(() -> watching.watch(WatchQuery.of(PREFIX).withoutPuts().withoutValues()).next(),
+        assertSends(
+                () -> watching.watch(WatchQuery.of(PREFIX).withoutPuts().withoutValues())
+                        .next(),
                 "prefix: 'p' no_puts: true keys_only: true progress_ms: 9000");
     }
 
@@ -75,7 +83,8 @@ final class RequestsTest {
         HistoryQuery query = HistoryQuery.of(KEY);
         KeyEvent last = new KeyEvent.Deleted(KEY, 7, 0, 0, "");
         assertSends(() -> client.history(query), "key: 'k'");
-        assertSends(() -> client.history(query.in(View.at(9)).before(last).limit(3).withoutValues()),
+        assertSends(
+                () -> client.history(query.in(View.at(9)).before(last).limit(3).withoutValues()),
                 "key: 'k' view { revision: 9 } before_revision: 7 limit: 3 keys_only: true");
         assertSends(() -> client.revisionAt(Instant.ofEpochSecond(2)), "time_ms: 2000");
         assertSends(() -> client.erase(KEY, 4), "key: 'k' revision: 4");
@@ -87,14 +96,17 @@ final class RequestsTest {
         assertSends(() -> client.sweep(PREFIX, new Sweep.Delete()), "prefix: 'p' delete: true");
         assertSends(() -> client.sweep(BETWEEN, new Sweep.Purge()), RANGE + " purge: true");
         assertSends(() -> client.sweep(PREFIX, new Sweep.Keep(2)), "prefix: 'p' keep_newest: 2");
-        assertSends(() -> client.sweepBatch(new SweepQuery(PREFIX, new Sweep.Before(3), true), KEY),
+        assertSends(
+                () -> client.sweepBatch(new SweepQuery(PREFIX, new Sweep.Before(3), true), KEY),
                 "prefix: 'p' before_revision: 3 from: 'k' dry_run: true");
     }
 
     @Test
     void revert_sendsItsKeysAndWhatItSpares() {
         assertSends(() -> client.revert(PREFIX, 3), "prefix: 'p' revision: 3");
-        assertSends(() -> client.revert(new Revert(BETWEEN, 3, true, 4)), RANGE + " revision: 3 keep_newer: true unchanged_since: 4");
+        assertSends(
+                () -> client.revert(new Revert(BETWEEN, 3, true, 4)),
+                RANGE + " revision: 3 keep_newer: true unchanged_since: 4");
     }
 
     @Test
@@ -105,7 +117,9 @@ final class RequestsTest {
         assertSends(() -> survey.activity(PREFIX, from, to, 3), "prefix: 'p' from_ms: 1 to_ms: 2 parts: 3");
         assertSends(() -> survey.activity(BETWEEN, from, to, 3), RANGE + " from_ms: 1 to_ms: 2 parts: 3");
         assertSends(() -> survey.largeChanges(4), "limit: 4");
-        assertSends(() -> survey.folder(FolderQuery.of("p/").at(5).from(KEY).limit(6).includingDeleted()),
+        assertSends(
+                () -> survey.folder(
+                        FolderQuery.of("p/").at(5).from(KEY).limit(6).includingDeleted()),
                 "prefix: 'p/' revision: 5 from: 'k' limit: 6 deleted: true");
     }
 
@@ -116,10 +130,14 @@ final class RequestsTest {
 
     @Test
     void negativeNumberOrMissingEndpoint_isRefusedBeforeAnyCall() {
-        assertThatIllegalArgumentException().isThrownBy(() -> RangeQuery.of(PREFIX).limit(-1));
-        assertThatIllegalArgumentException().isThrownBy(() -> RangeQuery.of(PREFIX).valueBytesMax(-1));
-        assertThatIllegalArgumentException().isThrownBy(() -> WatchQuery.of(PREFIX).from(-1));
-        assertThatIllegalArgumentException().isThrownBy(() -> HistoryQuery.of(KEY).limit(-1));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> RangeQuery.of(PREFIX).limit(-1));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> RangeQuery.of(PREFIX).valueBytesMax(-1));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> WatchQuery.of(PREFIX).from(-1));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> HistoryQuery.of(KEY).limit(-1));
         assertThatIllegalArgumentException().isThrownBy(() -> new HistoryQuery(KEY, View.NEWEST, -1, 0, false));
         assertThatIllegalArgumentException().isThrownBy(() -> LongboatClient.connect(List.of(), Faults.quick()));
     }

@@ -231,9 +231,11 @@ final class RetryTest {
     @Test
     void upload_thatHasNotReadItsSource_isSentAgain() throws Exception {
         int port = freePort();
-        ClientOptions patient = ClientOptions.DEFAULTS.deadline(Duration.ofMinutes(1)).retryAttemptsMax(100);
+        ClientOptions patient =
+                ClientOptions.DEFAULTS.deadline(Duration.ofMinutes(1)).retryAttemptsMax(100);
         try (LongboatClient early = LongboatClient.connect("127.0.0.1:" + port, patient)) {
-            var upload = new FutureTask<>(() -> early.putStream(Key.of("a"), new ByteArrayInputStream(new byte[3]), 3, Progress.SILENT));
+            var upload = new FutureTask<>(
+                    () -> early.putStream(Key.of("a"), new ByteArrayInputStream(new byte[3]), 3, Progress.SILENT));
             try (ServerSocket rude = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
                 Thread.ofPlatform().start(upload);
                 rude.accept().close();

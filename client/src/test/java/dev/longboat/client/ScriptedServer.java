@@ -98,19 +98,27 @@ final class ScriptedServer implements AutoCloseable {
 
     /// Waits until a call that stays open has begun.
     void awaitHanging() throws InterruptedException {
-        assertThat(hanging.tryAcquire(20, TimeUnit.SECONDS)).as("the call has begun").isTrue();
+        assertThat(hanging.tryAcquire(20, TimeUnit.SECONDS))
+                .as("the call has begun")
+                .isTrue();
     }
 
     /// Waits until a client has ended a call that stayed open.
     void awaitGivenUp() throws InterruptedException {
-        assertThat(givenUp.tryAcquire(20, TimeUnit.SECONDS)).as("the call has ended").isTrue();
+        assertThat(givenUp.tryAcquire(20, TimeUnit.SECONDS))
+                .as("the call has ended")
+                .isTrue();
     }
 
     /// Every method is served as a stream, so that gRPC lets it have any number of answers.
     private ServerServiceDefinition service(ServiceDescriptor descriptor) {
         ServerServiceDefinition.Builder service = ServerServiceDefinition.builder(descriptor.getName());
         for (MethodDescriptor<?, ?> method : descriptor.getMethods()) {
-            service.addMethod(method.toBuilder().setType(MethodDescriptor.MethodType.BIDI_STREAMING).build(), this::begin);
+            service.addMethod(
+                    method.toBuilder()
+                            .setType(MethodDescriptor.MethodType.BIDI_STREAMING)
+                            .build(),
+                    this::begin);
         }
         return service.build();
     }

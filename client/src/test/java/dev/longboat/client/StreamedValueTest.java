@@ -281,7 +281,8 @@ final class StreamedValueTest {
 
     @Test
     void upload_onTheThreadThatDeliversAnswers_isRefused() {
-        Delivery.run(() -> assertThatThrownBy(() -> client.putStream(key, InputStream.nullInputStream(), 0, Progress.SILENT))
-                .isInstanceOf(IllegalStateException.class));
+        Delivery.run(
+                () -> assertThatThrownBy(() -> client.putStream(key, InputStream.nullInputStream(), 0, Progress.SILENT))
+                        .isInstanceOf(IllegalStateException.class));
     }
 }

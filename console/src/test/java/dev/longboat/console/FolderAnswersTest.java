@@ -52,7 +52,9 @@ final class FolderAnswersTest {
     void timelineOfVeryManyChanges_saysThatItIsEstimated() {
         IntStream.range(0, 60).forEach(i -> console.putMany("a/" + i + "/", 1000));
         long end = console.store.put("b/0", "v").stampMs() + 1;
-        assertThat(page.get("/timeline", "prefix", "a/", "to_ms", end).at("/estimated")).isEqualTo("true");
-        assertThat(page.get("/timeline", "prefix", "b/", "to_ms", end).at("/estimated")).isEmpty();
+        assertThat(page.get("/timeline", "prefix", "a/", "to_ms", end).at("/estimated"))
+                .isEqualTo("true");
+        assertThat(page.get("/timeline", "prefix", "b/", "to_ms", end).at("/estimated"))
+                .isEmpty();
     }
 }

@@ -53,7 +53,9 @@ final class OpenConsole implements AutoCloseable {
 
     /// Opens a store that has no threads of its own.
     OpenConsole(SimDisk disk, StoreOptions options) {
-        this(Store.open(new StorePorts(disk, new SimClock(1000), new SimRandomness(1), false), options), Clock.system());
+        this(
+                Store.open(new StorePorts(disk, new SimClock(1000), new SimRandomness(1), false), options),
+                Clock.system());
     }
 
     private OpenConsole(Store store, Clock running) {

@@ -37,7 +37,8 @@ final class QuestionTest {
     @Test
     void emptyParameter_countsAsMissing() {
         console.store.put("a", "1");
-        assertThat(page.get("/entries", "at", "", "from", "", "exact", "").at("/rows/0/key")).isEqualTo("a");
+        assertThat(page.get("/entries", "at", "", "from", "", "exact", "").at("/rows/0/key"))
+                .isEqualTo("a");
     }
 
     @Test

@@ -64,7 +64,8 @@ final class ValueCallsTest {
         console.store.put("a", "2");
         assertThat(page.get("/history", "key", "a", "limit", 1).at("/more")).isEqualTo("true");
         assertThat(page.get("/history", "key", "a", "limit", 2).at("/more")).isEmpty();
-        assertThat(page.get("/history", "key", "a", "before", first).at("/events")).isEqualTo("[]");
+        assertThat(page.get("/history", "key", "a", "before", first).at("/events"))
+                .isEqualTo("[]");
         assertThat(page.get("/history", "key", "b").status()).isEqualTo(404);
     }
 

@@ -57,7 +57,9 @@ final class WatchCostTest {
         EventSink sink = new EventSink(3, () -> assertThat(counts.watches()).hasValue(1));
         page.follow(sink, "/watch", "from_revision", console.putMany("a/", 3));
         assertThat(counts.watches()).hasValue(0);
-        assertThat(counts.watchEvents()).as("the client has left during the third").hasValue(2);
+        assertThat(counts.watchEvents())
+                .as("the client has left during the third")
+                .hasValue(2);
     }
 
     /// Only a wait notices the interrupt.
@@ -80,7 +82,8 @@ final class WatchCostTest {
     void manyWatchesOfOneConnection_leaveOthersMemoryForThePast() {
         IntStream.range(0, 100).forEach(i -> console.store.put(i + "k".repeat(2000), "v"));
         page.account().take(page.account().room()); // So each watch stops after one event.
-        List<KeyRange> ranges = IntStream.range(0, 10).mapToObj(_ -> KeyRange.all()).toList();
+        List<KeyRange> ranges =
+                IntStream.range(0, 10).mapToObj(_ -> KeyRange.all()).toList();
         try (JoinedWatch many = JoinedWatch.open(console.access.withoutCredentials(), ranges, 2, page.account())) {
             assertThat(many.next()).isPresent();
             try (Watch other = console.store.watch(WatchQuery.of(KeyRange.all()).from(2));

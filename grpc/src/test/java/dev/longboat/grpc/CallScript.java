@@ -89,11 +89,16 @@ final class CallScript implements ScriptInterpreter, AutoCloseable {
             case "user" -> becomeUser(KeyRange.prefix(command.word(0)));
             case "counts" -> {
                 return "sets=%s gets=%s deletes=%s transactions=%s ranges=%s"
-                        .formatted(statistics.sets(), statistics.gets(), statistics.deletes(),
-                                statistics.transactions(), statistics.ranges());
+                        .formatted(
+                                statistics.sets(),
+                                statistics.gets(),
+                                statistics.deletes(),
+                                statistics.transactions(),
+                                statistics.ranges());
             }
             default -> {
-                return call(command.name(), command.line().substring(command.name().length()));
+                return call(
+                        command.name(), command.line().substring(command.name().length()));
             }
         }
         return "";
@@ -116,7 +121,9 @@ final class CallScript implements ScriptInterpreter, AutoCloseable {
 
     private void becomeUser(KeyRange keys) {
         door.access.putUser(caller.principal(), "root", Optional.of("correct horse"), Optional.of(List.of(Role.ROOT)));
-        var root = door.access.by(new CertifiedUser("root", door.clock.wallMillis())).principal();
+        var root = door.access
+                .by(new CertifiedUser("root", door.clock.wallMillis()))
+                .principal();
         door.access.putRole(root, new Role("some", List.of(new Grant(Right.WRITE, keys))));
         door.access.putUser(root, "tom", Optional.empty(), Optional.of(List.of("some")));
         caller = door.access.by(new CertifiedUser("tom", door.clock.wallMillis()));
@@ -125,11 +132,24 @@ final class CallScript implements ScriptInterpreter, AutoCloseable {
     private String call(String method, String text) throws IOException {
         try {
             return switch (method) {
-                case "Range" -> stream(method, new RangeSource(
-                        caller, RangeQuery.of(parse(text, RangeRequest.class)), () -> {}, statistics.ranges()::increment));
+                case "Range" ->
+                    stream(
+                            method,
+                            new RangeSource(
+                                    caller,
+                                    RangeQuery.of(parse(text, RangeRequest.class)),
+                                    () -> {},
+                                    statistics.ranges()::increment));
                 case "GetStream" -> stream(method, new ValueSource(caller, statistics, parse(text, GetRequest.class)));
-                case "Watch" -> stream(method, new WatchSource(
-                        resources, caller, door.account, parse("progress_ms:3600000" + text, WatchRequest.class), () -> {}));
+                case "Watch" ->
+                    stream(
+                            method,
+                            new WatchSource(
+                                    resources,
+                                    caller,
+                                    door.account,
+                                    parse("progress_ms:3600000" + text, WatchRequest.class),
+                                    () -> {}));
                 default -> unary(method, text);
             };
         } catch (RefusedException refused) {
@@ -144,10 +164,14 @@ final class CallScript implements ScriptInterpreter, AutoCloseable {
         RevertOperations reverts = new RevertOperations(resources, resources.readers());
         SurveyOperations surveys = new SurveyOperations(resources, resources.readers());
         switch (method) {
-            case "Set" -> points.set(
-                    SetCommand.decode(parse(text, SetRequest.class).toByteString().newCodedInput()), responder);
-            case "Transact" -> new TransactOperation(resources)
-                    .transact(parse(text, dev.longboat.proto.v1.Transaction.class), responder);
+            case "Set" ->
+                points.set(
+                        SetCommand.decode(
+                                parse(text, SetRequest.class).toByteString().newCodedInput()),
+                        responder);
+            case "Transact" ->
+                new TransactOperation(resources)
+                        .transact(parse(text, dev.longboat.proto.v1.Transaction.class), responder);
             case "Get" -> points.get(parse(text, GetRequest.class), responder);
             case "Delete" -> points.delete(parse(text, DeleteRequest.class), responder);
             case "History" -> history.history(parse(text, HistoryRequest.class), responder);
@@ -197,7 +221,9 @@ final class CallScript implements ScriptInterpreter, AutoCloseable {
                 lines.add(show(method, next.get()) + (bytes == 0 ? "" : " holds " + bytes));
                 source.release();
                 assertThat(source.heldBytes()).as("held after a release").isZero();
-                assertThat(lines.length()).as("the output of a stream that ends").isLessThan(10_000);
+                assertThat(lines.length())
+                        .as("the output of a stream that ends")
+                        .isLessThan(10_000);
             }
             return lines + (source.isWaiting() ? "\nwaits" : "");
         }

@@ -13,12 +13,14 @@ import org.junit.jupiter.api.TestFactory;
 final class CallScriptsTest {
     @TestFactory
     Stream<DynamicTest> calls_areAnsweredAsTheScriptsSay() throws IOException {
-        return GoldenScripts.in("calls", () -> new CallScript(StoreOptions.defaults().withMemoryBytes(32 << 20)));
+        return GoldenScripts.in(
+                "calls", () -> new CallScript(StoreOptions.defaults().withMemoryBytes(32 << 20)));
     }
 
     @TestFactory
     Stream<DynamicTest> calls_areAnsweredSo_whereOnlyTheNewestVersionIsKept() throws IOException {
-        StoreOptions options = StoreOptions.tiny().toBuilder().retention(Retention.newest()).build();
+        StoreOptions options =
+                StoreOptions.tiny().toBuilder().retention(Retention.newest()).build();
         return GoldenScripts.in("calls/newest", () -> new CallScript(options));
     }
 }

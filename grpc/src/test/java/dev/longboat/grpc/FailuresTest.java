@@ -72,7 +72,8 @@ final class FailuresTest {
 
     @Test
     void longMessage_losesItsMiddle() {
-        assertThat(Failure.of(ErrorReason.CONFLICT, "a".repeat(300) + "z".repeat(300)).message())
+        assertThat(Failure.of(ErrorReason.CONFLICT, "a".repeat(300) + "z".repeat(300))
+                        .message())
                 .isEqualTo("a".repeat(249) + "…" + "z".repeat(249));
     }
 
@@ -85,7 +86,10 @@ final class FailuresTest {
         assertThat(told(ResourceExhaustedException.diskFull("a put", 1, 9)))
                 .isEqualTo("DISK_FULL {applied=no, free_bytes=1, needed_bytes=9}");
         assertThat(told(ResourceExhaustedException.diskFull("a put", -1, 9))).isEqualTo("DISK_FULL {applied=no}");
-        assertThat(List.of(new BackupException("odd"), new StoreFormatException("odd", cause), new StoreLockedException("odd", cause)))
+        assertThat(List.of(
+                        new BackupException("odd"),
+                        new StoreFormatException("odd", cause),
+                        new StoreLockedException("odd", cause)))
                 .allMatch(odd -> told(odd).startsWith("INTERNAL_ERROR {applied=unknown, incident="));
         assertThat(told(new CompletionException("without a cause", null))).startsWith("INTERNAL_ERROR");
         assertThat(told(new RefusedException(Failure.overloaded("bytes", 1).applied())))

@@ -36,9 +36,7 @@ final class MessageText {
     static String show(Object value, boolean whole) {
         return switch (value) {
             case ByteString bytes ->
-                bytes.size() > BYTES_MAX
-                        ? "<" + bytes.size() + " bytes>"
-                        : "'" + TextFormat.escapeBytes(bytes) + "'";
+                bytes.size() > BYTES_MAX ? "<" + bytes.size() + " bytes>" : "'" + TextFormat.escapeBytes(bytes) + "'";
             case KeyVersion version when !whole -> show(version.getKey(), false) + "@" + version.getRevision();
             case Message message ->
                 enclosed(
@@ -47,9 +45,11 @@ final class MessageText {
                                 .map(field -> field.getKey().getName() + ":" + show(field.getValue(), whole))
                                 .toList(),
                         "}");
-            case List<?> list when list.size() > LISTED_MAX ->
+            case List<?> list
+            when list.size() > LISTED_MAX ->
                 show(List.of(list.getFirst(), "<" + (list.size() - 2) + " more>", list.getLast()), whole);
-            case List<?> list -> enclosed("[", list.stream().map(item -> show(item, whole)).toList(), "]");
+            case List<?> list ->
+                enclosed("[", list.stream().map(item -> show(item, whole)).toList(), "]");
             default -> value.toString();
         };
     }

@@ -253,6 +253,10 @@ final class RevertTest {
         TimelineRequest timeline = MessageText.parse("prefix:'k/' to_ms:9000000000000", TimelineRequest.class);
 
         assertThat(door.stub().timeline(timeline).getEstimated()).isTrue();
-        assertThat(door.stub().folders(FoldersRequest.getDefaultInstance()).getHolds().getEstimated()).isTrue();
+        assertThat(door.stub()
+                        .folders(FoldersRequest.getDefaultInstance())
+                        .getHolds()
+                        .getEstimated())
+                .isTrue();
     }
 }

@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 /// generated client sends.
 final class SessionItemTest {
     private static SessionItem decode(String hex) throws IOException {
-        return SessionItem.decode(CodedInputStream.newInstance(HexFormat.ofDelimiter(" ").parseHex(hex)));
+        return SessionItem.decode(
+                CodedInputStream.newInstance(HexFormat.ofDelimiter(" ").parseHex(hex)));
     }
 
     /// The set has the unknown field 15 before its key, and so has the request before its id.

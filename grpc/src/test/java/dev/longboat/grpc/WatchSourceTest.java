@@ -88,7 +88,9 @@ final class WatchSourceTest {
             for (int i = 0; i < 600; i++) {
                 door.store.put("k".repeat(2000) + i, "v");
             }
-            List<WatchSource> many = Stream.generate(() -> watch(door, "from_revision:2")).limit(20).toList();
+            List<WatchSource> many = Stream.generate(() -> watch(door, "from_revision:2"))
+                    .limit(20)
+                    .toList();
             for (WatchSource watch : many) {
                 watch.noteRoom(0);
                 assertThat(watch.next()).isPresent();

@@ -21,7 +21,9 @@ final class RefusalTest {
                 List.of(new InterruptedException(), new CancellationException(), new RejectedExecutionException())) {
             assertThat(Refusal.of(end, true).status()).isEqualTo(503);
             assertThat(Refusal.of(end, true).body()).asString(UTF_8).isEqualTo(stopping + "}");
-            assertThat(Refusal.of(end, false).body()).asString(UTF_8).isEqualTo(stopping + ", \"applied\": \"unknown\"}");
+            assertThat(Refusal.of(end, false).body())
+                    .asString(UTF_8)
+                    .isEqualTo(stopping + ", \"applied\": \"unknown\"}");
         }
     }
 
