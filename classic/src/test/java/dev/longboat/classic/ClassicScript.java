@@ -238,7 +238,7 @@ final class ClassicScript implements ScriptInterpreter, AutoCloseable {
                                 .build()));
             case "counted" -> counted();
             case "nothing-is-held" -> {
-                server.assertNothingIsHeld();
+                server.closeAndAssertNothingIsHeld();
                 yield "";
             }
             case "store.put" -> {

@@ -81,7 +81,7 @@ final class ClassicServer implements AutoCloseable {
     }
 
     /// Returns a server without keys whose store has a table. A snapshot or a cursor that is never
-    /// closed keeps the file of that table open, which [#assertNothingIsHeld()] notices.
+    /// closed keeps the file of that table open, which [#closeAndAssertNothingIsHeld()] notices.
     static ClassicServer withATable() {
         ClassicServer server = new ClassicServer(
                 0, 320 << 20, StoreOptions.builder().memtableRowsMax(20).build());
@@ -94,7 +94,7 @@ final class ClassicServer implements AutoCloseable {
     }
 
     /// Waits until all bytes are given back, closes the store, and waits until no file is open.
-    void assertNothingIsHeld() {
+    void closeAndAssertNothingIsHeld() {
         soon().until(resources.budget()::bytesOfConnections, bytes -> bytes == 0);
         store.close();
         soon().until(disk::openFiles, List::isEmpty);

@@ -36,7 +36,7 @@ final class RefusedRemovalsTest {
     @AfterEach
     void nothingStaysHeld() {
         try (server) {
-            server.assertNothingIsHeld();
+            server.closeAndAssertNothingIsHeld();
         }
     }
 

@@ -22,7 +22,7 @@ final class TextDumpTest {
     @AfterEach
     void nothingStaysHeld() {
         try (server) {
-            server.assertNothingIsHeld();
+            server.closeAndAssertNothingIsHeld();
         }
     }
 

@@ -30,7 +30,7 @@ final class TextOperationsTest {
     @AfterEach
     void nothingStaysHeld() {
         try (server) {
-            server.assertNothingIsHeld();
+            server.closeAndAssertNothingIsHeld();
         }
     }
 

@@ -587,7 +587,7 @@ public final class LongboatClient implements AutoCloseable {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } finally {
-            // If nobody has waited for the channel, its thread ends once it is quiet.
+            // Unless the thread has been stopped above, it ends once it is quiet.
             threads.ifPresent(EventLoopGroup::shutdownGracefully);
         }
     }

@@ -151,13 +151,13 @@ final class Compactor {
             return false;
         }
         if (!longHistories.shrinks(next.get(), set, reach, roomBytes, pace)) {
-            longHistories.passOver(next.get());
+            longHistories.skip(next.get());
             return true;
         }
         try {
             return carryOut(next, obstacles, reach, Set.of(), pace);
         } catch (DiskFullException e) {
-            longHistories.passOver(next.get()); // Otherwise no other table would get its turn.
+            longHistories.skip(next.get()); // Otherwise no other table would get its turn.
             throw e;
         }
     }

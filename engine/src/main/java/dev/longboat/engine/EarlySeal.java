@@ -18,7 +18,8 @@ import java.util.concurrent.TimeUnit;
 ///
 /// A move alone is no reason, or each seal would let a merge move the same values again.
 final class EarlySeal {
-    /// The pause after a seal that an open draft or an uncommitted entry has held back.
+    /// How long the second case waits if an open draft or an uncommitted entry has kept its
+    /// segments in the replay despite a seal.
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final AppliedState state;
@@ -26,8 +27,12 @@ final class EarlySeal {
     private final Manifest manifest;
     private final Writer writer;
     private final Clock clock;
+
+    /// The live bytes of values at the last seal. After a start or a failed merge any value may
+    /// have died, so this is the highest number then.
     private long liveBytesAtSeal = Long.MAX_VALUE;
-    private long retryNanos;
+
+    private long retryAtNanos;
 
     EarlySeal(AppliedState state, EntryLog log, Manifest manifest, Writer writer, Clock clock) {
         this.state = state;
@@ -35,7 +40,7 @@ final class EarlySeal {
         this.manifest = manifest;
         this.writer = writer;
         this.clock = clock;
-        this.retryNanos = clock.monotonicNanos();
+        this.retryAtNanos = clock.monotonicNanos();
     }
 
     /// Seals if that may help, and if there is room for the flush.
@@ -46,27 +51,29 @@ final class EarlySeal {
         if (!set.sealed().isEmpty() || active.tableBytes() > roomBytes) {
             return false;
         }
-        int lastSegment = log.lastSegment();
+        int lastSegment = log.lastSegmentWithNewData();
         long liveBytes = SegmentCollector.liveBytes(set);
-        if (active.isEmpty() && !isDue(lastSegment) && liveBytes >= liveBytesAtSeal) {
+        boolean replayHasGarbage = isReplayed(lastSegment) && clock.monotonicNanos() - retryAtNanos >= 0;
+        boolean valuesHaveDied = liveBytes < liveBytesAtSeal;
+        if (active.isEmpty() && !replayHasGarbage && !valuesHaveDied) {
             return false;
         }
         CompletableFuture<Position> applied = new CompletableFuture<>();
         writer.proposeOwn(new Proposal.Seal(applied));
         if (Relocation.join(applied).segment() <= lastSegment) {
-            retryNanos = clock.monotonicNanos() + PAUSE_NANOS;
+            retryAtNanos = clock.monotonicNanos() + PAUSE_NANOS;
         }
         liveBytesAtSeal = liveBytes;
         return true;
     }
 
-    /// Notes that a merge has failed, so that the values it has moved are garbage.
+    /// Notes that a merge has failed, which makes the values that it has moved garbage.
     void mergeFailed() {
         liveBytesAtSeal = Long.MAX_VALUE;
     }
 
-    /// Whether a start would still replay this segment, and no pause is under way.
-    private boolean isDue(int segment) {
-        return segment >= manifest.state().applied().position().segment() && clock.monotonicNanos() - retryNanos >= 0;
+    /// Whether a start would still replay this segment.
+    private boolean isReplayed(int segment) {
+        return segment >= manifest.state().applied().position().segment();
     }
 }

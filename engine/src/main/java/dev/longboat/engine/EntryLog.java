@@ -68,7 +68,7 @@ final class EntryLog {
     /// Where entries were last taken back. Any thread may read it.
     private volatile Position truncation = Position.START;
 
-    private volatile int lastSegment = -1;
+    private volatile int lastSegmentWithNewData = -1;
 
     /// The journal; null until it is open.
     private @Nullable Journal journal;
@@ -108,8 +108,8 @@ final class EntryLog {
 
     /// Returns the last segment to which anything but moved values was appended since the opening;
     /// -1 if there is none. Safe for concurrent use.
-    int lastSegment() {
-        return lastSegment;
+    int lastSegmentWithNewData() {
+        return lastSegmentWithNewData;
     }
 
     /// Returns the length of the longest piece of a large value.
@@ -137,13 +137,17 @@ final class EntryLog {
 
     /// Appends a piece of a large value.
     Pointer append(long upload, int number, ByteBuffer content) throws IOException {
-        Pointer pointer = appendMoved(upload, number, content);
-        lastSegment = pointer.segment();
+        Pointer pointer = appendExtent(upload, number, content);
+        lastSegmentWithNewData = pointer.segment();
         return pointer;
     }
 
     /// Appends a piece of the values that a merge moves.
     Pointer appendMoved(long upload, int number, ByteBuffer content) throws IOException {
+        return appendExtent(upload, number, content);
+    }
+
+    private Pointer appendExtent(long upload, int number, ByteBuffer content) throws IOException {
         ByteBuffer payload = journal().begin(Proposal.Extent.HEAD_BYTES + content.remaining());
         Position at = journal().payloadPosition().plus(Proposal.Extent.HEAD_BYTES);
         Pointer pointer = Pointer.to(at, journal().generation(), content);
@@ -237,7 +241,7 @@ final class EntryLog {
     /// @return the payload, which is lent until the next frame is begun
     private ByteBuffer begin(int bytesMax, Consumer<ByteBuffer> encoding) throws IOException {
         ByteBuffer target = journal().begin(bytesMax);
-        lastSegment = journal().payloadPosition().segment();
+        lastSegmentWithNewData = journal().payloadPosition().segment();
         int start = target.position();
         encoding.accept(target);
         return target.slice(start, target.position() - start).order(ByteOrder.LITTLE_ENDIAN);

@@ -24,17 +24,17 @@ final class LongHistories {
     /// The bytes that a row takes in a table besides its key and payload, generously estimated.
     private static final int ROW_OVERHEAD_BYTES = 32;
 
-    /// How often a key may stand outside the blocks of a table: in its index and in its facts.
+    /// How often a key may stand outside a table's blocks: twice each in its index and its facts.
     private static final int KEY_COPIES = 4;
 
     private final long tableBytesMax;
     private final int blockBytes;
 
-    /// The ids of the tables of which too much would stay, as far as this pass has found.
-    private final Set<Long> tooLarge = new HashSet<>();
+    /// The ids of the tables that this round has found too large or unreadable.
+    private final Set<Long> skipped = new HashSet<>();
 
-    /// The state of the store when this pass over the tables began.
-    private Optional<Circumstances> passBeganIn = Optional.empty();
+    /// The state of the store when this round began.
+    private Optional<Circumstances> roundBeganIn = Optional.empty();
 
     /// What decides whether the rest of a table fits.
     ///
@@ -47,14 +47,14 @@ final class LongHistories {
     }
 
     /// Returns the merge of the next oversized table that is to be measured. When all have had
-    /// their turn, another pass begins only if the circumstances have changed.
+    /// their turn, another round begins only if the circumstances have changed.
     Optional<Compaction> next(TableSet set, Obstacles obstacles, Reach reach, long roomBytes) {
         Optional<Circumstances> now =
                 Optional.of(new Circumstances(removalsRevision(set), reach, roomBytes / tableBytesMax));
-        if (tooLarge.isEmpty()
-                || (!now.equals(passBeganIn) && unmeasured(set, obstacles).isEmpty())) {
-            passBeganIn = now;
-            tooLarge.clear();
+        if (skipped.isEmpty()
+                || (!now.equals(roundBeganIn) && unmeasured(set, obstacles).isEmpty())) {
+            roundBeganIn = now;
+            skipped.clear();
         }
         return unmeasured(set, obstacles);
     }
@@ -76,12 +76,12 @@ final class LongHistories {
     private boolean isWorthALook(LiveTable table) {
         return table.entry().fileBytes() - tableBytesMax > tableBytesMax / 4
                 && table.entry().history().shadowing() > 0
-                && !tooLarge.contains(table.entry().id());
+                && !skipped.contains(table.entry().id());
     }
 
-    /// Leaves the table of this merge alone for the rest of the pass.
-    void passOver(Compaction merge) {
-        tooLarge.add(merge.inputs().getFirst().entry().id());
+    /// Leaves the table of this merge alone for the rest of the round.
+    void skip(Compaction merge) {
+        skipped.add(merge.inputs().getFirst().entry().id());
     }
 
     /// Estimates, without writing anything, whether a merge makes its table at least a quarter

@@ -44,7 +44,7 @@ final class RefusedUploadsTest {
         checkThatRoomComesBack();
     }
 
-    /// Until then no seal helps, and the housekeeping must come to rest all the same.
+    /// While the draft is open no seal helps, and the housekeeping must come to rest anyway.
     @Test
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void uploadBehindAnOpenDraft_givesItsRoomBack_whenTheDraftIsGivenUp() {

@@ -194,8 +194,8 @@ final class CallScript implements ScriptInterpreter, AutoCloseable {
     }
 
     private String unary(String method, String text) throws IOException {
-        List<RecordedResponder.Outcome> outcomes = new ArrayList<>();
-        begin(method, text, new RecordedResponder(caller, door.account, outcomes::add));
+        List<ForwardingResponder.Outcome> outcomes = new ArrayList<>();
+        begin(method, text, new ForwardingResponder(caller, door.account, outcomes::add));
         for (int i = 0; churns && i < 40; i++) {
             door.store.put(Key.of("churn"), new byte[4000]);
         }
@@ -205,9 +205,9 @@ final class CallScript implements ScriptInterpreter, AutoCloseable {
         }
         assertThat(outcomes).as(method + text).hasSize(1);
         return switch (outcomes.getFirst()) {
-            case RecordedResponder.Answered(Reply reply, boolean isDone) ->
+            case ForwardingResponder.Answered(Reply reply, boolean isDone) ->
                 place + (isDone ? "done " : "") + show(method, reply);
-            case RecordedResponder.Failed(Failure failure) -> place + OpenDoor.reason(failure.details());
+            case ForwardingResponder.Failed(Failure failure) -> place + OpenDoor.reason(failure.details());
         };
     }
 

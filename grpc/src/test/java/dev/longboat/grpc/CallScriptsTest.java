@@ -9,7 +9,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /// Goal: calls obey every field of a request, fill in every field of an answer, and leave the disk
-/// to the readers. Method: the golden scripts in `calls`, which [CallScript] runs.
+/// to the readers. Method: the golden scripts in `calls`, which [CallScript] runs. They call the
+/// operations directly, so other tests must check how the door binds them.
 final class CallScriptsTest {
     @TestFactory
     Stream<DynamicTest> calls_areAnsweredAsTheScriptsSay() throws IOException {
@@ -18,7 +19,7 @@ final class CallScriptsTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> calls_areAnsweredSo_whereOnlyTheNewestVersionIsKept() throws IOException {
+    Stream<DynamicTest> calls_areAnsweredAsTheScriptsSay_whereOnlyTheNewestVersionIsKept() throws IOException {
         StoreOptions options =
                 StoreOptions.tiny().toBuilder().retention(Retention.newest()).build();
         return GoldenScripts.in("calls/newest", () -> new CallScript(options));

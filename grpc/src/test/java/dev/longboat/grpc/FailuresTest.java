@@ -99,15 +99,15 @@ final class FailuresTest {
     /// G7.
     @Test
     void writeWhoseAnswerCannotBeMade_isToldAsDone() {
-        List<RecordedResponder.Outcome> outcomes = new ArrayList<>();
+        List<ForwardingResponder.Outcome> outcomes = new ArrayList<>();
         Failure failure = Failure.of(ErrorReason.CORRUPTION, "damaged");
         try (StillDoor door = new StillDoor(StoreOptions.tiny())) {
-            Writing.tell(new RecordedResponder(door.access.withoutCredentials(), door.account, outcomes::add), () -> {
+            Writing.tell(new ForwardingResponder(door.access.withoutCredentials(), door.account, outcomes::add), () -> {
                 throw new RefusedException(failure);
             });
         }
 
-        assertThat(outcomes).containsExactly(new RecordedResponder.Failed(failure.applied()));
+        assertThat(outcomes).containsExactly(new ForwardingResponder.Failed(failure.applied()));
     }
 
     @Test

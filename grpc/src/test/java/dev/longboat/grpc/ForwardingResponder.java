@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 /// Passes on how a request has ended. Safe for concurrent use.
 ///
 /// @param ended takes the outcome, on whichever thread has it
-record RecordedResponder(GuardedStore store, Account account, Consumer<Outcome> ended) implements Responder {
+record ForwardingResponder(GuardedStore store, Account account, Consumer<Outcome> ended) implements Responder {
     /// The end of a request.
     sealed interface Outcome {}
 
