@@ -588,7 +588,9 @@ public final class LongboatClient implements AutoCloseable {
             Thread.currentThread().interrupt();
         } finally {
             // Unless the thread has been stopped above, it ends once it is quiet.
-            threads.ifPresent(EventLoopGroup::shutdownGracefully);
+            if (threads.isPresent()) {
+                var _ = threads.get().shutdownGracefully();
+            }
         }
     }
 }
