@@ -66,6 +66,7 @@ final class Compactor {
             CompactionTally tally,
             Ageing ageing,
             EarlySeal earlySeal,
+            LongHistories longHistories,
             long firstMove) {
         this.state = state;
         this.manifest = manifest;
@@ -79,7 +80,7 @@ final class Compactor {
         this.space = space;
         this.options = options;
         this.picker = new CompactionPicker(options.mergeFanIn(), options.tableBytesMax());
-        this.longHistories = new LongHistories(options);
+        this.longHistories = longHistories;
         this.tally = tally;
         this.ageing = ageing;
         this.earlySeal = earlySeal;
@@ -147,19 +148,15 @@ final class Compactor {
         Obstacles obstacles = passed.among(set.runs());
         long roomBytes = space.roomBytes();
         Optional<Compaction> next = longHistories.next(set, obstacles, reach, roomBytes);
-        if (next.isEmpty()) {
-            return false;
+        if (next.isPresent() && longHistories.shrinks(next.get(), set, reach, roomBytes, pace)) {
+            try {
+                carryOut(next, obstacles, reach, Set.of(), pace);
+            } catch (DiskFullException e) {
+                longHistories.failed(next.get());
+                throw e;
+            }
         }
-        if (!longHistories.shrinks(next.get(), set, reach, roomBytes, pace)) {
-            longHistories.skip(next.get());
-            return true;
-        }
-        try {
-            return carryOut(next, obstacles, reach, Set.of(), pace);
-        } catch (DiskFullException e) {
-            longHistories.skip(next.get()); // Otherwise no other table would get its turn.
-            throw e;
-        }
+        return next.isPresent();
     }
 
     private boolean carryOut(

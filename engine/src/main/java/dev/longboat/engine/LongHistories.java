@@ -1,6 +1,7 @@
 package dev.longboat.engine;
 
 import dev.longboat.api.CorruptionException;
+import dev.longboat.disk.Clock;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.ExhaustedException;
 import dev.longboat.rows.Change;
@@ -14,7 +15,9 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 /// Finds tables that only seem too large to be merged on a full disk. A table never ends within a
 /// key, so a key with a long history makes it grow beyond any room. Once most of that history has
@@ -27,6 +30,10 @@ final class LongHistories {
     /// How often a key may stand outside a table's blocks: twice each in its index and its facts.
     private static final int KEY_COPIES = 4;
 
+    /// How long a failed table waits. Each try of a merge that does not fit fills the disk.
+    private static final long PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    private final Clock clock;
     private final long tableBytesMax;
     private final int blockBytes;
 
@@ -36,24 +43,32 @@ final class LongHistories {
     /// The state of the store when this round began.
     private Optional<Circumstances> roundBeganIn = Optional.empty();
 
+    /// When a table last failed in this round.
+    private OptionalLong failedAtNanos = OptionalLong.empty();
+
     /// What decides whether the rest of a table fits.
     ///
     /// @param removalsRevision the newest revision of the tables that have removals
     private record Circumstances(long removalsRevision, Reach reach, long roomInTables) {}
 
-    LongHistories(StoreOptions options) {
+    LongHistories(StoreOptions options, Clock clock) {
+        this.clock = clock;
         this.tableBytesMax = options.tableBytesMax();
         this.blockBytes = options.blockBytes();
     }
 
     /// Returns the merge of the next oversized table that is to be measured. When all have had
-    /// their turn, another round begins only if the circumstances have changed.
+    /// their turn, another round begins only if the circumstances have changed, or a minute
+    /// after a failure.
     Optional<Compaction> next(TableSet set, Obstacles obstacles, Reach reach, long roomBytes) {
         Optional<Circumstances> now =
                 Optional.of(new Circumstances(removalsRevision(set), reach, roomBytes / tableBytesMax));
-        if (skipped.isEmpty()
-                || (!now.equals(roundBeganIn) && unmeasured(set, obstacles).isEmpty())) {
+        boolean isRetryDue =
+                failedAtNanos.isPresent() && clock.monotonicNanos() - failedAtNanos.getAsLong() >= PAUSE_NANOS;
+        boolean isRoundOver = skipped.isEmpty() || unmeasured(set, obstacles).isEmpty();
+        if (isRoundOver && (isRetryDue || !now.equals(roundBeganIn))) {
             roundBeganIn = now;
+            failedAtNanos = OptionalLong.empty();
             skipped.clear();
         }
         return unmeasured(set, obstacles);
@@ -79,14 +94,16 @@ final class LongHistories {
                 && !skipped.contains(table.entry().id());
     }
 
-    /// Leaves the table of this merge alone for the rest of the round.
-    void skip(Compaction merge) {
+    /// Notes that a merge has met a full disk or could not read its table. The other tables have
+    /// their turns before it is tried again.
+    void failed(Compaction merge) {
+        failedAtNanos = OptionalLong.of(clock.monotonicNanos());
         skipped.add(merge.inputs().getFirst().entry().id());
     }
 
     /// Estimates, without writing anything, whether a merge makes its table at least a quarter
     /// smaller and fits into the room. It must also drop a row, so that the same table cannot be
-    /// chosen for ever.
+    /// chosen for ever. If not, this round skips the table.
     boolean shrinks(Compaction merge, TableSet set, Reach reach, long roomBytes, Pace pace) throws IOException {
         LiveTable table = merge.inputs().getFirst();
         long bytesMax = Math.min(table.entry().fileBytes() / 4 * 3, roomBytes - 2 * Disk.BLOCK_BYTES);
@@ -104,11 +121,15 @@ final class LongHistories {
                 pace.spend(rows.key().length + rows.payload().remaining());
             }
             filter.end();
+            if (!left.suffices()) {
+                skipped.add(table.entry().id());
+            }
             return left.suffices();
         } catch (Pace.AbandonedException | ExhaustedException e) {
             throw e;
         } catch (IOException | CorruptionException | IllegalArgumentException _) {
-            return false; // A damaged table stays as it is.
+            failed(merge);
+            return false;
         }
     }
 

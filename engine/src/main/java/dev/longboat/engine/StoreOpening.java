@@ -309,6 +309,7 @@ final class StoreOpening implements FrameVisitor {
                 compactions,
                 new Ageing(state, writer, commits),
                 new EarlySeal(state, log, manifest, writer, ports.clock()),
+                new LongHistories(options, ports.clock()),
                 ports.randomness().nextLong());
         Background background = ports.threads()
                 ? new BackgroundDriver(flush, compactor, ports.clock(), health, options.compactionBytesPerSecond())

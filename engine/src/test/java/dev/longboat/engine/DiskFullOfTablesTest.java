@@ -183,6 +183,34 @@ final class DiskFullOfTablesTest {
     @ValueSource(ints = {39, 42, 45})
     void purgedHistory_givesItsRoomBack_althoughAnotherIsALittleTooLongToMerge(int kept) throws IOException {
         Key longKey = Key.of("a".repeat(30_000));
+        try (Store store = fullStoreWith(new History(HOT, 4000), new History(longKey, 126))) {
+            store.commit(Transaction.of(
+                    new Operation.Trim(KeyRange.only(longKey), kept), new Operation.Purge(KeyRange.only(HOT))));
+            assertThat(takesAPutSoon(store)).isTrue();
+        }
+    }
+
+    /// The first write of a table is the flush of the purge, and the second is the merge.
+    @Test
+    void purgedHistory_givesItsRoomBack_althoughItsMergeHasMetAFullDisk() throws IOException {
+        try (Store store = fullStoreWith(new History(HOT, 4000))) {
+            store.commit(Transaction.of(new Operation.Purge(KeyRange.only(HOT))));
+            disk.plan(Fault.nth(CallKind.WRITE, 2, new FaultEffect.NoSpace())
+                    .under("tables")
+                    .forGood());
+            assertThat(takesAPutSoon(store)).as("before the pause").isFalse();
+
+            disk.clearFaults();
+            clock.advance(Duration.ofMinutes(1));
+
+            assertThat(takesAPutSoon(store)).as("after the pause").isTrue();
+        }
+    }
+
+    private record History(Key key, int versions) {}
+
+    /// Opens a store on a full disk that has one oversized table for each history.
+    private Store fullStoreWith(History... histories) throws IOException {
         StoreOptions options = INLINE.toBuilder().frameBytesMax(256 << 10).build();
         StoreOptions largeTables = options.toBuilder()
                 .replayBytesMax(32 << 20)
@@ -190,17 +218,14 @@ final class DiskFullOfTablesTest {
                 .memoryBytes(256 << 20)
                 .build();
         try (Store store = open(largeTables, 64 << 20)) {
-            IntStream.range(0, 4000).forEach(_ -> store.commit(overwrite(HOT)));
-            store.flush();
-            IntStream.range(0, 126).forEach(_ -> store.commit(overwrite(longKey)));
-            store.flush();
+            for (History history : histories) {
+                IntStream.range(0, history.versions()).forEach(_ -> store.commit(overwrite(history.key())));
+                store.flush();
+            }
         }
-        try (Store store = open(options, disk.atRest().size() + (200 << 10))) {
-            repeatUntilFull(store, () -> longPut("new" + store.revision()));
-            store.commit(Transaction.of(
-                    new Operation.Trim(KeyRange.only(longKey), kept), new Operation.Purge(KeyRange.only(HOT))));
-            assertThat(takesAPutSoon(store)).isTrue();
-        }
+        Store store = open(options, disk.atRest().size() + (200 << 10));
+        repeatUntilFull(store, () -> longPut("new" + store.revision()));
+        return store;
     }
 
     /// The copies that the merge has made take the room that its next try needs.
