@@ -190,12 +190,12 @@ final class DiskFullOfTablesTest {
         }
     }
 
-    /// The first write of a table is the flush of the purge, and the second is the merge.
+    /// The fifth write of a table after the purge belongs to the merge of the history.
     @Test
     void purgedHistory_givesItsRoomBack_althoughItsMergeHasMetAFullDisk() throws IOException {
         try (Store store = fullStoreWith(new History(HOT, 4000))) {
             store.commit(Transaction.of(new Operation.Purge(KeyRange.only(HOT))));
-            disk.plan(Fault.nth(CallKind.WRITE, 2, new FaultEffect.NoSpace())
+            disk.plan(Fault.nth(CallKind.WRITE, 5, new FaultEffect.NoSpace())
                     .under("tables")
                     .forGood());
             assertThat(takesAPutSoon(store)).as("before the pause").isFalse();
