@@ -137,7 +137,15 @@ final class Compactor {
                         table -> settled.contains(table.entry().id()),
                         fits)
                 : picker.pick(set.runs(), obstacles, reach, victims, fits);
-        return carryOut(picked, obstacles, reach, victims, pace);
+        if (picked.isEmpty()) {
+            return false;
+        }
+        try {
+            carryOut(picked.get(), obstacles, reach, victims, pace);
+        } catch (UnreadableException e) {
+            passed.add(picked.get().inputs(), e);
+        }
+        return true;
     }
 
     /// Measures one table that is too large for other merges, and writes it anew if little of it
@@ -148,38 +156,30 @@ final class Compactor {
         Obstacles obstacles = passed.among(set.runs());
         long roomBytes = space.roomBytes();
         Optional<Compaction> next = longHistories.next(set, obstacles, reach, roomBytes);
-        if (next.isPresent() && longHistories.shrinks(next.get(), set, reach, roomBytes, pace)) {
-            try {
-                carryOut(next, obstacles, reach, Set.of(), pace);
-            } catch (DiskFullException e) {
-                longHistories.failed(next.get());
-                throw e;
-            }
+        if (next.isEmpty()) {
+            return false;
         }
-        return next.isPresent();
-    }
-
-    private boolean carryOut(
-            Optional<Compaction> picked, Obstacles obstacles, Reach reach, Set<Integer> victims, Pace pace)
-            throws IOException {
-        if (picked.isPresent()) {
-            try {
-                compact(picked.get(), obstacles, reach, victims, pace);
-            } catch (UnreadableException e) {
-                passed.add(picked.get().inputs(), e);
+        try {
+            if (longHistories.measure(next.get(), set, reach, roomBytes, pace)) {
+                carryOut(next.get(), obstacles, reach, Set.of(), pace);
             }
+        } catch (UnreadableException e) {
+            passed.add(next.get().inputs(), e);
+        } catch (DiskFullException e) {
+            longHistories.pause(next.get());
+            throw e;
         }
-        return picked.isPresent();
+        return true;
     }
 
     /// Does one merge. What it leaves out depends on removals in other tables and memtables. The
     /// table set held here has all removals up to the horizon, because it is held only after the
     /// reach was read.
-    private void compact(Compaction compaction, Obstacles obstacles, Reach reach, Set<Integer> victims, Pace pace)
+    private void carryOut(Compaction compaction, Obstacles obstacles, Reach reach, Set<Integer> victims, Pace pace)
             throws IOException {
         TableSet whole = state.hold();
         try {
-            compact(compaction, obstacles, reach, whole, victims, pace);
+            merge(compaction, obstacles, reach, whole, victims, pace);
         } catch (IOException | RuntimeException e) {
             earlySeal.mergeFailed();
             throw e;
@@ -201,7 +201,7 @@ final class Compactor {
         }
     }
 
-    private void compact(
+    private void merge(
             Compaction compaction, Obstacles obstacles, Reach reach, TableSet whole, Set<Integer> victims, Pace pace)
             throws IOException {
         // From here on, moved values lie in the journal, and nothing refers to them before the

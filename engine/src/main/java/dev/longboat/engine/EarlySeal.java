@@ -53,14 +53,14 @@ final class EarlySeal {
         }
         int lastSegment = log.lastSegmentWithNewData();
         long liveBytes = SegmentCollector.liveBytes(set);
-        boolean replayHasGarbage = isReplayed(lastSegment) && clock.monotonicNanos() - retryAtNanos >= 0;
+        boolean replayHasNewData = isReplayed(lastSegment) && clock.monotonicNanos() - retryAtNanos >= 0;
         boolean valuesHaveDied = liveBytes < liveBytesAtSeal;
-        if (active.isEmpty() && !replayHasGarbage && !valuesHaveDied) {
+        if (active.isEmpty() && !replayHasNewData && !valuesHaveDied) {
             return false;
         }
         CompletableFuture<Position> applied = new CompletableFuture<>();
         writer.proposeOwn(new Proposal.Seal(applied));
-        if (Relocation.join(applied).segment() <= lastSegment) {
+        if (writer.awaitOwn(applied).segment() <= lastSegment) {
             retryAtNanos = clock.monotonicNanos() + PAUSE_NANOS;
         }
         liveBytesAtSeal = liveBytes;

@@ -53,14 +53,14 @@ final class Failures {
         };
     }
 
-    /// Translates a failure to move a value within the journal.
-    static IOException ofMove(Throwable e) {
+    /// Translates the failure of something that the housekeeping has proposed: a move or a seal.
+    static IOException ofHousekeeping(Throwable e) {
         return switch (e) {
             case ResourceExhaustedException refused ->
                 refused.getCause() instanceof ExhaustedException want ? want : abandoned(refused);
             case StoreClosedException closed -> abandoned(closed);
             case NotLeadingException lost -> abandoned(lost);
-            default -> new IOException("a value could not be moved: " + e.getMessage(), e);
+            default -> new IOException("the housekeeping could not write to the journal: " + e.getMessage(), e);
         };
     }
 

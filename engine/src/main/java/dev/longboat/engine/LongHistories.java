@@ -13,9 +13,10 @@ import dev.longboat.rows.VersionReader;
 import dev.longboat.table.RowCursor;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
@@ -30,21 +31,21 @@ final class LongHistories {
     /// How often a key may stand outside a table's blocks: twice each in its index and its facts.
     private static final int KEY_COPIES = 4;
 
-    /// How long a failed table waits. Each try of a merge that does not fit fills the disk.
+    /// How long a table waits after its merge has met a full disk, because each try fills the disk.
     private static final long PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final Clock clock;
     private final long tableBytesMax;
     private final int blockBytes;
 
-    /// The ids of the tables that this round has found too large or unreadable.
-    private final Set<Long> skipped = new HashSet<>();
+    /// The ids of the tables of which too much stays, as measured in this round.
+    private final Set<Long> tooLarge = new HashSet<>();
 
     /// The state of the store when this round began.
     private Optional<Circumstances> roundBeganIn = Optional.empty();
 
-    /// When a table last failed in this round.
-    private OptionalLong failedAtNanos = OptionalLong.empty();
+    /// When a table's merge met a full disk, by the table's id, for as long as its pause lasts.
+    private final Map<Long, Long> pausedSince = new HashMap<>();
 
     /// What decides whether the rest of a table fits.
     ///
@@ -58,18 +59,15 @@ final class LongHistories {
     }
 
     /// Returns the merge of the next oversized table that is to be measured. When all have had
-    /// their turn, another round begins only if the circumstances have changed, or a minute
-    /// after a failure.
+    /// their turn, another round begins only if the circumstances have changed.
     Optional<Compaction> next(TableSet set, Obstacles obstacles, Reach reach, long roomBytes) {
         Optional<Circumstances> now =
                 Optional.of(new Circumstances(removalsRevision(set), reach, roomBytes / tableBytesMax));
-        boolean isRetryDue =
-                failedAtNanos.isPresent() && clock.monotonicNanos() - failedAtNanos.getAsLong() >= PAUSE_NANOS;
-        boolean isRoundOver = skipped.isEmpty() || unmeasured(set, obstacles).isEmpty();
-        if (isRoundOver && (isRetryDue || !now.equals(roundBeganIn))) {
+        pausedSince.values().removeIf(since -> clock.monotonicNanos() - since >= PAUSE_NANOS);
+        boolean isRoundOver = tooLarge.isEmpty() || unmeasured(set, obstacles).isEmpty();
+        if (isRoundOver && !now.equals(roundBeganIn)) {
             roundBeganIn = now;
-            failedAtNanos = OptionalLong.empty();
-            skipped.clear();
+            tooLarge.clear();
         }
         return unmeasured(set, obstacles);
     }
@@ -91,23 +89,25 @@ final class LongHistories {
     private boolean isWorthALook(LiveTable table) {
         return table.entry().fileBytes() - tableBytesMax > tableBytesMax / 4
                 && table.entry().history().shadowing() > 0
-                && !skipped.contains(table.entry().id());
+                && !tooLarge.contains(table.entry().id())
+                && !pausedSince.containsKey(table.entry().id());
     }
 
-    /// Notes that a merge has met a full disk or could not read its table. The other tables have
-    /// their turns before it is tried again.
-    void failed(Compaction merge) {
-        failedAtNanos = OptionalLong.of(clock.monotonicNanos());
-        skipped.add(merge.inputs().getFirst().entry().id());
+    /// Leaves the table of a merge alone for a minute, because that merge has met a full disk.
+    void pause(Compaction merge) {
+        pausedSince.put(merge.inputs().getFirst().entry().id(), clock.monotonicNanos());
     }
 
     /// Estimates, without writing anything, whether a merge makes its table at least a quarter
     /// smaller and fits into the room. It must also drop a row, so that the same table cannot be
     /// chosen for ever. If not, this round skips the table.
-    boolean shrinks(Compaction merge, TableSet set, Reach reach, long roomBytes, Pace pace) throws IOException {
+    ///
+    /// @return whether the merge is worth doing
+    /// @throws UnreadableException when a table is damaged
+    boolean measure(Compaction merge, TableSet set, Reach reach, long roomBytes, Pace pace) throws IOException {
         LiveTable table = merge.inputs().getFirst();
         long bytesMax = Math.min(table.entry().fileBytes() / 4 * 3, roomBytes - 2 * Disk.BLOCK_BYTES);
-        Allowance left = new Allowance(table.entry().rows() - 1, bytesMax);
+        Headroom left = new Headroom(table.entry().rows() - 1, bytesMax);
         HistoryFilter filter = new HistoryFilter(
                 reach, merge.bottom(), SiteStore.mayBeSite(set), new RemovalsAbove(set, merge.reason()), left);
         try (RowCursor rows = table.table().scan()) {
@@ -122,27 +122,26 @@ final class LongHistories {
             }
             filter.end();
             if (!left.suffices()) {
-                skipped.add(table.entry().id());
+                tooLarge.add(table.entry().id());
             }
             return left.suffices();
         } catch (Pace.AbandonedException | ExhaustedException e) {
             throw e;
-        } catch (IOException | CorruptionException | IllegalArgumentException _) {
-            failed(merge);
-            return false;
+        } catch (IOException | CorruptionException | IllegalArgumentException e) {
+            throw new UnreadableException(e);
         }
     }
 
-    /// The rows and bytes that may still stay. The rows of a key share its bytes: a table repeats
-    /// it only after half a block, or after twice the key's length.
-    private final class Allowance implements HistoryFilter.Sink {
+    /// The rows and bytes that may still stay. The rows of a key share its bytes: `BlockBuilder`
+    /// repeats it only after half a block, or after twice the key's length.
+    private final class Headroom implements HistoryFilter.Sink {
         private long rows;
         private long bytes;
         private byte[] lastKey = {};
         private long bytesSinceKey;
         private long keyBytesMax;
 
-        Allowance(long rows, long bytes) {
+        Headroom(long rows, long bytes) {
             this.rows = rows;
             this.bytes = bytes;
         }

@@ -17,7 +17,6 @@ import java.util.ListIterator;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 
 /// Moves values out of segments that are to be deleted. Many values are read at once, neighbours
 /// together. They are verified, and appended to the journal again as extents in the order of their
@@ -108,7 +107,7 @@ final class Relocation {
         if (pieces > 0) {
             CompletableFuture<Void> done = new CompletableFuture<>();
             writer.proposeOwn(new Proposal.Cover(done));
-            join(done);
+            writer.awaitOwn(done);
         }
     }
 
@@ -277,7 +276,7 @@ final class Relocation {
     }
 
     private Pointer written(CompletableFuture<Pointer> extent) throws IOException {
-        Pointer at = join(extent);
+        Pointer at = writer.awaitOwn(extent);
         room.written(at.length());
         return at;
     }
@@ -286,15 +285,6 @@ final class Relocation {
         CompletableFuture<Pointer> done = new CompletableFuture<>();
         writer.proposeOwn(Proposal.Extent.moving(upload, pieces++, content, done));
         return done;
-    }
-
-    /// Waits for something that the store-journal thread does for the store-compaction thread.
-    static <T> T join(CompletableFuture<T> done) throws IOException {
-        try {
-            return done.join();
-        } catch (CompletionException e) {
-            throw Failures.ofMove(e.getCause() == null ? e : e.getCause());
-        }
     }
 
     private static Pointer within(Pointer extent, int at, Pointer old) {

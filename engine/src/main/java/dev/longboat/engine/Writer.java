@@ -1,6 +1,8 @@
 package dev.longboat.engine;
 
+import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 
 /// Accepts everything that is to be written: the proposals of callers, and those of the store's own
 /// housekeeping. One thread carries them all out, one after the other.
@@ -32,6 +34,15 @@ interface Writer extends AutoCloseable {
     /// Waits for the answer to a proposal that changes the store.
     default <T> T await(CompletableFuture<T> answer) {
         return Threads.join(answer);
+    }
+
+    /// Waits for the answer to a proposal of the store's own housekeeping.
+    default <T> T awaitOwn(CompletableFuture<T> answer) throws IOException {
+        try {
+            return answer.join();
+        } catch (CompletionException e) {
+            throw Failures.ofHousekeeping(e.getCause() == null ? e : e.getCause());
+        }
     }
 
     /// Carries out all accepted proposals, and accepts no more. Blocks until this is done.

@@ -17,7 +17,7 @@ final class FailuresTest {
                 NotLeadingException.before(),
                 new StoreClosedException("the store is closed"),
                 ResourceExhaustedException.overQuota(2, 1, 1))) {
-            assertThat(Failures.ofMove(refusal))
+            assertThat(Failures.ofHousekeeping(refusal))
                     .isInstanceOf(Pace.AbandonedException.class)
                     .hasMessage(refusal.getMessage());
         }
