@@ -576,21 +576,27 @@ public final class LongboatClient implements AutoCloseable {
 
     private static void close(ManagedChannel channel, Optional<EventLoopGroup> threads) {
         channel.shutdownNow();
+        // In a callback, the wait would be for this very thread.
+        if (Delivery.isRunning() || !awaitEnd(channel, threads)) {
+            threads.ifPresent(own -> {
+                var _ = own.shutdownGracefully(); // It ends once it is quiet.
+            });
+        }
+    }
+
+    /// Waits until the connection has ended, and then ends its thread.
+    ///
+    /// @return false if the wait was interrupted
+    private static boolean awaitEnd(ManagedChannel channel, Optional<EventLoopGroup> threads) {
         try {
-            if (Delivery.isRunning()) {
-                return; // The wait below would wait for this very thread.
-            }
             channel.awaitTermination(KEEP_ALIVE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
             if (threads.isPresent()) {
                 threads.get().shutdownGracefully(0, 1, TimeUnit.SECONDS).await(1, TimeUnit.SECONDS);
             }
+            return true;
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-        } finally {
-            // Unless the thread has been stopped above, it ends once it is quiet.
-            if (threads.isPresent()) {
-                var _ = threads.get().shutdownGracefully();
-            }
+            return false;
         }
     }
 }

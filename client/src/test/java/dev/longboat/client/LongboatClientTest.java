@@ -2,6 +2,7 @@ package dev.longboat.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -62,6 +64,33 @@ final class LongboatClientTest {
         Delivery.run(brief::close);
 
         assertThat(loop.join(Duration.ofSeconds(30))).isTrue();
+    }
+
+    @Test
+    void briefClient_thatIsClosedByAnInterruptedThread_endsItsThreadToo() throws Exception {
+        Set<Thread> before = Thread.getAllStackTraces().keySet();
+        LongboatClient brief = LongboatClient.connectBriefly(server.endpoint(), ClientOptions.DEFAULTS);
+        brief.put("a", "one");
+        Thread loop = loopsSince(before).getFirst();
+
+        Thread.currentThread().interrupt();
+        brief.close();
+
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(loop.join(Duration.ofSeconds(30))).isTrue();
+    }
+
+    /// The connection cannot end while its thread is in the callback, so a wait would be in vain.
+    @Test
+    void closeInACallback_doesNotWaitForItsOwnThread() {
+        Set<Thread> before = Thread.getAllStackTraces().keySet();
+        LongboatClient brief = LongboatClient.connectBriefly(server.endpoint(), ClientOptions.DEFAULTS);
+        CompletableFuture<Void> closed = brief.async().put("a", "one").thenRun(brief::close);
+
+        await().until(() -> closed.isDone()
+                || loopsSince(before).stream().anyMatch(loop -> loop.getState() == Thread.State.TIMED_WAITING));
+
+        assertThat(closed).isCompleted();
     }
 
     private static List<Thread> loopsSince(Set<Thread> before) {
