@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /// Goal: very large answers take turns (C4), and a caller that does not read its own answer keeps
@@ -83,6 +84,19 @@ final class LargeAnswerGateTest {
         leave("another's");
         leave("second");
         assertThat(passed).containsExactly("first", "another's", "second", "third");
+    }
+
+    @Test
+    void answerThatHasMadeAnotherGiveUp_mustBeReadBriskly_butTheNextOfItsConnectionNeedNot() {
+        Consumer<Runnable> givenUp = _ -> {};
+        enter(one, 100, "in the way");
+        assertThat(gate.enter(other, 100, givenUp)).isTrue();
+        assertThat(gate.withdraw(givenUp)).isTrue();
+        assertThat(gate.holdsUpOthers(one)).isTrue();
+
+        leave("in the way");
+        enter(one, 100, "next");
+        assertThat(gate.holdsUpOthers(one)).isFalse();
     }
 
     @Test

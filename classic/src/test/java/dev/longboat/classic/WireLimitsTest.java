@@ -30,6 +30,12 @@ final class WireLimitsTest {
     }
 
     @Test
+    void strayEndOfAGroupInASet_isRefused() {
+        assertThatThrownBy(() -> BasicSet.decode(CodedInputStream.newInstance(Shown.bytes("\\x0a\\x01k\\x7c"))))
+                .isInstanceOf(IOException.class);
+    }
+
+    @Test
     void textBeyondTheLongestKey_isNoKey() {
         assertThat(Texts.key(ByteString.copyFromUtf8("k".repeat(Key.BYTES_MAX))))
                 .isPresent();

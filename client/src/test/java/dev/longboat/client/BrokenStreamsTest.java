@@ -56,6 +56,18 @@ final class BrokenStreamsTest {
     }
 
     @Test
+    void rangeThatIsReadForLongerThanTheDeadline_isResumed() throws InterruptedException {
+        Duration deadline = Duration.ofSeconds(1);
+        server.breakAfter();
+        server.answer("end { revision: 3 }");
+        try (RangeCursor cursor =
+                server.connect(Faults.quick().deadline(deadline)).prefix("k")) {
+            Thread.sleep(deadline); // The client has no clock that a test could move.
+            assertThat(cursor.hasNext()).isFalse();
+        }
+    }
+
+    @Test
     void rangeOfThePast_thatBreaksAtOnce_isAskedForUnchanged() {
         server.breakAfter();
         server.answer("end { revision: 3 }");

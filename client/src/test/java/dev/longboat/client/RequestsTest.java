@@ -110,6 +110,20 @@ final class RequestsTest {
     }
 
     @Test
+    void callsThatLookAtAnyNumberOfKeys_sendTenTimesTheDeadline() {
+        LongboatClient patient = server.connect(Faults.quick().deadline(Duration.ofDays(1)));
+        List<ThrowingCallable> calls = List.of(
+                () -> patient.revert(PREFIX, 3),
+                () -> patient.foreseeRevert(new Revert(PREFIX, 3, false, 0), 0),
+                () -> patient.undo(3),
+                () -> patient.monitor().files());
+        for (ThrowingCallable call : calls) {
+            assertThatThrownBy(call).isInstanceOf(LongboatException.InvalidRequest.class);
+            assertThat(server.timeGiven()).isBetween(Duration.ofDays(9), Duration.ofDays(10));
+        }
+    }
+
+    @Test
     void surveys_sendTheirKeysAndLimits() {
         SurveyCalls survey = client.survey();
         Instant from = Instant.ofEpochMilli(1);

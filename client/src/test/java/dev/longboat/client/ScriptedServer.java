@@ -6,6 +6,8 @@ import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
 import dev.longboat.proto.v1.AdminGrpc;
 import dev.longboat.proto.v1.LongboatGrpc;
+import io.grpc.Context;
+import io.grpc.Deadline;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Server;
@@ -19,6 +21,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -46,6 +49,7 @@ final class ScriptedServer implements AutoCloseable {
     private final Semaphore givenUp = new Semaphore(0);
     private final Server server;
     private volatile String freshness = "";
+    private volatile Duration timeGiven = Duration.ZERO;
 
     ScriptedServer() {
         try {
@@ -96,6 +100,11 @@ final class ScriptedServer implements AutoCloseable {
         return freshness;
     }
 
+    /// Returns how long the last call was allowed to take, or zero if it had no deadline.
+    Duration timeGiven() {
+        return timeGiven;
+    }
+
     /// Waits until a call that stays open has begun.
     void awaitHanging() throws InterruptedException {
         assertThat(hanging.tryAcquire(20, TimeUnit.SECONDS))
@@ -125,6 +134,8 @@ final class ScriptedServer implements AutoCloseable {
 
     private <Q, R> ServerCall.Listener<Q> begin(ServerCall<Q, R> call, Metadata headers) {
         freshness = Objects.requireNonNullElse(headers.get(FRESHNESS), "");
+        Deadline deadline = Context.current().getDeadline();
+        timeGiven = Duration.ofSeconds(deadline == null ? 0 : deadline.timeRemaining(TimeUnit.SECONDS));
         Answer answer = Objects.requireNonNullElse(script.poll(), REFUSAL);
         if (answer.end().isEmpty()) {
             hanging.release();

@@ -220,10 +220,14 @@ final class SessionTest {
         server.door().holdSessions = true;
         Session session = client.session();
         var write = session.put(Key.of("a"), Value.of("one"));
+        var delete = session.delete(Key.of("b"));
+        var commit = session.commit(Transaction.of(Operation.put("c", "one")));
         var read = session.get(Key.of("a"));
         client.stat(); // After this answer, the requests have been sent.
         server.stop();
         assertThatThrownBy(write::join).hasCauseInstanceOf(LongboatException.OutcomeUnknown.class);
+        assertThatThrownBy(delete::join).hasCauseInstanceOf(LongboatException.OutcomeUnknown.class);
+        assertThatThrownBy(commit::join).hasCauseInstanceOf(LongboatException.OutcomeUnknown.class);
         assertThatThrownBy(read::join).isInstanceOf(CompletionException.class);
         assertThatThrownBy(() -> session.put(Key.of("b"), Value.EMPTY).join())
                 .hasCauseInstanceOf(LongboatException.Unavailable.class);

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -225,6 +226,19 @@ final class ConsoleSiteTest {
     void moment_tellsTheSecondInWhichItWasCommitted() {
         long stamp = console.store.put("a", "1").stampMs();
         assertThat(page.get("/moment").number("/stamp_ms")).isEqualTo(stamp - stamp % 1000);
+    }
+
+    @Test
+    void presentMoment_isTheNewest_whileOthersWrite() {
+        CompletableFuture<Void> writing = CompletableFuture.runAsync(() -> {
+            for (int i = 0; i < 1000; i++) {
+                console.store.put("a", "1");
+            }
+        });
+        while (!writing.isDone()) {
+            Told now = page.get("/moment");
+            assertThat(now.number("/newest")).isEqualTo(now.number("/revision"));
+        }
     }
 
     @Test

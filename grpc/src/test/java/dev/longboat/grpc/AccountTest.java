@@ -39,6 +39,14 @@ final class AccountTest {
         assertThat(account.bytesHeld()).isEqualTo(Account.OWN_BYTES);
     }
 
+    /// Without this room, a request that cannot be served would end its whole session.
+    @Test
+    void requestThatIsTooLongToBeRefusedAlone_takesNoRoomFromLaterOnes() {
+        Account account = budget.open();
+        assertThat(account.tryTakeRefused(100 * MIB)).isFalse();
+        assertThat(account.tryTakeRefused(MIB)).isTrue();
+    }
+
     @Test
     void room_isWhatCanBeTaken() {
         Account account = budget.open();

@@ -101,6 +101,23 @@ final class EndedCallsTest {
     }
 
     @Test
+    void workForACallThatIsGivenUp_isInterrupted_andLaterWorkOfItsThreadIsNot() {
+        List<Responder> begun = new ArrayList<>();
+        ServerCall.Listener<Received<String>> listener = new UnaryMethod<String>(
+                        door.resources, (_, responder) -> begun.add(responder))
+                .startCall(new RecordedCall<>(account), new Metadata());
+        listener.onMessage(new Received.Message<>("long work", 10));
+        listener.onHalfClose();
+
+        begun.getFirst().work(() -> {
+            listener.onCancel();
+            assertThat(Thread.currentThread().isInterrupted()).isTrue();
+        });
+
+        assertThat(Thread.interrupted()).isFalse();
+    }
+
+    @Test
     void uploadThatHasFailed_keepsNothing() {
         ServerCall.Listener<Received<UploadPart>> listener =
                 new SetStreamMethod(door.resources).startCall(new RecordedCall<>(account), new Metadata());

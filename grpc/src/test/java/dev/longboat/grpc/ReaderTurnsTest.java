@@ -42,6 +42,22 @@ final class ReaderTurnsTest {
     }
 
     @Test
+    void connectionThatHasHadATurn_standsBehindOthers() {
+        List<String> order = new ArrayList<>();
+        Account greedy = budget.open();
+        for (int i = 0; i < 3; i++) {
+            turns.add(greedy, () -> order.add("greedy"));
+        }
+        turns.add(budget.open(), () -> order.add("other"));
+
+        while (turns.waiting() > 0) {
+            turns.begin().orElseThrow().run();
+        }
+
+        assertThat(order).containsExactly("greedy", "other", "greedy", "greedy");
+    }
+
+    @Test
     void lengthyWork_keepsHalfOfTheThreads_besideOtherWork() {
         List<String> order = new ArrayList<>();
         for (int i = 0; i < 3; i++) {

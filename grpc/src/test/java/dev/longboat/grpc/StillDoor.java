@@ -17,6 +17,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 /// neither the store nor the readers have threads. Confined to the test's thread.
 final class StillDoor implements AutoCloseable {
     final SimClock clock = new SimClock(1000);
+    final SimDisk disk = new SimDisk();
     final Store store;
     final Access access;
     final DoorResources resources;
@@ -24,8 +25,6 @@ final class StillDoor implements AutoCloseable {
 
     /// The work that waits for a reader.
     final Queue<Runnable> reads = new ArrayDeque<>();
-
-    private final SimDisk disk = new SimDisk();
 
     StillDoor(StoreOptions options) {
         store = Store.open(new StorePorts(disk, clock, new SimRandomness(7), false), options);
