@@ -3,7 +3,6 @@ package dev.longboat.engine;
 import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.backup.Image;
 import dev.longboat.disk.TooManyFilesException;
-import dev.longboat.journal.JournalStatistics;
 import dev.longboat.rows.EntryCodec;
 import dev.longboat.rows.Stored;
 import java.io.IOException;
@@ -142,8 +141,7 @@ public final class Replica implements AutoCloseable {
 
     /// Gives up the ballast beforehand if a write of this many bytes would nearly fill the disk.
     private void foresee(long bytes) throws IOException {
-        JournalStatistics written = log.journal().statistics();
-        parts.space().foresee(written.payloadBytes() + written.paddingBytes(), bytes);
+        parts.space().foresee(log.writtenBytes(), bytes);
     }
 
     /// The index of the last applied entry.

@@ -39,6 +39,7 @@ public final class ReplicaEntry implements AutoCloseable {
     private final Pointer place;
     private final List<Part> parts = new ArrayList<>();
     private final Set<Integer> segments;
+    private final long writtenBytesBefore;
     private long weight;
 
     /// The payload, while it is kept in memory.
@@ -51,6 +52,7 @@ public final class ReplicaEntry implements AutoCloseable {
         this.payload = entry.payload();
         this.note = noteIn(entry.payload());
         this.place = Pointer.to(entry.at(), entry.generation(), entry.payload());
+        this.writtenBytesBefore = log.writtenBytes();
         this.weight = HEAP_WEIGHT * HEAP_BYTES + (long) place.length();
         Set<Integer> used = new HashSet<>(Set.of(place.segment()));
         List<Stored.Uploaded> uploads = entry.maps().uploads();
@@ -106,6 +108,11 @@ public final class ReplicaEntry implements AutoCloseable {
     /// What it costs to keep the entry: its bytes in the journal, and 16 times those on the heap.
     public long weight() {
         return weight;
+    }
+
+    /// How many bytes have been written to the journal since this entry was appended or found.
+    public long bytesWrittenSince() {
+        return log.writtenBytes() - writtenBytesBefore;
     }
 
     /// Returns the payload, which means the same on every replica.

@@ -207,9 +207,15 @@ final class Log {
     /// @param neededAfter the entries above this index are awaited by another node
     void shorten(long weightMax, long neededAfter) {
         while (base.index() < replica.appliedIndex()
-                && (base.index() < neededAfter ? weight : weight / STRETCH) > weightMax) {
+                && (base.index() < neededAfter ? weightWithGarbage() : weight / STRETCH) > weightMax) {
             dropFirst();
         }
+    }
+
+    /// Entries keep whole segments. So they also keep what lies between them and may be garbage,
+    /// such as a refused upload or moved values.
+    private long weightWithGarbage() {
+        return Math.max(weight, entries.firstEntry().getValue().bytesWrittenSince());
     }
 
     private void dropFirst() {

@@ -508,6 +508,25 @@ final class DiskTroubleTest {
         }
     }
 
+    /// The entries of the other caller weigh next to nothing, but one lies in each segment.
+    @Test
+    void refusedUpload_givesItsRoomBack_althoughOthersHaveWrittenMeanwhile() throws IOException {
+        StoreOptions limited = OPTIONS.toBuilder().quotaBytes(1 << 20).build();
+        try (Trio trio = new Trio(new NodeOptions(limited, 8 << 20, 1 << 20))) {
+            Store store = trio.store(trio.leader());
+            try (Upload upload = store.upload()) {
+                while (upload.refusal().isEmpty()) {
+                    store.put("key", "value");
+                    trio.await(upload.append(ByteBuffer.allocate(limited.segmentBytes() / 2)));
+                }
+            }
+
+            trio.runUntil(() -> store.statistics().space().alarm() == SpaceAlarm.NONE);
+
+            store.put("key", "value");
+        }
+    }
+
     private static Fault noHandlesFrom(int nth) {
         return Fault.nth(CallKind.OPEN, nth, new FaultEffect.TooManyOpenFiles()).forGood();
     }
