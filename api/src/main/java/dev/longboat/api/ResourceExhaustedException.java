@@ -52,13 +52,12 @@ public final class ResourceExhaustedException extends StoreException {
     /// @param freeBytes how many bytes are free; -1 when this is unknown
     /// @param freeBytesNeeded how many bytes must be free before the call can succeed
     public static ResourceExhaustedException diskFull(String met, long freeBytes, long freeBytesNeeded) {
-        return new ResourceExhaustedException(
-                Reason.DISK_FULL,
-                "the disk is full (" + met + "): puts are refused until " + freeBytesNeeded + " bytes are free, "
+        String message = freeBytes >= freeBytesNeeded
+                ? "the disk was full a moment ago (" + met + "): try again in a few seconds"
+                : "the disk is full (" + met + "): puts are refused until " + freeBytesNeeded + " bytes are free, "
                         + (freeBytes < 0 ? "how many are is unknown" : freeBytes + " are")
-                        + "; reads, deletes, trims and purges go on: delete, or make room on the disk",
-                freeBytes,
-                freeBytesNeeded);
+                        + "; reads, deletes, trims and purges go on: purge or trim, or make room on the disk";
+        return new ResourceExhaustedException(Reason.DISK_FULL, message, freeBytes, freeBytesNeeded);
     }
 
     /// Returns the exception for deletes and removals while the disk is full and the remaining
@@ -79,8 +78,8 @@ public final class ResourceExhaustedException extends StoreException {
                 Reason.QUOTA_REACHED,
                 "the store takes " + usedBytes + " bytes, its quota is " + quotaBytes + ": puts are refused until it "
                         + "takes " + quotaBytesToReturn
-                        + "; reads, deletes, trims and purges go on: delete, or raise the quota"
-                        + " (deleted keys still take the room of their names)",
+                        + "; reads, deletes, trims and purges go on: purge or trim, or raise the quota"
+                        + " (purged keys still take the room of their names)",
                 usedBytes,
                 quotaBytes);
     }
