@@ -13,7 +13,8 @@ final class MemtableLimit {
     /// A start that replays no more than this is hardly slower than one that replays nothing.
     private static final int QUICK_ROWS = 1024;
 
-    private static final int QUICK_BYTES = 2 << 20;
+    /// However small the tables of merges are, a flushed one may have this many bytes.
+    private static final int TABLE_BYTES_LEAST = 2 << 20;
 
     private final EntryLog log;
     private final AppliedState state;
@@ -22,6 +23,7 @@ final class MemtableLimit {
     private final long tableBytesMax;
     private final long rowsMax;
     private final long replayBytesMax;
+    private final long closingBytesMin;
 
     /// How many bytes of the journal no start has to replay any more, counted from where this run
     /// began to write. The number is negative while bytes that this start replayed would have to be
@@ -47,9 +49,10 @@ final class MemtableLimit {
         this.state = state;
         this.manifest = manifest;
         this.bytesMax = budget.memtableBytes();
-        this.tableBytesMax = Math.max(QUICK_BYTES, options.tableBytesMax());
+        this.tableBytesMax = Math.max(TABLE_BYTES_LEAST, options.tableBytesMax());
         this.rowsMax = options.memtableRowsMax();
         this.replayBytesMax = options.replayBytesMax();
+        this.closingBytesMin = options.closingFlushBytesMin();
         this.journalBytesAtSeal = -replayedBytes;
     }
 
@@ -70,13 +73,12 @@ final class MemtableLimit {
         }
     }
 
-    /// Seals the memtable when replaying it would make the next start noticeably slower, or when
-    /// that start would read moved values. Damage in one of them would refuse it. To be called
-    /// after the last step.
+    /// Seals the memtable unless the next start would replay only a little, and no moved values.
+    /// Damage in what it replays refuses that start. To be called after the last step.
     ///
     /// @throws DiskFullException when there is no room for it
     void end() throws IOException {
-        if (movedBytes > 0 || isReached(QUICK_ROWS, QUICK_BYTES)) {
+        if (movedBytes > 0 || isReached(QUICK_ROWS, closingBytesMin)) {
             sealMemtable();
         }
     }

@@ -122,6 +122,11 @@ public final class StoreOptions {
         return chosen.replayBytesMax;
     }
 
+    /// See [Builder#closingFlushBytesMin(long)].
+    public long closingFlushBytesMin() {
+        return chosen.closingFlushBytesMin;
+    }
+
     /// See [Builder#mergeFanIn(int)].
     public int mergeFanIn() {
         return chosen.mergeFanIn;
@@ -195,7 +200,7 @@ public final class StoreOptions {
                 + frameBytesMax()
                 + ", zeroAheadBytes " + zeroAheadBytes() + ", inlineValueBytesMax " + inlineValueBytesMax()
                 + ", extentBytes " + extentBytes() + ", memtableRowsMax " + memtableRowsMax() + ", replayBytesMax "
-                + replayBytesMax() + ", mergeFanIn " + mergeFanIn() + ", blockBytes " + blockBytes()
+                + replayBytesMax() + ", closingFlushBytesMin " + closingFlushBytesMin() + ", mergeFanIn " + mergeFanIn() + ", blockBytes " + blockBytes()
                 + ", tableBytesMax " + tableBytesMax() + ", collectBelowPercent "
                 + collectBelowPercent() + ", compactionBytesPerSecond " + compactionBytesPerSecond() + ", ballastBytes "
                 + ballastBytes() + ", quotaBytes " + quotaBytes() + ", compressedValueBytesMin "
@@ -215,6 +220,7 @@ public final class StoreOptions {
         private int extentBytes = 1 << 20;
         private int memtableRowsMax = 32 << 10;
         private long replayBytesMax = 64L << 20;
+        private long closingFlushBytesMin = 2L << 20;
         private int mergeFanIn = 4;
         private int blockBytes = 4096;
         private long tableBytesMax = 64L << 20;
@@ -240,6 +246,7 @@ public final class StoreOptions {
             extentBytes = from.extentBytes;
             memtableRowsMax = from.memtableRowsMax;
             replayBytesMax = from.replayBytesMax;
+            closingFlushBytesMin = from.closingFlushBytesMin;
             mergeFanIn = from.mergeFanIn;
             blockBytes = from.blockBytes;
             tableBytesMax = from.tableBytesMax;
@@ -307,6 +314,14 @@ public final class StoreOptions {
         /// to read much more than this.
         public Builder replayBytesMax(long bytes) {
             replayBytesMax = bytes;
+            return this;
+        }
+
+        /// The number of journal bytes from which a close flushes the memtable, from 1. The default
+        /// is 2 MiB, so that a program that runs briefly does not write a table each time. But the
+        /// next start replays what was not flushed, and is refused if that is damaged.
+        public Builder closingFlushBytesMin(long bytes) {
+            closingFlushBytesMin = bytes;
             return this;
         }
 
@@ -430,6 +445,7 @@ public final class StoreOptions {
             check("frameBytesMax", frameBytesMax, 2L * extentBytes, 64 << 20);
             check("memtableRowsMax", memtableRowsMax, 1, Integer.MAX_VALUE);
             check("replayBytesMax", replayBytesMax, 1, Long.MAX_VALUE);
+            check("closingFlushBytesMin", closingFlushBytesMin, 1, Long.MAX_VALUE);
             check("mergeFanIn", mergeFanIn, 2, 64);
             check("tableBytesMax", tableBytesMax, 4096, Long.MAX_VALUE);
             check("collectBelowPercent", collectBelowPercent, 0, 95);

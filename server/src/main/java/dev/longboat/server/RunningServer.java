@@ -216,6 +216,7 @@ final class RunningServer implements Running {
                 .memoryBytes(config.memoryBytes())
                 .ballastBytes(ballastBytes)
                 .quotaBytes(config.quotaBytes())
+                .closingFlushBytesMin(1) // After a stop, damage in the journal costs only its values.
                 .leasesHeldMax(config.leasesMax().isPresent() ? Integer.MAX_VALUE : config.leasesHeldMax())
                 .callbacksBlock(false); // The callbacks of the doors never block.
         config.retention().ifPresent(options::retention);

@@ -167,11 +167,11 @@ final class ServerProcessTest {
     }
 
     @Test
-    void damagedValueThatIsAskedForAgainAndAgain_doesNotFillTheLog() throws IOException {
+    void valueThatRotsAfterAStop_costsNoOtherKey_andDoesNotFillTheLog() throws IOException {
         try (ServerChild server = ServerChild.start(data());
                 LongboatClient client = LongboatClient.connect(server.endpoint())) {
             client.put("rotten", "apple".repeat(1000));
-            client.put("filler".getBytes(UTF_8), new byte[3 << 20]); // The next start replays nothing.
+            client.put("sound", "pear");
             server.terminate();
             assertThat(server.exitStatus()).isZero();
         }
@@ -184,6 +184,7 @@ final class ServerProcessTest {
             for (int i = 0; i < 100; i++) {
                 assertThatThrownBy(() -> client.get("rotten")).isInstanceOf(LongboatException.ServerFault.class);
             }
+            assertThat(client.get("sound").orElseThrow().value().text()).isEqualTo("pear");
             server.terminate();
             assertThat(server.exitStatus()).isZero();
             assertThat(server.log().lines().filter(line -> line.contains("CorruptionException")))
