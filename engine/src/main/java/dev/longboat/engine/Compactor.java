@@ -111,7 +111,7 @@ final class Compactor {
             if (pressed) {
                 collector.findDroppedResults();
             }
-            Set<Integer> victims = collector.victims(set, pressed, space.roomBytes() / 4 * 3);
+            Set<Integer> victims = collector.victims(set, pressed, space.roomBytes());
             return compact(set, reach, victims, pressed, pace)
                     || (!victims.isEmpty() && compact(set, reach, Set.of(), pressed, pace))
                     || (pressed && (earlySeal.step(set, space.roomBytes()) || shortenHistory(set, reach, pace)));

@@ -148,12 +148,12 @@ final class SegmentCollector {
     }
 
     /// The segments out of which values should be moved: those with the least live bytes, and only
-    /// as many as there is room to move.
+    /// as many as there is room to move. A segment is freed only when all tables that refer to it
+    /// have been written anew, so there must be room for the largest of them too.
     ///
     /// @param pressed whether space is so scarce that even a small gain is worth a move
-    /// @param roomBytes how many bytes may be written before any are freed. This should be only a
-    ///     part of the free space, because moving the values takes several merges, and others write
-    ///     meanwhile
+    /// @param roomBytes how many bytes may be written before any are freed. Moved values get three
+    ///     quarters at most, because they take several merges, and others write meanwhile
     Set<Integer> victims(TableSet set, boolean pressed, long roomBytes) {
         Set<Long> tables = ids(set.tables());
         stubborn.values().removeIf(left -> Collections.disjoint(left, tables));
@@ -169,16 +169,31 @@ final class SegmentCollector {
             }
         }
         sparse.sort(Comparator.comparingLong(live::get));
+        Map<Integer, Long> largestTables = largestTables(set);
         Set<Integer> victims = new HashSet<>();
         long moving = 0;
         for (int segment : sparse) {
-            moving += live.getOrDefault(segment, 0L);
-            if (bytesToMove(moving) > roomBytes) {
+            long bytes = moving + live.getOrDefault(segment, 0L);
+            if (bytesToMove(bytes) > roomBytes / 4 * 3) {
                 break;
             }
-            victims.add(segment);
+            if (bytesToMove(bytes) + largestTables.getOrDefault(segment, 0L) <= roomBytes) {
+                victims.add(segment);
+                moving = bytes;
+            }
         }
         return victims;
+    }
+
+    /// For each segment, the size of the largest table that refers to it.
+    private static Map<Integer, Long> largestTables(TableSet set) {
+        Map<Integer, Long> largest = new HashMap<>();
+        for (LiveTable table : set.tables()) {
+            for (int segment : table.bytesPerSegment().keySet()) {
+                largest.merge(segment, table.entry().fileBytes(), Math::max);
+            }
+        }
+        return largest;
     }
 
     private boolean isSparse(ChainedSegment segment, long liveBytes) {

@@ -200,7 +200,8 @@ public final class StoreOptions {
                 + frameBytesMax()
                 + ", zeroAheadBytes " + zeroAheadBytes() + ", inlineValueBytesMax " + inlineValueBytesMax()
                 + ", extentBytes " + extentBytes() + ", memtableRowsMax " + memtableRowsMax() + ", replayBytesMax "
-                + replayBytesMax() + ", closingFlushBytesMin " + closingFlushBytesMin() + ", mergeFanIn " + mergeFanIn() + ", blockBytes " + blockBytes()
+                + replayBytesMax() + ", closingFlushBytesMin " + closingFlushBytesMin() + ", mergeFanIn " + mergeFanIn()
+                + ", blockBytes " + blockBytes()
                 + ", tableBytesMax " + tableBytesMax() + ", collectBelowPercent "
                 + collectBelowPercent() + ", compactionBytesPerSecond " + compactionBytesPerSecond() + ", ballastBytes "
                 + ballastBytes() + ", quotaBytes " + quotaBytes() + ", compressedValueBytesMin "

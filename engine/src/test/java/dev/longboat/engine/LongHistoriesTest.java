@@ -56,6 +56,26 @@ final class LongHistoriesTest {
         }
     }
 
+    /// The tables of the history refer to every segment. So no move can free one, and each only
+    /// takes the room that a purge needs.
+    @Test
+    void historyAmongLongValues_canBePurged() {
+        AtomicInteger count = new AtomicInteger();
+        StoreOptions options = INLINE.toBuilder()
+                .extentBytes(64 << 10)
+                .frameBytesMax(128 << 10)
+                .build();
+        try (Store store = small.open(options, 4 << 20)) {
+            small.repeatUntilFull(
+                    store,
+                    () -> count.incrementAndGet() % 21 == 0
+                            ? longPut((char) ('a' + count.get() / 21 % 26) + "/" + count)
+                            : small.overwrite(HOT));
+            store.commit(Transaction.of(new Operation.Purge(KeyRange.only(HOT))));
+            assertThat(small.takesAPutSoon(store)).isTrue();
+        }
+    }
+
     @Test
     void purgedHistory_givesItsRoomBack_althoughALaterVersionWasErased() {
         try (Store store = small.open(INLINE, 4 << 20)) {
