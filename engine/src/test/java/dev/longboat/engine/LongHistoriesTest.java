@@ -69,7 +69,7 @@ final class LongHistoriesTest {
             small.repeatUntilFull(
                     store,
                     () -> count.incrementAndGet() % 21 == 0
-                            ? longPut((char) ('a' + count.get() / 21 % 26) + "/" + count)
+                            ? longPut((char) ('a' + count.get() / 21 % 26) + "/" + count, 21_000)
                             : small.overwrite(HOT));
             store.commit(Transaction.of(new Operation.Purge(KeyRange.only(HOT))));
             assertThat(small.takesAPutSoon(store)).isTrue();

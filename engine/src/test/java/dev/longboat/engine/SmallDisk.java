@@ -46,7 +46,11 @@ final class SmallDisk {
     }
 
     static Transaction longPut(String key) {
-        return Transaction.of(new Operation.Put(Key.of(key), NewValue.of(new byte[20_000])));
+        return longPut(key, 20_000);
+    }
+
+    static Transaction longPut(String key, int valueBytes) {
+        return Transaction.of(new Operation.Put(Key.of(key), NewValue.of(new byte[valueBytes])));
     }
 
     Transaction overwrite(Key... keys) {
