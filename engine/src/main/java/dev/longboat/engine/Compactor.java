@@ -215,7 +215,7 @@ final class Compactor {
                     files,
                     reach,
                     SiteStore.mayBeSite(whole),
-                    new RemovalsAbove(whole, compaction.reason()),
+                    new RemovalsAbove(whole, reach, compaction.reason()),
                     new OwnRows(
                             reach,
                             compaction.bottom(),

@@ -49,7 +49,8 @@ final class LongHistories {
 
     /// What decides whether the rest of a table fits.
     ///
-    /// @param removalsRevision the newest revision of the tables that have removals
+    /// @param removalsRevision the newest revision of the tables that have removals. Under a limit
+    ///     on versions all tables count, because a delete then works like a removal
     private record Circumstances(long removalsRevision, Reach reach, long roomInTables) {}
 
     LongHistories(StoreOptions options, Clock clock) {
@@ -62,7 +63,7 @@ final class LongHistories {
     /// their turn, another round begins only if the circumstances have changed.
     Optional<Compaction> next(TableSet set, Obstacles obstacles, Reach reach, long roomBytes) {
         Optional<Circumstances> now =
-                Optional.of(new Circumstances(removalsRevision(set), reach, roomBytes / tableBytesMax));
+                Optional.of(new Circumstances(removalsRevision(set, reach), reach, roomBytes / tableBytesMax));
         pausedSince.values().removeIf(since -> clock.monotonicNanos() - since >= PAUSE_NANOS);
         boolean isRoundOver = tooLarge.isEmpty() || unmeasured(set, obstacles).isEmpty();
         if (isRoundOver && !now.equals(roundBeganIn)) {
@@ -72,9 +73,10 @@ final class LongHistories {
         return unmeasured(set, obstacles);
     }
 
-    private static long removalsRevision(TableSet set) {
+    private static long removalsRevision(TableSet set, Reach reach) {
         return set.tables().stream()
-                .filter(table -> table.entry().history().removals() > 0)
+                .filter(table ->
+                        reach.limitsVersions() || table.entry().history().removals() > 0)
                 .mapToLong(table -> table.entry().revisionMax())
                 .max()
                 .orElse(0);
@@ -109,7 +111,7 @@ final class LongHistories {
         long bytesMax = Math.min(table.entry().fileBytes() / 4 * 3, roomBytes - 2 * Disk.BLOCK_BYTES);
         Headroom left = new Headroom(table.entry().rows() - 1, bytesMax);
         HistoryFilter filter = new HistoryFilter(
-                reach, merge.bottom(), SiteStore.mayBeSite(set), new RemovalsAbove(set, merge.reason()), left);
+                reach, merge.bottom(), SiteStore.mayBeSite(set), new RemovalsAbove(set, reach, merge.reason()), left);
         try (RowCursor rows = table.table().scan()) {
             for (rows.seekFirst(); rows.valid() && left.suffices(); rows.next()) {
                 Change change = VersionReader.changeAt(rows);

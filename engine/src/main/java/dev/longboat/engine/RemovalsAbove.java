@@ -2,6 +2,7 @@ package dev.longboat.engine;
 
 import dev.longboat.rows.Change;
 import dev.longboat.rows.HistoryFilter;
+import dev.longboat.rows.Reach;
 import dev.longboat.rows.Removals;
 import java.io.IOException;
 import java.util.Arrays;
@@ -11,6 +12,7 @@ import java.util.Optional;
 /// store-compaction thread.
 final class RemovalsAbove implements HistoryFilter.Above {
     private final TableSet whole;
+    private final Reach reach;
     private final boolean hasRemovals;
     private final boolean areApplied;
 
@@ -21,10 +23,11 @@ final class RemovalsAbove implements HistoryFilter.Above {
 
     /// Only the merge of a long history leaves out what removals above it take away, because that
     /// costs a search for each key.
-    RemovalsAbove(TableSet whole, Compaction.Reason reason) {
+    RemovalsAbove(TableSet whole, Reach reach, Compaction.Reason reason) {
         this.whole = whole;
+        this.reach = reach;
         this.hasRemovals = whole.hasRemovals();
-        this.areApplied = hasRemovals && reason == Compaction.Reason.LONG_HISTORY;
+        this.areApplied = reason == Compaction.Reason.LONG_HISTORY;
     }
 
     /// Returns the revision of a key's newest removal that reads must still look for; 0 when there
@@ -50,10 +53,14 @@ final class RemovalsAbove implements HistoryFilter.Above {
         return lastRemovals.cover(revision);
     }
 
-    /// Follows the chain of a key's removals: each row names the newest one up to itself.
+    /// Follows the chain of a key's removals: each row names the newest one up to itself. A delete
+    /// that hides everything older counts as a removal too.
     private Removals flushedRemovals(byte[] storedKey) throws IOException {
         Removals removals = new Removals();
         try {
+            find(storedKey, whole.flushedRevision())
+                    .filter(newest -> newest instanceof Change.Delete && reach.endsAt(newest))
+                    .ifPresent(delete -> removals.add(0, delete.at().revision() - 1));
             long revision = removalUpTo(storedKey, whole.flushedRevision());
             for (; revision > 0; revision = removalUpTo(storedKey, revision - 1)) {
                 if (find(storedKey, revision).orElse(null) instanceof Change.Removal removal) {

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Operation;
+import dev.longboat.api.Retention;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
 import dev.longboat.table.Table;
@@ -53,6 +54,18 @@ final class LongHistoriesTest {
             assertThat(small.takesAPutSoon(store)).isTrue();
             assertThat(store.get(HOT, View.at(last - 1)).isPresent()).isEqualTo(farewell != Farewell.PURGE);
             assertThat(store.get("other").orElseThrow().value().text()).isEqualTo("2");
+        }
+    }
+
+    @Test
+    void deletedHistory_givesItsRoomBack_whereOnlyTheNewestVersionsAreKept() {
+        StoreOptions options =
+                INLINE.toBuilder().retention(new Retention.Versions(100_000)).build();
+        try (Store store = small.open(options, 4 << 20)) {
+            small.repeatUntilFull(store, () -> small.overwrite(HOT));
+            store.delete(HOT);
+            assertThat(small.takesAPutSoon(store)).isTrue();
+            assertThat(store.get(HOT)).isEmpty();
         }
     }
 
