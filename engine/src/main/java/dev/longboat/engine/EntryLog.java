@@ -4,7 +4,6 @@ import dev.longboat.api.StoreSettings;
 import dev.longboat.journal.FrameHead;
 import dev.longboat.journal.FrameType;
 import dev.longboat.journal.Journal;
-import dev.longboat.journal.JournalStatistics;
 import dev.longboat.journal.Pointer;
 import dev.longboat.journal.Position;
 import dev.longboat.manifest.Manifest;
@@ -111,15 +110,6 @@ final class EntryLog {
     /// -1 if there is none. Safe for concurrent use.
     int lastSegmentWithNewData() {
         return lastSegmentWithNewData;
-    }
-
-    /// Returns about how many bytes have been written to the journal since the opening.
-    long writtenBytes() {
-        if (journal == null) {
-            return 0;
-        }
-        JournalStatistics written = journal.statistics();
-        return written.payloadBytes() + written.paddingBytes();
     }
 
     /// Returns the length of the longest piece of a large value.

@@ -3,6 +3,7 @@ package dev.longboat.engine;
 import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.backup.Image;
 import dev.longboat.disk.TooManyFilesException;
+import dev.longboat.journal.JournalStatistics;
 import dev.longboat.rows.EntryCodec;
 import dev.longboat.rows.Stored;
 import java.io.IOException;
@@ -125,6 +126,12 @@ public final class Replica implements AutoCloseable {
         return parts.space().isPressed();
     }
 
+    /// How many segments stay on the disk only because [ReplicaEntry]s in them are still open.
+    public int segmentsKeptByEntries() {
+        int firstReplayed = parts.manifest().state().applied().position().segment();
+        return parts.pins().countKeptByEntries(firstReplayed);
+    }
+
     /// Whether the disk has room for entries or parts of another replica that take this many bytes.
     /// If not, they must wait: uploads of this node's callers may hold space of which the leader
     /// knows nothing, and a write that meets a full disk ends the replica.
@@ -141,7 +148,8 @@ public final class Replica implements AutoCloseable {
 
     /// Gives up the ballast beforehand if a write of this many bytes would nearly fill the disk.
     private void foresee(long bytes) throws IOException {
-        parts.space().foresee(log.writtenBytes(), bytes);
+        JournalStatistics written = log.journal().statistics();
+        parts.space().foresee(written.payloadBytes() + written.paddingBytes(), bytes);
     }
 
     /// The index of the last applied entry.

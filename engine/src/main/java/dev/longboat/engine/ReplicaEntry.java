@@ -39,7 +39,6 @@ public final class ReplicaEntry implements AutoCloseable {
     private final Pointer place;
     private final List<Part> parts = new ArrayList<>();
     private final Set<Integer> segments;
-    private final long writtenBytesBefore;
     private long weight;
 
     /// The payload, while it is kept in memory.
@@ -52,7 +51,6 @@ public final class ReplicaEntry implements AutoCloseable {
         this.payload = entry.payload();
         this.note = noteIn(entry.payload());
         this.place = Pointer.to(entry.at(), entry.generation(), entry.payload());
-        this.writtenBytesBefore = log.writtenBytes();
         this.weight = HEAP_WEIGHT * HEAP_BYTES + (long) place.length();
         Set<Integer> used = new HashSet<>(Set.of(place.segment()));
         List<Stored.Uploaded> uploads = entry.maps().uploads();
@@ -60,7 +58,7 @@ public final class ReplicaEntry implements AutoCloseable {
         uploads.forEach(value -> add(value, used));
         entry.draft().sheets().forEach(sheet -> add(entry.draft().id(), sheet.rows()));
         this.segments = Set.copyOf(used);
-        log.pins().refer(segments);
+        log.pins().referByEntry(segments);
     }
 
     /// Keeps the last entry of a log, which is not committed yet.
@@ -110,11 +108,6 @@ public final class ReplicaEntry implements AutoCloseable {
         return weight;
     }
 
-    /// How many bytes have been written to the journal since this entry was appended or found.
-    public long bytesWrittenSince() {
-        return log.writtenBytes() - writtenBytesBefore;
-    }
-
     /// Returns the payload, which means the same on every replica.
     public ByteBuffer payload() throws IOException {
         return payload == null ? read(place) : payload.duplicate();
@@ -137,7 +130,7 @@ public final class ReplicaEntry implements AutoCloseable {
     /// Releases the segments. To be called once.
     @Override
     public void close() {
-        log.pins().release(segments);
+        log.pins().releaseByEntry(segments);
     }
 
     /// The parts of another replica's entry or request that have come so far. Confined to the

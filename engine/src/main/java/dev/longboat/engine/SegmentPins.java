@@ -27,6 +27,10 @@ final class SegmentPins {
     @GuardedBy("this")
     private final Map<Integer, Integer> tables = new HashMap<>();
 
+    /// For each segment, the number of open [ReplicaEntry]s with bytes in it.
+    @GuardedBy("this")
+    private final Map<Integer, Integer> entries = new HashMap<>();
+
     /// For each segment, the number of results with values in it.
     @GuardedBy("this")
     private final Map<Integer, Integer> results = new HashMap<>();
@@ -174,6 +178,16 @@ final class SegmentPins {
         uncount(tables, segments);
     }
 
+    /// Counts an entry with bytes in these segments that may be sent to other replicas.
+    synchronized void referByEntry(Set<Integer> segments) {
+        count(entries, segments);
+    }
+
+    /// Takes back [#referByEntry].
+    synchronized void releaseByEntry(Set<Integer> segments) {
+        uncount(entries, segments);
+    }
+
     private static void count(Map<Integer, Integer> counts, Set<Integer> segments) {
         segments.forEach(segment -> counts.merge(segment, 1, Integer::sum));
     }
@@ -186,7 +200,21 @@ final class SegmentPins {
 
     /// Whether nothing but results keeps the segment. They may have been garbage for long.
     synchronized boolean isKeptByResultsAlone(int segment) {
-        return results.containsKey(segment) && !tables.containsKey(segment) && !isPinned(segment);
+        return results.containsKey(segment)
+                && !tables.containsKey(segment)
+                && !entries.containsKey(segment)
+                && !isPinned(segment);
+    }
+
+    /// Counts the segments before `end` that entries keep, and that no table or range needs.
+    synchronized int countKeptByEntries(int end) {
+        int count = 0;
+        for (int segment : entries.keySet()) {
+            if (segment < end && !tables.containsKey(segment) && !isPinned(segment)) {
+                count++;
+            }
+        }
+        return count;
     }
 
     /// Whether a range covers the segment, so that something other than a table may refer to it.
@@ -203,7 +231,10 @@ final class SegmentPins {
         releaseUnreachable();
         List<Integer> taken = new ArrayList<>();
         for (int segment : segments) {
-            if (!tables.containsKey(segment) && !results.containsKey(segment) && !isPinned(segment)) {
+            if (!tables.containsKey(segment)
+                    && !entries.containsKey(segment)
+                    && !results.containsKey(segment)
+                    && !isPinned(segment)) {
                 taken.add(segment);
                 if (!retired.add(segment)) {
                     throw new IllegalStateException("segment " + segment + " leaves the chain twice");

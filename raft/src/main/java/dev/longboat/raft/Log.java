@@ -206,16 +206,21 @@ final class Log {
     ///
     /// @param neededAfter the entries above this index are awaited by another node
     void shorten(long weightMax, long neededAfter) {
-        while (base.index() < replica.appliedIndex()
-                && (base.index() < neededAfter ? weightWithGarbage() : weight / STRETCH) > weightMax) {
+        while (base.index() < replica.appliedIndex() && isTooLong(weightMax, neededAfter)) {
             dropFirst();
         }
     }
 
-    /// Entries keep whole segments. So they also keep what lies between them and may be garbage,
-    /// such as a refused upload or moved values.
-    private long weightWithGarbage() {
-        return Math.max(weight, entries.firstEntry().getValue().bytesWrittenSince());
+    private boolean isTooLong(long weightMax, long neededAfter) {
+        boolean isAwaited = base.index() >= neededAfter;
+        return isAwaited ? weight / STRETCH > weightMax : weight > weightMax || isInTheWay();
+    }
+
+    /// Whether the entries keep garbage on a full disk, such as a refused upload. Each one keeps a
+    /// whole segment, however light it is. One segment is granted, so that a node that lacks a few
+    /// entries need not copy the store.
+    private boolean isInTheWay() {
+        return replica.isPressed() && replica.segmentsKeptByEntries() > 1;
     }
 
     private void dropFirst() {

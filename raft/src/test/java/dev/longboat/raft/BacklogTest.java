@@ -3,14 +3,17 @@ package dev.longboat.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.SpaceAlarm;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.engine.Upload;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/// Shows that the backlog takes no more of the heap than it needs, and than there is.
+/// Shows that the backlog keeps what a node lacks, and takes no more of the heap than there is.
 final class BacklogTest {
     @Test
     void smallReverts_weighLittle_andMakeNoNodeCopyTheStore() throws IOException {
@@ -31,6 +34,33 @@ final class BacklogTest {
                 leader.revert(KeyRange.all(), first + i);
             }
             trio.pass(Duration.ofMillis(Post.PATIENCE_MILLIS));
+            trio.cutOnly();
+            trio.catchUp(away, trio.leader());
+
+            assertThat(exchanged).isNotDone();
+        }
+    }
+
+    @Test
+    void refusedUpload_makesNoNodeCopyTheStore_thatLacksOneEntry() throws IOException {
+        StoreOptions limited =
+                StoreOptions.tiny().toBuilder().quotaBytes(1 << 20).build();
+        try (Trio trio = new Trio(new NodeOptions(limited, 8 << 20, 1 << 20))) {
+            Store leader = trio.store(trio.leader());
+            NodeId away = trio.followers().getFirst();
+            CompletableFuture<Void> exchanged = trio.node(away).exchanged();
+            trio.cutOnly(away);
+            leader.put("key", "value");
+            trio.pass(Duration.ofMillis(Post.PATIENCE_MILLIS));
+
+            try (Upload upload = leader.upload()) {
+                while (upload.refusal().isEmpty()) {
+                    trio.await(upload.append(ByteBuffer.allocate(limited.segmentBytes() / 2)));
+                }
+                trio.pass(Duration.ofSeconds(1));
+                assertThat(leader.statistics().space().alarm()).isNotEqualTo(SpaceAlarm.NONE);
+            }
+            trio.runUntil(() -> leader.statistics().space().alarm() == SpaceAlarm.NONE);
             trio.cutOnly();
             trio.catchUp(away, trio.leader());
 
