@@ -48,19 +48,22 @@ final class RemovalsAbove implements HistoryFilter.Above {
     public boolean takesAway(byte[] storedKey, long revision) throws IOException {
         if (areApplied && !Arrays.equals(storedKey, lastKey)) {
             lastKey = storedKey.clone();
-            lastRemovals = flushedRemovals(storedKey);
+            lastRemovals = flushedRemovals(storedKey, revision);
         }
         return lastRemovals.cover(revision);
     }
 
     /// Follows the chain of a key's removals: each row names the newest one up to itself. A delete
     /// that hides everything older counts as a removal too.
-    private Removals flushedRemovals(byte[] storedKey) throws IOException {
+    ///
+    /// @param asked the newest revision about which the merge asks
+    private Removals flushedRemovals(byte[] storedKey, long asked) throws IOException {
         Removals removals = new Removals();
         try {
-            find(storedKey, whole.flushedRevision())
-                    .filter(newest -> newest instanceof Change.Delete && reach.endsAt(newest))
-                    .ifPresent(delete -> removals.add(0, delete.at().revision() - 1));
+            if (reach.limitsVersions()) {
+                deleteAfter(storedKey, asked)
+                        .ifPresent(delete -> removals.add(0, delete.at().revision() - 1));
+            }
             long revision = removalUpTo(storedKey, whole.flushedRevision());
             for (; revision > 0; revision = removalUpTo(storedKey, revision - 1)) {
                 if (find(storedKey, revision).orElse(null) instanceof Change.Removal removal) {
@@ -71,6 +74,18 @@ final class RemovalsAbove implements HistoryFilter.Above {
             // The rows of the removals that damage hides stay.
         }
         return removals;
+    }
+
+    /// Returns the newest flushed delete of a key, if it is newer than `revision`.
+    private Optional<Change> deleteAfter(byte[] storedKey, long revision) throws IOException {
+        Optional<Change> change = find(storedKey, whole.flushedRevision());
+        while (change.isPresent() && change.get().at().revision() > revision) {
+            if (change.get() instanceof Change.Delete) {
+                return change;
+            }
+            change = find(storedKey, change.get().at().revision() - 1);
+        }
+        return Optional.empty();
     }
 
     private long removalUpTo(byte[] storedKey, long revision) throws IOException {

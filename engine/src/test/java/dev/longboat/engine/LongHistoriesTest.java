@@ -69,6 +69,24 @@ final class LongHistoriesTest {
         }
     }
 
+    @Test
+    void deletedHistory_givesItsRoomBack_althoughItsKeyWasPutAgain() {
+        StoreOptions options =
+                INLINE.toBuilder().retention(new Retention.Versions(100_000)).build();
+        try (Store store = small.open(options, 4 << 20)) {
+            while (store.statistics().tableBytes() < 1 << 20) {
+                store.commit(small.overwrite(HOT));
+            }
+            store.delete(HOT);
+            store.commit(small.overwrite(HOT));
+
+            small.repeatUntilFull(store, () -> longPut("new" + store.revision()));
+
+            assertThat(store.statistics().tableBytes()).isLessThan(500_000);
+            assertThat(store.get(HOT)).isPresent();
+        }
+    }
+
     /// The tables of the history refer to every segment. So no move can free one, and each only
     /// takes the room that a purge needs.
     @Test
