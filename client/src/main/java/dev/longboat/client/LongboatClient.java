@@ -3,13 +3,9 @@ package dev.longboat.client;
 import io.grpc.Deadline;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
-import io.grpc.Metadata;
-import io.grpc.netty.NettyChannelBuilder;
-import io.grpc.stub.MetadataUtils;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioSocketChannel;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -18,7 +14,6 @@ import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 
@@ -43,15 +38,6 @@ import java.util.function.LongConsumer;
 /// Gets and ranges are spread over all nodes ([Spreading]), and are linearizable unless the caller
 /// chooses another [Freshness].
 public final class LongboatClient implements AutoCloseable {
-    /// The largest answer that the client accepts. The answers of `longboat.v1` are always smaller.
-    private static final int ANSWER_BYTES_MAX = 16 * 1024 * 1024;
-
-    private static final Metadata.Key<String> AUTHORIZATION =
-            Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
-
-    private static final int KEEP_ALIVE_SECONDS = 30;
-    private static final int KEEP_ALIVE_TIMEOUT_SECONDS = 10;
-
     private final CallDriver calls;
     private final AsyncLongboatClient async;
 
@@ -73,12 +59,12 @@ public final class LongboatClient implements AutoCloseable {
         }
         Bookmark bookmark = new Bookmark();
         Function<Endpoint, ManagedChannelBuilder<?>> channels =
-                endpoint -> channel(endpoint, options, threads).intercept(bookmark);
+                endpoint -> Channels.builder(endpoint, options, threads).intercept(bookmark);
         boolean several = distinct.size() > 1 || options.spreading() == Spreading.ALWAYS;
         ManagedChannel channel = several
                 ? Nodes.of(distinct, channels, options)
                 : channels.apply(distinct.getFirst()).build();
-        return new LongboatClient(new CallDriver(channel, options, several), () -> close(channel, threads));
+        return new LongboatClient(new CallDriver(channel, options, several), () -> Channels.close(channel, threads));
     }
 
     /// Returns a client of one server, such as `localhost:50051`, or of the nodes of a cluster,
@@ -108,31 +94,6 @@ public final class LongboatClient implements AutoCloseable {
                 Endpoint.parseAll(endpoints),
                 options,
                 Optional.of(new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory())));
-    }
-
-    private static NettyChannelBuilder channel(
-            Endpoint where, ClientOptions options, Optional<EventLoopGroup> threads) {
-        NettyChannelBuilder channel = NettyChannelBuilder.forAddress(where.host(), where.port())
-                .directExecutor()
-                .disableServiceConfigLookUp()
-                .initialFlowControlWindow(options.windowBytes())
-                .maxInboundMessageSize(ANSWER_BYTES_MAX)
-                .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
-                .keepAliveTimeout(KEEP_ALIVE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        if (threads.isPresent()) {
-            channel.eventLoopGroup(threads.get()).channelType(NioSocketChannel.class);
-        }
-        if (options.tls().isEncrypted()) {
-            channel.sslContext(Encryption.context(options.tls()));
-        } else {
-            channel.usePlaintext();
-        }
-        if (options.token().isEmpty()) {
-            return channel;
-        }
-        Metadata credentials = new Metadata();
-        credentials.put(AUTHORIZATION, "Bearer " + options.token());
-        return channel.intercept(MetadataUtils.newAttachHeadersInterceptor(credentials));
     }
 
     /// Returns this client with another freshness for its gets, ranges and counts. That costs
@@ -572,31 +533,5 @@ public final class LongboatClient implements AutoCloseable {
     @Override
     public void close() {
         closing.run();
-    }
-
-    private static void close(ManagedChannel channel, Optional<EventLoopGroup> threads) {
-        channel.shutdownNow();
-        // In a callback, the wait would be for this very thread.
-        if (Delivery.isRunning() || !awaitEnd(channel, threads)) {
-            threads.ifPresent(own -> {
-                var _ = own.shutdownGracefully(); // It ends once it is quiet.
-            });
-        }
-    }
-
-    /// Waits until the connection has ended, and then ends its thread.
-    ///
-    /// @return false if the wait was interrupted
-    private static boolean awaitEnd(ManagedChannel channel, Optional<EventLoopGroup> threads) {
-        try {
-            channel.awaitTermination(KEEP_ALIVE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-            if (threads.isPresent()) {
-                threads.get().shutdownGracefully(0, 1, TimeUnit.SECONDS).await(1, TimeUnit.SECONDS);
-            }
-            return true;
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
     }
 }

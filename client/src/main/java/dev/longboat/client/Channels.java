@@ -1,0 +1,78 @@
+package dev.longboat.client;
+
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.MetadataUtils;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/// Sets up and closes the gRPC channels of a client. Immutable; holds no state.
+final class Channels {
+    /// The largest answer that the client accepts. The answers of `longboat.v1` are always smaller.
+    private static final int ANSWER_BYTES_MAX = 16 * 1024 * 1024;
+
+    private static final Metadata.Key<String> AUTHORIZATION =
+            Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
+
+    private static final int KEEP_ALIVE_SECONDS = 30;
+    private static final int KEEP_ALIVE_TIMEOUT_SECONDS = 10;
+
+    private Channels() {}
+
+    /// Returns the builder of a channel to one server.
+    ///
+    /// @param threads the client's own network thread; empty if it shares those of other clients
+    static NettyChannelBuilder builder(Endpoint where, ClientOptions options, Optional<EventLoopGroup> threads) {
+        NettyChannelBuilder channel = NettyChannelBuilder.forAddress(where.host(), where.port())
+                .directExecutor()
+                .disableServiceConfigLookUp()
+                .initialFlowControlWindow(options.windowBytes())
+                .maxInboundMessageSize(ANSWER_BYTES_MAX)
+                .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
+                .keepAliveTimeout(KEEP_ALIVE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        if (threads.isPresent()) {
+            channel.eventLoopGroup(threads.get()).channelType(NioSocketChannel.class);
+        }
+        if (options.tls().isEncrypted()) {
+            channel.sslContext(Encryption.context(options.tls()));
+        } else {
+            channel.usePlaintext();
+        }
+        if (options.token().isEmpty()) {
+            return channel;
+        }
+        Metadata credentials = new Metadata();
+        credentials.put(AUTHORIZATION, "Bearer " + options.token());
+        return channel.intercept(MetadataUtils.newAttachHeadersInterceptor(credentials));
+    }
+
+    /// Closes a channel, and ends its thread if it has one of its own.
+    static void close(ManagedChannel channel, Optional<EventLoopGroup> threads) {
+        channel.shutdownNow();
+        // In a callback, the wait would be for this very thread.
+        if (Delivery.isRunning() || !awaitEnd(channel, threads)) {
+            threads.ifPresent(own -> {
+                var _ = own.shutdownGracefully(); // It ends once it is quiet.
+            });
+        }
+    }
+
+    /// Waits until the connection has ended, and then ends its thread.
+    ///
+    /// @return false if the wait was interrupted
+    private static boolean awaitEnd(ManagedChannel channel, Optional<EventLoopGroup> threads) {
+        try {
+            channel.awaitTermination(KEEP_ALIVE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            if (threads.isPresent()) {
+                threads.get().shutdownGracefully(0, 1, TimeUnit.SECONDS).await(1, TimeUnit.SECONDS);
+            }
+            return true;
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+}
