@@ -34,6 +34,6 @@ final class DefectsTest {
 
     private static boolean declares(Source source, String type, String method) {
         return source.path().endsWith("/" + type + ".java")
-                && (method.isEmpty() || source.text().contains("void " + method + "("));
+                && (method.isEmpty() || source.text().contains(" " + method + "("));
     }
 }
