@@ -177,6 +177,12 @@ final class Followers {
         return progress != null && progress.index() >= log.applied().index();
     }
 
+    /// Whether every other member has confirmed all that is applied here.
+    boolean lackNothing() {
+        return log.lastNote().members().all().stream()
+                .allMatch(node -> node.equals(post.self()) || node.isFront() || hasAllApplied(node));
+    }
+
     /// The voter that would take over the lead soonest; empty when none has caught up.
     Optional<NodeId> successor() {
         return log.lastNote().members().voters().stream()

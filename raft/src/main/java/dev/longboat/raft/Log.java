@@ -206,21 +206,21 @@ final class Log {
     ///
     /// @param neededAfter the entries above this index are awaited by another node
     void shorten(long weightMax, long neededAfter) {
-        while (base.index() < replica.appliedIndex() && isTooLong(weightMax, neededAfter)) {
+        while (base.index() < replica.appliedIndex()
+                && (base.index() < neededAfter ? weight : weight / STRETCH) > weightMax) {
             dropFirst();
         }
     }
 
-    private boolean isTooLong(long weightMax, long neededAfter) {
-        boolean isAwaited = base.index() >= neededAfter;
-        return isAwaited ? weight / STRETCH > weightMax : weight > weightMax || isInTheWay();
-    }
-
-    /// Whether the entries keep garbage on a full disk, such as a refused upload. Each one keeps a
-    /// whole segment, however light it is. One segment is granted, so that a node that lacks a few
-    /// entries need not copy the store.
-    private boolean isInTheWay() {
-        return replica.isPressed() && replica.segmentsKeptByEntries() > 1;
+    /// Lets go of the oldest applied entries while they keep too many segments of garbage, such as
+    /// a refused upload. An entry keeps a whole segment, however light it is.
+    ///
+    /// @param neededAfter the entries above this index stay, because another node awaits them
+    void dropGarbage(int segmentsMax, long neededAfter) {
+        while (base.index() < Math.min(replica.appliedIndex(), neededAfter)
+                && replica.segmentsKeptByEntries() > segmentsMax) {
+            dropFirst();
+        }
     }
 
     private void dropFirst() {

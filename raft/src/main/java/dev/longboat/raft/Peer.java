@@ -111,10 +111,23 @@ final class Peer implements Closeable {
         if (log.hasUnreadable() && !leading.giveWay()) {
             log.dropUnreadable(); // Whoever lacks these entries must make a copy.
         }
-        long keptBytes = replica.isPressed() ? backlogBytes / PRESSED_SHARE : backlogBytes;
-        log.shorten(keptBytes, raft.followers().slowestIndex());
+        shortenBacklog();
         more |= replica.tend();
         return more ? 0 : raft.millisToNext();
+    }
+
+    /// On a full disk the backlog gives way. The leader keeps one segment of garbage for a node
+    /// that is away, which would otherwise have to copy the store for want of a few entries. A
+    /// follower keeps none, because it needs as much room as its leader.
+    private void shortenBacklog() {
+        long neededAfter = raft.followers().slowestIndex();
+        if (replica.isPressed()) {
+            log.shorten(backlogBytes / PRESSED_SHARE, neededAfter);
+            boolean someoneLags = raft.leadsIn(raft.term()) && !raft.followers().lackNothing();
+            log.dropGarbage(someoneLags ? 1 : 0, neededAfter);
+        } else {
+            log.shorten(backlogBytes, neededAfter);
+        }
     }
 
     /// Repeats the beats while this node works out a batch, so that the others elect no new leader.

@@ -527,6 +527,26 @@ final class DiskTroubleTest {
         }
     }
 
+    /// No node lacks the entry that lies in the first segment of the upload.
+    @Test
+    void refusedUpload_givesAllItsRoomBack_whenNoNodeLags() throws IOException {
+        StoreOptions limited =
+                OPTIONS.toBuilder().segmentBytes(1 << 20).quotaBytes(1 << 20).build();
+        try (Trio trio = new Trio(new NodeOptions(limited, 8 << 20, 1 << 20))) {
+            Store store = trio.store(trio.leader());
+            store.put("key", "value");
+            try (Upload upload = store.upload()) {
+                while (upload.refusal().isEmpty()) {
+                    trio.await(upload.append(ByteBuffer.allocate(64 << 10)));
+                }
+            }
+
+            trio.runUntil(() -> store.statistics().space().alarm() == SpaceAlarm.NONE);
+
+            store.put("key", "value");
+        }
+    }
+
     private static Fault noHandlesFrom(int nth) {
         return Fault.nth(CallKind.OPEN, nth, new FaultEffect.TooManyOpenFiles()).forGood();
     }
