@@ -41,9 +41,12 @@ final class SegmentCollector {
     /// store takes more space instead.
     private static final long SEGMENT_BYTES_LEAST = 16 << 20;
 
-    /// The blocks that a merge writes besides the values it moves: the head and the last mark of a
-    /// segment, the mark that covers what was moved, and a piece that is not full.
-    private static final int MOVE_OVERHEAD_BLOCKS = 4;
+    /// The blocks that each merge writes besides the values it moves: the mark that covers them,
+    /// and a piece that is not full.
+    private static final int MERGE_OVERHEAD_BLOCKS = 2;
+
+    /// The blocks that a new segment takes for its head and its last mark.
+    private static final int SEGMENT_OVERHEAD_BLOCKS = 2;
 
     /// The first and the longest pause between two calls of the garbage collector.
     private static final long PAUSE_NANOS_MIN = TimeUnit.SECONDS.toNanos(10);
@@ -158,42 +161,53 @@ final class SegmentCollector {
         Set<Long> tables = ids(set.tables());
         stubborn.values().removeIf(left -> Collections.disjoint(left, tables));
         Map<Integer, Long> live = live(set);
-        List<Integer> sparse = new ArrayList<>();
+        Map<Integer, List<LiveTable>> referring = referring(set);
+        List<Move> moves = new ArrayList<>();
         for (ChainedSegment segment : applied()) {
-            long bytes = live.getOrDefault(segment.id(), 0L);
-            if (bytes > 0
-                    && (pressed ? isWorthMoving(segment, bytes) : isSparse(segment, bytes))
+            Move move = new Move(
+                    segment.id(), live.getOrDefault(segment.id(), 0L), referring.getOrDefault(segment.id(), List.of()));
+            if (move.liveBytes() > 0
+                    && (pressed ? isWorthMoving(segment, move) : isSparse(segment, move.liveBytes()))
                     && !stubborn.containsKey(segment.id())
                     && !pins.isPinned(segment.id())) {
-                sparse.add(segment.id());
+                moves.add(move);
             }
         }
-        sparse.sort(Comparator.comparingLong(live::get));
-        Map<Integer, Long> largestTables = largestTables(set);
+        moves.sort(Comparator.comparingLong(Move::liveBytes));
         Set<Integer> victims = new HashSet<>();
         long moving = 0;
-        for (int segment : sparse) {
-            long bytes = moving + live.getOrDefault(segment, 0L);
-            if (bytesToMove(bytes) > roomBytes / 4 * 3) {
-                break;
-            }
-            if (bytesToMove(bytes) + largestTables.getOrDefault(segment, 0L) <= roomBytes) {
-                victims.add(segment);
-                moving = bytes;
+        int merges = 0;
+        for (Move move : moves) {
+            int allMerges = Math.min(tables.size(), merges + move.tables().size());
+            long bytes = bytesToMove(moving + move.liveBytes(), allMerges);
+            if (bytes <= roomBytes / 4 * 3 && bytes + move.largestTableBytes() <= roomBytes) {
+                victims.add(move.segment());
+                moving += move.liveBytes();
+                merges = allMerges;
             }
         }
         return victims;
     }
 
-    /// For each segment, the size of the largest table that refers to it.
-    private static Map<Integer, Long> largestTables(TableSet set) {
-        Map<Integer, Long> largest = new HashMap<>();
+    /// What must be moved out of a segment, and the tables that must be written anew for it.
+    private record Move(int segment, long liveBytes, List<LiveTable> tables) {
+        long largestTableBytes() {
+            return tables.stream()
+                    .mapToLong(table -> table.entry().fileBytes())
+                    .max()
+                    .orElse(0);
+        }
+    }
+
+    /// For each segment, the tables that refer to it.
+    private static Map<Integer, List<LiveTable>> referring(TableSet set) {
+        Map<Integer, List<LiveTable>> referring = new HashMap<>();
         for (LiveTable table : set.tables()) {
             for (int segment : table.bytesPerSegment().keySet()) {
-                largest.merge(segment, table.entry().fileBytes(), Math::max);
+                referring.computeIfAbsent(segment, _ -> new ArrayList<>()).add(table);
             }
         }
-        return largest;
+        return referring;
     }
 
     private boolean isSparse(ChainedSegment segment, long liveBytes) {
@@ -201,8 +215,9 @@ final class SegmentCollector {
     }
 
     /// Whether moving the live values frees more space than it takes, by a margin worth the work.
-    private boolean isWorthMoving(ChainedSegment segment, long liveBytes) {
-        return liveBytes * 100 < (long) segment.end() * PRESSED_BELOW_PERCENT && bytesToMove(liveBytes) < segment.end();
+    private boolean isWorthMoving(ChainedSegment segment, Move move) {
+        return move.liveBytes() * 100 < (long) segment.end() * PRESSED_BELOW_PERCENT
+                && bytesToMove(move.liveBytes(), move.tables().size()) < segment.end();
     }
 
     /// The number of live bytes in the journal.
@@ -219,13 +234,16 @@ final class SegmentCollector {
                 moving += victims.contains(live.getKey()) ? live.getValue() : 0;
             }
         }
-        return compaction.fileBytes() + bytesToMove(moving);
+        return compaction.fileBytes() + bytesToMove(moving, 1);
     }
 
     /// The space that `bytes` of values take in the journal once they are moved. Pieces are at
     /// least half full, and each wastes part of a block.
-    private long bytesToMove(long bytes) {
-        return bytes == 0 ? 0 : bytes + (2 * bytes / extentBytes + MOVE_OVERHEAD_BLOCKS) * Disk.BLOCK_BYTES;
+    ///
+    /// @param merges how many merges move them at most
+    private long bytesToMove(long bytes, int merges) {
+        long blocks = 2 * bytes / extentBytes + SEGMENT_OVERHEAD_BLOCKS + (long) merges * MERGE_OVERHEAD_BLOCKS;
+        return bytes == 0 ? 0 : bytes + blocks * Disk.BLOCK_BYTES;
     }
 
     /// Takes note of the tables that a merge has retired, and of the victims that it could not
