@@ -112,9 +112,13 @@ final class Compactor {
                 collector.findDroppedResults();
             }
             Set<Integer> victims = collector.victims(set, pressed, space.roomBytes());
-            return compact(set, reach, victims, pressed, pace)
+            boolean hasWorked = compact(set, reach, victims, pressed, pace)
                     || (!victims.isEmpty() && compact(set, reach, Set.of(), pressed, pace))
                     || (pressed && (earlySeal.step(set, space.roomBytes()) || shortenHistory(set, reach, pace)));
+            if (!hasWorked && set.sealed().isEmpty()) {
+                space.noteRest();
+            }
+            return hasWorked;
         } finally {
             set.release();
             files.deleteReleased();
@@ -215,7 +219,7 @@ final class Compactor {
                     files,
                     reach,
                     SiteStore.mayBeSite(whole),
-                    new RemovalsAbove(whole, reach, compaction.reason()),
+                    new RemovalsAbove(whole, state.reach(), compaction.reason()),
                     new OwnRows(
                             reach,
                             compaction.bottom(),

@@ -44,7 +44,8 @@ import java.util.function.LongSupplier;
 /// tables would write; this limit is at least a quarter and at most seven eighths of the ballast.
 /// Deletes are refused a little earlier, because they may not free any space. What a running merge
 /// may still write is kept free as well, because a merge that runs out of space has only written
-/// garbage.
+/// garbage. If housekeeping comes to rest below the limit, waiting would not help. A few more
+/// removals are then taken after each rest, down to five eighths of the ballast.
 ///
 /// **Crowded.** While readers keep more bytes of old files than are left on the disk or of the
 /// quota, space is *crowded*. Nothing is refused then, but these readers are in the way, so that
@@ -70,6 +71,10 @@ final class SpaceGuard {
 
     /// Written by the store-compaction thread.
     private volatile boolean isCrowded;
+
+    /// The free space when housekeeping last found nothing to do while it was pressed. Written by
+    /// the store-compaction thread.
+    private volatile long freeBytesAtRest = Long.MAX_VALUE;
 
     private volatile Reserve reserve;
     private volatile Runnable wake = () -> {};
@@ -142,7 +147,7 @@ final class SpaceGuard {
     ///
     /// @param bytes how many are written for them
     Optional<StoreException> refusalOfDeletes(long bytes) {
-        return refusalBelow(bytesNeededFor(bytes) + ballast.bytes() / EDITS_SHARE);
+        return refusalBelow(bytesNeededFor(bytes, bytesKeptForMerges()) + ballast.bytes() / EDITS_SHARE);
     }
 
     /// The reason why purges, trims and erases are refused now; empty when they are accepted. They
@@ -150,14 +155,14 @@ final class SpaceGuard {
     ///
     /// @param bytes how many are written for them
     Optional<StoreException> refusalOfRemovals(long bytes) {
-        return refusalBelow(bytesNeededFor(bytes));
+        long reachable = Math.max(freeBytesAtRest - ballast.bytes() / EDITS_SHARE, ballast.bytes() / 8 * 5);
+        return refusalBelow(bytesNeededFor(bytes, Math.min(bytesKeptForMerges(), reachable)));
     }
 
     /// Returns how much must be free for a write. The write may use up a quarter of what is kept
     /// for merges. A follower [#admits] one that uses up half, so on an equal disk it has room for
     /// whatever its leader accepts.
-    private long bytesNeededFor(long written) {
-        long kept = bytesKeptForMerges();
+    private static long bytesNeededFor(long written, long kept) {
         return kept + Math.max(0, written - kept / 4);
     }
 
@@ -202,6 +207,11 @@ final class SpaceGuard {
     /// Whether new values are refused, so that housekeeping should free all the space it can.
     boolean isPressed() {
         return reserve instanceof Reserve.Spent || quota.isExceeded();
+    }
+
+    /// Notes that housekeeping can give nothing more back until something else is removed.
+    void noteRest() {
+        freeBytesAtRest = isPressed() ? freeBytes() : Long.MAX_VALUE;
     }
 
     /// Notes how many bytes would be freed if all readers let go of their files.

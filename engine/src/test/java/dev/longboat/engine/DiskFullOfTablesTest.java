@@ -8,13 +8,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
+import dev.longboat.api.ResourceExhaustedException;
+import dev.longboat.api.Retention;
 import dev.longboat.api.Transaction;
 import dev.longboat.testkit.CallKind;
 import dev.longboat.testkit.Fault;
 import dev.longboat.testkit.FaultEffect;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,6 +31,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// so that only a few of them can be merged at a time.
 final class DiskFullOfTablesTest {
     private static final int VALUES = 100;
+
+    /// The proportions of a server: the ballast holds two segments, or eight tables.
+    private static final StoreOptions ROOMY = INLINE.toBuilder()
+            .retention(new Retention.Versions(1))
+            .extentBytes(32 << 10)
+            .frameBytesMax(256 << 10)
+            .ballastBytes(1 << 20)
+            .build();
 
     private final SmallDisk small = new SmallDisk();
 
@@ -46,6 +62,56 @@ final class DiskFullOfTablesTest {
             store.trimTo(store.revision());
             assertThat(small.takesAPutSoon(store)).isTrue();
         }
+    }
+
+    /// Each table has a few values of each segment, and each merge wastes blocks when it moves them.
+    @Test
+    void valuesThatAreSpreadOverAllTables_areMovedOnlyIfThereIsRoomForAllMerges() {
+        try (Store store = small.open(ROOMY, 16 << 20)) {
+            List<Key> keys = fillWithNewKeys(store, 2);
+            assertThat(purgeUntilAPutIsTaken(store, keys)).isTrue();
+        }
+    }
+
+    /// Housekeeping cannot win this room back, because the store has no garbage.
+    @Test
+    void purges_areTaken_althoughAQuarterOfTheBallastIsGone() throws IOException {
+        try (Store store = small.open(ROOMY, 6 << 20)) {
+            List<Key> keys = fillWithNewKeys(store, Integer.MAX_VALUE);
+            small.disk.capacityBytes((6 << 20) - small.disk.usableBytes() + ROOMY.ballastBytes() / 4 * 3);
+            assertThat(purgeUntilAPutIsTaken(store, keys)).isTrue();
+        }
+    }
+
+    /// Fills the disk with random keys, and returns them in their order.
+    ///
+    /// @param longEvery one in so many values is too long for a table
+    private List<Key> fillWithNewKeys(Store store, int longEvery) {
+        List<Key> keys = new ArrayList<>();
+        Supplier<Operation> put = () -> {
+            keys.add(small.randomKey());
+            return new Operation.Put(keys.getLast(), NewValue.of(new byte[keys.size() % longEvery == 0 ? 600 : 500]));
+        };
+        small.repeatUntilFull(
+                store, () -> Transaction.of(Stream.generate(put).limit(8).toArray(Operation[]::new)));
+        return keys.stream().sorted().toList();
+    }
+
+    /// Gives up when five purges in a row are refused.
+    private boolean purgeUntilAPutIsTaken(Store store, List<Key> keys) {
+        int purged = 0;
+        for (int refusals = 0; refusals < 5 && !small.takesAPutSoon(store); ) {
+            try {
+                store.commit(Transaction.of(keys.subList(purged, purged + 20).stream()
+                        .map(key -> new Operation.Purge(KeyRange.only(key)))
+                        .toArray(Operation[]::new)));
+                purged += 20;
+                refusals = 0;
+            } catch (ResourceExhaustedException _) {
+                refusals++;
+            }
+        }
+        return purged > 0 && small.takesAPutSoon(store);
     }
 
     /// The copies that the merge has made take the room that its next try needs.

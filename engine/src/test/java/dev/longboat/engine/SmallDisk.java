@@ -93,8 +93,12 @@ final class SmallDisk {
     }
 
     Operation randomPut() {
+        return new Operation.Put(randomKey(), NewValue.of(new byte[] {'v'}));
+    }
+
+    Key randomKey() {
         byte[] name = new byte[KEY_BYTES / 2];
         random.nextBytes(name);
-        return Operation.put(HexFormat.of().formatHex(name), "v");
+        return Key.of(HexFormat.of().formatHex(name));
     }
 }
