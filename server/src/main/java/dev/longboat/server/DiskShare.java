@@ -6,19 +6,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// Chooses the sizes of a store's files by the size of its disk, so that deleting makes room again
-/// on a full disk: the live values of a segment, a memtable and a table fit into the room that the
-/// ballast holds. On disks of 4 GiB and more, all sizes but that of tables are the usual ones.
+/// on a full disk. The ballast must hold the last two flushes, and then the live values of a segment
+/// and a merge of two tables. So it is as large as two segments, or as eight tables.
 /// Immutable; holds no state.
 final class DiskShare {
     private static final long MIB = 1L << 20;
     private static final long BLOCK_BYTES = 4096;
-    private static final long BALLAST_BYTES_MAX = 64 * MIB;
+    private static final long BALLAST_BYTES_MAX = 128 * MIB;
 
     /// The smallest segment holds the largest transaction and what surrounds it.
     private static final long SEGMENT_BYTES_MIN = 9 * MIB;
-
-    /// A merge of two tables must fit into the ballast, after a flush and the removals before it.
-    private static final long TABLE_BYTES_MAX = BALLAST_BYTES_MAX / 4;
 
     private DiskShare() {}
 
@@ -41,7 +38,7 @@ final class DiskShare {
     }
 
     /// Returns the size of the ballast: a sixteenth of the disk, up to an eighth of a small one,
-    /// and 64 MiB at most.
+    /// and 128 MiB at most.
     static long ballastBytes(long diskBytes) {
         long share = Math.max(diskBytes / 16, Math.min(diskBytes / 8, 16 * MIB));
         return Math.min(BALLAST_BYTES_MAX, share) & -BLOCK_BYTES;
@@ -50,13 +47,12 @@ final class DiskShare {
     /// Returns store options that suit a disk of this size. They do not set the ballast.
     static StoreOptions.Builder options(long diskBytes) {
         StoreOptions usual = StoreOptions.defaults();
-        long segmentBytes = Math.max(SEGMENT_BYTES_MIN, diskBytes / 16) & -BLOCK_BYTES;
-        long piece = Math.max(MIB, diskBytes / 64);
+        long ballastBytes = ballastBytes(diskBytes);
         long zeroAheadBytes = Math.max(MIB / 4, diskBytes / 256) & -BLOCK_BYTES;
         return usual.toBuilder()
-                .segmentBytes((int) Math.min(usual.segmentBytes(), segmentBytes))
-                .tableBytesMax(Math.min(TABLE_BYTES_MAX, piece))
-                .replayBytesMax(Math.min(usual.replayBytesMax(), piece))
+                .segmentBytes((int) (Math.max(SEGMENT_BYTES_MIN, ballastBytes / 2) & -BLOCK_BYTES))
+                .tableBytesMax(Math.max(MIB, ballastBytes / 8))
+                .replayBytesMax(Math.clamp(diskBytes / 64, MIB, usual.replayBytesMax()))
                 .zeroAheadBytes((int) Math.min(usual.zeroAheadBytes(), zeroAheadBytes));
     }
 }

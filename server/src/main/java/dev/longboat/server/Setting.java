@@ -129,7 +129,7 @@ enum Setting {
             "ballast",
             "SIZE",
             "auto",
-            "bytes of the disk held in reserve, for deletes and merges when it is full; 0 for none; auto is 64 MiB, or"
+            "bytes of the disk held in reserve, for deletes and merges when it is full; 0 for none; auto is 128 MiB, or"
                     + " less on a small disk"),
     QUOTA("quota", "SIZE", "0", "bytes that the store's files may take before new values are refused; 0 for any"),
     LEASES(

@@ -29,18 +29,22 @@ final class DiskShareTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {64, 1024, 2048, 4096, 1 << 20})
-    void everyDisk_hasRoomInItsBallast_forFourTables(long mib) {
+    @ValueSource(longs = {288, 1024, 2048, 4096, 1 << 20})
+    void ballast_holdsTwoFlushes_aSegment_andAMergeOfTwoTables(long mib) {
         StoreOptions options = DiskShare.options(mib * MIB).build();
-        assertThat(4 * options.tableBytesMax()).isLessThanOrEqualTo(DiskShare.ballastBytes(mib * MIB));
+        assertThat(options.segmentBytes() + 4 * options.tableBytesMax())
+                .isLessThanOrEqualTo(DiskShare.ballastBytes(mib * MIB));
     }
 
     @Test
-    void diskFromFourGibOn_hasTheUsualOptions_withSmallerTables() {
-        StoreOptions usual = StoreOptions.builder().tableBytesMax(16 * MIB).build();
+    void diskFromFourGibOn_hasTheUsualOptions_withSmallerFiles() {
+        StoreOptions usual = StoreOptions.builder()
+                .segmentBytes(64 << 20)
+                .tableBytesMax(16 * MIB)
+                .build();
         assertThat(DiskShare.options(4096 * MIB).build()).hasToString(usual.toString());
         assertThat(DiskShare.options(Long.MAX_VALUE).build()).hasToString(usual.toString());
-        assertThat(DiskShare.ballastBytes(Long.MAX_VALUE)).isEqualTo(64 * MIB);
+        assertThat(DiskShare.ballastBytes(Long.MAX_VALUE)).isEqualTo(128 * MIB);
     }
 
     @Test
