@@ -102,7 +102,9 @@ final class CallerTest {
             CountDownLatch isWriting = new CountDownLatch(1);
             CountDownLatch allAsked = new CountDownLatch(1);
             disk.onEveryCall(_ -> {
-                isWriting.countDown();
+                if (Thread.currentThread().getName().equals("store-journal")) { // Another one makes the ballast.
+                    isWriting.countDown();
+                }
                 allAsked.await();
             });
             CompletableFuture<Commit> first = store.commitAsync(put("first"), one);
