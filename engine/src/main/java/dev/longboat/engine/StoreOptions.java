@@ -374,8 +374,8 @@ public final class StoreOptions {
 
         /// The size of the ballast: disk space held in reserve, so that deletes, flushes and merges
         /// still have room when the disk is full. A multiple of 4,096, at most 64 GiB; 0 for none.
-        /// In a store with many tables, it should be four times [#tableBytesMax(long)], or merges
-        /// may not fit. The default is 16 MiB.
+        /// In a large store it should hold one segment and four times [#tableBytesMax(long)], or
+        /// merges may not fit. The default is 16 MiB.
         public Builder ballastBytes(long bytes) {
             ballastBytes = bytes;
             return this;
