@@ -3,7 +3,9 @@ package dev.longboat.engine;
 import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.backup.Image;
 import dev.longboat.disk.TooManyFilesException;
+import dev.longboat.journal.ChainedSegment;
 import dev.longboat.journal.JournalStatistics;
+import dev.longboat.manifest.ManifestState;
 import dev.longboat.rows.EntryCodec;
 import dev.longboat.rows.Stored;
 import java.io.IOException;
@@ -126,10 +128,14 @@ public final class Replica implements AutoCloseable {
         return parts.space().isPressed();
     }
 
-    /// How many segments stay on the disk only because [ReplicaEntry]s in them are still open.
-    public int segmentsKeptByEntries() {
-        int firstReplayed = parts.manifest().state().applied().position().segment();
-        return parts.pins().countKeptByEntries(firstReplayed);
+    /// The bytes of the segments that stay only because [ReplicaEntry]s in them are still open.
+    public long bytesKeptByEntries() {
+        ManifestState files = parts.manifest().state();
+        int firstReplayed = files.applied().position().segment();
+        return files.segments().stream()
+                .filter(segment -> segment.id() < firstReplayed && parts.pins().isKeptByEntries(segment.id()))
+                .mapToLong(ChainedSegment::end)
+                .sum();
     }
 
     /// Whether the disk has room for entries or parts of another replica that take this many bytes.

@@ -206,15 +206,9 @@ final class SegmentPins {
                 && !isPinned(segment);
     }
 
-    /// Counts the segments before `end` that entries keep, and that no table or range needs.
-    synchronized int countKeptByEntries(int end) {
-        int count = 0;
-        for (int segment : entries.keySet()) {
-            if (segment < end && !tables.containsKey(segment) && !isPinned(segment)) {
-                count++;
-            }
-        }
-        return count;
+    /// Whether entries keep the segment, although no table or range needs it.
+    synchronized boolean isKeptByEntries(int segment) {
+        return entries.containsKey(segment) && !tables.containsKey(segment) && !isPinned(segment);
     }
 
     /// Whether a range covers the segment, so that something other than a table may refer to it.

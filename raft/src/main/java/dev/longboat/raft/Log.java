@@ -212,13 +212,13 @@ final class Log {
         }
     }
 
-    /// Lets go of the oldest applied entries while they keep too many segments of garbage, such as
-    /// a refused upload. An entry keeps a whole segment, however light it is.
+    /// Lets go of the oldest applied entries while they keep too much garbage, such as a refused
+    /// upload. An entry keeps a whole segment, however light it is.
     ///
     /// @param neededAfter the entries above this index stay, because another node awaits them
-    void dropGarbage(int segmentsMax, long neededAfter) {
+    void dropGarbage(long bytesMax, long neededAfter) {
         while (base.index() < Math.min(replica.appliedIndex(), neededAfter)
-                && replica.segmentsKeptByEntries() > segmentsMax) {
+                && replica.bytesKeptByEntries() > bytesMax) {
             dropFirst();
         }
     }

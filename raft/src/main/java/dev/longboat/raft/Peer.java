@@ -24,6 +24,7 @@ final class Peer implements Closeable {
     private final Post post;
     private final Replica replica;
     private final long backlogBytes;
+    private final int segmentBytes;
     private final Log log;
     private final Raft raft;
     private final Leading leading;
@@ -42,6 +43,7 @@ final class Peer implements Closeable {
         this.post = post;
         this.replica = replica;
         this.backlogBytes = options.backlogBytes();
+        this.segmentBytes = options.store().segmentBytes();
         this.log = new Log(replica, post.cluster(), options.loadedBytes());
         this.raft = new Raft(post, log, directory, options.messageBytes());
         this.leading = new Leading(post, replica, log, raft);
@@ -116,15 +118,16 @@ final class Peer implements Closeable {
         return more ? 0 : raft.millisToNext();
     }
 
-    /// On a full disk the backlog gives way. The leader keeps one segment of garbage for a node
-    /// that is away, which would otherwise have to copy the store for want of a few entries. A
-    /// follower keeps none, because it needs as much room as its leader.
+    /// On a full disk the backlog gives way. The leader keeps one more segment of garbage for a
+    /// node that is away, which would otherwise have to copy the store for want of a few entries.
+    /// A follower does not, because it needs as much room as its leader.
     private void shortenBacklog() {
         long neededAfter = raft.followers().slowestIndex();
         if (replica.isPressed()) {
-            log.shorten(backlogBytes / PRESSED_SHARE, neededAfter);
+            long keptBytes = backlogBytes / PRESSED_SHARE;
+            log.shorten(keptBytes, neededAfter);
             boolean someoneLags = raft.leadsIn(raft.term()) && !raft.followers().lackNothing();
-            log.dropGarbage(someoneLags ? 1 : 0, neededAfter);
+            log.dropGarbage(someoneLags ? keptBytes + segmentBytes : keptBytes, neededAfter);
         } else {
             log.shorten(backlogBytes, neededAfter);
         }

@@ -2,7 +2,9 @@ package dev.longboat.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.Retention;
 import dev.longboat.api.SpaceAlarm;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
@@ -12,6 +14,8 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Shows that the backlog keeps what a node lacks, and takes no more of the heap than there is.
 final class BacklogTest {
@@ -63,6 +67,41 @@ final class BacklogTest {
             trio.runUntil(() -> leader.statistics().space().alarm() == SpaceAlarm.NONE);
             trio.cutOnly();
             trio.catchUp(away, trio.leader());
+
+            assertThat(exchanged).isNotDone();
+        }
+    }
+
+    /// A full store seals its segment after each write, so each of these deletes keeps a small one.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void deletesInAFullCluster_makeNoNodeCopyTheStore(boolean leaderFails) throws IOException {
+        StoreOptions limited = StoreOptions.tiny().toBuilder()
+                .retention(Retention.all())
+                .zeroAheadBytes(0)
+                .quotaBytes(1 << 20)
+                .build();
+        try (Trio trio = new Trio(new NodeOptions(limited, 8 << 20, 1 << 20))) {
+            NodeId leader = trio.leader();
+            NodeId away = trio.followers().getFirst();
+            NodeId third = trio.followers().getLast();
+            Store store = trio.store(leader);
+            for (int i = 0; store.statistics().space().alarm() == SpaceAlarm.NONE; i++) {
+                var _ = store.putAsync(Key.of("key/" + i), Values.of(i + "x20000")); // It may be refused.
+                trio.pass(Duration.ofSeconds(2));
+            }
+            trio.catchUp(away, leader);
+            CompletableFuture<Void> exchanged = trio.node(away).exchanged();
+            trio.cutOnly(away);
+            trio.pass(Duration.ofMillis(Post.PATIENCE_MILLIS));
+
+            for (int i = 0; i < 3; i++) {
+                store.delete(Key.of("key/" + i));
+                trio.pass(Duration.ofSeconds(2));
+            }
+            assertThat(store.statistics().space().alarm()).isEqualTo(SpaceAlarm.OVER_QUOTA);
+            trio.cutOnly(leaderFails ? leader : third);
+            trio.catchUp(away, leader);
 
             assertThat(exchanged).isNotDone();
         }
