@@ -12,6 +12,7 @@ import dev.longboat.disk.ExhaustedException;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 
 /// Decides whether there is room for new values. When there is not, they are refused, so that the
@@ -68,6 +69,12 @@ final class SpaceGuard {
     /// The number of bytes that the running merge may still write; 0 between merges. Written by the
     /// store-compaction thread.
     private volatile long promisedBytes;
+
+    /// The size of the ballast while it is being made, and otherwise 0.
+    private volatile long comingBallastBytes;
+
+    /// Whether a merge has begun or a ballast was made since [#foresee] last looked.
+    private final AtomicBoolean isLookDue = new AtomicBoolean();
 
     /// Written by the store-compaction thread.
     private volatile boolean isCrowded;
@@ -192,7 +199,7 @@ final class SpaceGuard {
 
     private boolean admits(long bytes, LongSupplier kept) {
         boolean hasRoom = !(reserve instanceof Reserve.Spent)
-                || refusalBelow(bytes + kept.getAsLong()).isEmpty();
+                || refusalBelow(bytes + kept.getAsLong() + comingBallastBytes).isEmpty();
         if (!hasRoom) {
             nudge();
         }
@@ -247,21 +254,22 @@ final class SpaceGuard {
         return released;
     }
 
-    /// Gives up the ballast if less than half its size would be free after a write. This is for a
-    /// replica, which can neither refuse nor repeat an entry that has met a full disk. The free
-    /// space is looked at only when enough has been written, or is about to be.
+    /// Gives up the ballast if less than half its size would be free after a write and the running
+    /// merge. This is for a replica, which can neither refuse nor repeat an entry that has met a
+    /// full disk. The free space is looked at only when enough has been written, or is about to be.
     ///
     /// @param journalBytes how much the journal has written so far
     /// @param bytes how much it is about to write
     void foresee(long journalBytes, long bytes) throws IOException {
-        if (reserve instanceof Reserve.Spent
-                || journalBytes + bytes - foreseenAtBytes <= ballast.bytes() / EDITS_SHARE) {
+        boolean hasGrown = journalBytes + bytes - foreseenAtBytes > ballast.bytes() / EDITS_SHARE;
+        if (reserve instanceof Reserve.Spent || !(isLookDue.getAndSet(false) || hasGrown)) {
             return;
         }
         foreseenAtBytes = journalBytes;
+        long coming = bytes + promisedBytes;
         long free = ballast.bytes() > 0 ? freeBytes() : -1;
         if (free >= 0
-                && free - bytes < ballast.bytes() / 2
+                && free - coming < ballast.bytes() / 2
                 && full(new DiskFullException("only " + free + " bytes are free"))) {
             waitForMoreThan(freeBytes()); // The ballast must not take the space again meanwhile.
         }
@@ -312,6 +320,7 @@ final class SpaceGuard {
         if (!isRestorable()) {
             return;
         }
+        comingBallastBytes = ballast.bytes();
         try {
             ballast.hold();
             reserve = new Reserve.Held();
@@ -320,6 +329,9 @@ final class SpaceGuard {
                     String.valueOf(full.getMessage()), freeBytes(), clock.monotonicNanos() + RETRY_NANOS);
         } catch (IOException e) {
             owe(e);
+        } finally {
+            comingBallastBytes = 0;
+            isLookDue.set(true);
         }
     }
 
@@ -338,6 +350,7 @@ final class SpaceGuard {
     /// remove. There is only one promise at a time.
     Promise promise(long bytes) {
         promisedBytes = bytes;
+        isLookDue.set(true);
         return new Promise();
     }
 
@@ -383,7 +396,7 @@ final class SpaceGuard {
             case Reserve.Owed owed -> clock.monotonicNanos() - owed.retryNanos() >= 0;
             case Reserve.Spent spent -> {
                 long free = freeBytes();
-                yield free >= freeBytesNeeded(ballast)
+                yield free - promisedBytes >= freeBytesNeeded(ballast)
                         && (free > spent.freeBytesThen() || clock.monotonicNanos() - spent.retryNanos() >= 0);
             }
         };

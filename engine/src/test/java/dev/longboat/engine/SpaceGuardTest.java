@@ -6,11 +6,18 @@ import dev.longboat.disk.Ballast;
 import dev.longboat.disk.DiskFile;
 import dev.longboat.disk.DiskFullException;
 import dev.longboat.disk.WriteMode;
+import dev.longboat.testkit.CallKind;
+import dev.longboat.testkit.Fault;
+import dev.longboat.testkit.FaultEffect;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests which changes are still accepted when the disk is full.
 final class SpaceGuardTest {
@@ -53,13 +60,58 @@ final class SpaceGuardTest {
         }
     }
 
+    /// The journal has written too little to be a reason for a look at the disk.
+    @ParameterizedTest
+    @CsvSource({"60, false", "90, true"})
+    void replica_givesUpItsBallast_beforeAMergeFillsTheDisk(int mergeKib, boolean isGivenUp) throws IOException {
+        SimDisk disk = new SimDisk();
+        SpaceGuard guard = withBallast(disk);
+        disk.capacityBytes(BALLAST_BYTES + (100 << 10));
+
+        try (SpaceGuard.Promise _ = guard.promise(mergeKib << 10)) {
+            guard.foresee(0, 100);
+        }
+
+        assertThat(guard.isPressed()).isEqualTo(isGivenUp);
+    }
+
+    @Test
+    void replica_takesNoEntry_inTheRoomOfABallastThatIsBeingMade() throws IOException {
+        SimDisk disk = new SimDisk();
+        SpaceGuard guard = fullDisk(disk);
+        disk.capacityBytes(BALLAST_BYTES / 2 * 3);
+        List<Boolean> admitted = new ArrayList<>();
+        disk.plan(Fault.nth(CallKind.WRITE, 1, new FaultEffect.Delay(() -> admitted.add(guard.admits(40 << 10)))));
+
+        guard.restore();
+
+        assertThat(admitted).containsExactly(false);
+    }
+
+    @Test
+    void ballast_leavesAMergeUnderWayItsRoom() throws IOException {
+        SimDisk disk = new SimDisk();
+        SpaceGuard guard = fullDisk(disk);
+        disk.capacityBytes(2 * BALLAST_BYTES);
+        try (SpaceGuard.Promise _ = guard.promise(BALLAST_BYTES)) {
+            guard.restore();
+            assertThat(guard.isPressed()).isTrue();
+        }
+        guard.restore();
+        assertThat(guard.isPressed()).isFalse();
+    }
+
     /// Returns the guard of a full disk that has just given up its ballast.
     private static SpaceGuard fullDisk(SimDisk disk) throws IOException {
-        Ballast ballast = new Ballast(disk, BALLAST_BYTES);
-        ballast.hold();
-        SpaceGuard guard = SpaceGuard.open(disk, new SimClock(), ballast, new Quota(0, () -> 0), () -> 0);
+        SpaceGuard guard = withBallast(disk);
         disk.capacityBytes(BALLAST_BYTES);
         assertThat(guard.full(new DiskFullException("no room"))).isTrue();
         return guard;
+    }
+
+    private static SpaceGuard withBallast(SimDisk disk) throws IOException {
+        Ballast ballast = new Ballast(disk, BALLAST_BYTES);
+        ballast.hold();
+        return SpaceGuard.open(disk, new SimClock(), ballast, new Quota(0, () -> 0), () -> 0);
     }
 }
