@@ -34,6 +34,7 @@ final class MemberTest extends MemberGround {
     void removedLeader_handsOver_saysSo_andStaysOut() throws IOException {
         List<Member> three = three();
         assertThat(change(three.get(2), asking().setTransfer("n1")).getLeader()).isEqualTo("n1");
+        awaitVerdict(three.get(0), "Healthy. One more node may fail.");
         assertRefused(three.get(1), asking().setRemove("n9"), "the cluster has n1, n2 and n3");
         assertRefused(three.get(1), asking().setPromote("n3"), "n3 has a vote already");
         assertRefused(three.get(1), asking().setAdd("n3"), "n3 is a member already");
