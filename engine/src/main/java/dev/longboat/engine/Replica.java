@@ -2,6 +2,7 @@ package dev.longboat.engine;
 
 import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.backup.Image;
+import dev.longboat.disk.Disk;
 import dev.longboat.disk.TooManyFilesException;
 import dev.longboat.journal.ChainedSegment;
 import dev.longboat.journal.JournalStatistics;
@@ -153,7 +154,7 @@ public final class Replica implements AutoCloseable {
     }
 
     /// Gives up the ballast beforehand if a write of this many bytes would nearly fill the disk.
-    private void foresee(long bytes) throws IOException {
+    public void foresee(long bytes) throws IOException {
         JournalStatistics written = log.journal().statistics();
         parts.space().foresee(written.payloadBytes() + written.paddingBytes(), bytes);
     }
@@ -182,6 +183,7 @@ public final class Replica implements AutoCloseable {
         if (text.length > NOTE_BYTES_MAX) {
             throw new IllegalArgumentException("a note of " + text.length + " bytes");
         }
+        foresee(EntryCodec.HEAD_BYTES + text.length);
         log.append(term, List.of(), EntryCodec.HEAD_BYTES + text.length, target -> EntryCodec.encodeNote(target, text));
         return ReplicaEntry.keepLast(log);
     }
@@ -239,6 +241,7 @@ public final class Replica implements AutoCloseable {
 
     /// Takes back the entries above an index. None of them may be committed.
     public void truncate(long term, long index) throws IOException {
+        foresee(Disk.BLOCK_BYTES);
         log.truncate(term, index);
     }
 

@@ -256,13 +256,14 @@ final class SpaceGuard {
 
     /// Gives up the ballast if less than half its size would be free after a write and the running
     /// merge. This is for a replica, which can neither refuse nor repeat an entry that has met a
-    /// full disk. The free space is looked at only when enough has been written, or is about to be.
+    /// full disk. The free space is looked at before each write, because flushes and other programs
+    /// take it too, and otherwise only when enough has happened.
     ///
     /// @param journalBytes how much the journal has written so far
     /// @param bytes how much it is about to write
     void foresee(long journalBytes, long bytes) throws IOException {
-        boolean hasGrown = journalBytes + bytes - foreseenAtBytes > ballast.bytes() / EDITS_SHARE;
-        if (reserve instanceof Reserve.Spent || !(isLookDue.getAndSet(false) || hasGrown)) {
+        boolean hasGrown = journalBytes - foreseenAtBytes > ballast.bytes() / EDITS_SHARE;
+        if (reserve instanceof Reserve.Spent || !(isLookDue.getAndSet(false) || hasGrown || bytes > 0)) {
             return;
         }
         foreseenAtBytes = journalBytes;

@@ -1,5 +1,6 @@
 package dev.longboat.raft;
 
+import dev.longboat.disk.Disk;
 import dev.longboat.engine.Replica;
 import dev.longboat.engine.ReplicaEntry;
 import dev.longboat.engine.Slip;
@@ -178,6 +179,11 @@ final class Log {
         after(index).forEach(this::release);
         after(index).clear();
         notes.tailMap(index, false).clear();
+    }
+
+    /// Makes room for a vote, which is written beside the log.
+    void foreseeVote() throws IOException {
+        replica.foresee(Disk.BLOCK_BYTES);
     }
 
     void sync() throws IOException {

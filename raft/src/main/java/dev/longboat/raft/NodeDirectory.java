@@ -1,9 +1,11 @@
 package dev.longboat.raft;
 
+import dev.longboat.disk.Ballast;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.DataDirectory;
 import dev.longboat.disk.Disk;
+import dev.longboat.disk.DiskFullException;
 import dev.longboat.disk.ForeignFormatException;
 import dev.longboat.disk.Identity;
 import dev.longboat.disk.SealedText;
@@ -50,7 +52,7 @@ final class NodeDirectory implements Closeable {
                     : new NodeFile(newId.get(), Optional.empty(), 0, 0, Optional.empty());
             NodeDirectory directory = new NodeDirectory(disk, lock, file);
             directory.discardNext();
-            directory.write(file);
+            directory.writeAgain();
             directory.remove(nameOf(file.store() - 1));
             return directory;
         } catch (IOException | RuntimeException e) {
@@ -111,6 +113,18 @@ final class NodeDirectory implements Closeable {
 
     private static String nameOf(int store) {
         return "store-" + store;
+    }
+
+    /// On a full disk this gives up the ballast, as the opening of the store would do next.
+    private void writeAgain() throws IOException {
+        try {
+            write(file);
+        } catch (DiskFullException full) {
+            if (!new Ballast(store(), 0).release()) {
+                throw full;
+            }
+            write(file);
+        }
     }
 
     private void write(NodeFile next) throws IOException {

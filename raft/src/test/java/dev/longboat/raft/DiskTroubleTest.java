@@ -547,6 +547,42 @@ final class DiskTroubleTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"1x10", "1x20000"})
+    void put_onDisksThatAnotherProgramHasFilled_endsNoNode(String value) throws IOException {
+        try (Trio trio = quietTrioOnFullDisks()) {
+            CompletableFuture<?> put = trio.store(trio.leader()).putAsync(Key.of("other"), Values.of(value));
+            trio.runUntil(put::isDone);
+            trio.pass(Duration.ofSeconds(1));
+
+            assertThat(trio.store(trio.leader()).get("key")).isPresent();
+        }
+    }
+
+    @Test
+    void electionAndRestart_onDisksThatAnotherProgramHasFilled_endNoNode() throws IOException {
+        try (Trio trio = quietTrioOnFullDisks()) {
+            NodeId first = trio.leader();
+            List<NodeId> others = trio.followers();
+            trio.restart(first);
+            trio.cutOnly(first);
+
+            trio.runUntil(() -> others.stream().anyMatch(trio::leads));
+
+            assertThat(trio.store(trio.leader()).get("key")).isPresent();
+        }
+    }
+
+    /// The journals have grown too little since the last look at the free space to cause another.
+    private static Trio quietTrioOnFullDisks() throws IOException {
+        Trio trio = new Trio(
+                NodeOptions.of(OPTIONS.toBuilder().ballastBytes(4 << 20).build()));
+        trio.store(trio.leader()).put("key", "value");
+        trio.pass(Duration.ofSeconds(1));
+        leaveFree(trio, 0);
+        return trio;
+    }
+
     private static Fault noHandlesFrom(int nth) {
         return Fault.nth(CallKind.OPEN, nth, new FaultEffect.TooManyOpenFiles()).forGood();
     }
