@@ -129,7 +129,8 @@ public final class Member implements Membership, Closeable {
     }
 
     private void serve(Node opened, Rounds rounds, Diary diary) {
-        Steward steward = new Steward(home, book, neighbours);
+        Steward steward = new Steward(
+                home, book, neighbours, new Disks(options.node().store().ballastBytes()));
         do {
             try {
                 rounds.step();

@@ -11,13 +11,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /// What a leader does unasked: it lets nodes in, keeps its leases to what they have room for, and
-/// hands over if its clock is wrong. Confined to the thread of the steward.
+/// hands over if its disk is full or its clock is wrong. Confined to the thread of the steward.
 final class Steward {
     private static final System.Logger LOGGER = System.getLogger(Steward.class.getName());
 
     private final Home home;
     private final AddressBook book;
     private final Neighbours neighbours;
+    private final Disks disks;
 
     /// For how many leases the other members had room when they were heard last.
     private final Map<NodeId, Integer> leasesHeldMax = new HashMap<>();
@@ -25,10 +26,11 @@ final class Steward {
     /// What this node has seen since it has begun to lead.
     private Admissions admissions = new Admissions();
 
-    Steward(Home home, AddressBook book, Neighbours neighbours) {
+    Steward(Home home, AddressBook book, Neighbours neighbours, Disks disks) {
         this.home = home;
         this.book = book;
         this.neighbours = neighbours;
+        this.disks = disks;
     }
 
     /// Makes at most one reform, and waits for it.
@@ -57,10 +59,35 @@ final class Steward {
                 return;
             }
         }
-        Optional<NodeId> successor = Clocks.successor(aheadMillis(node));
-        if (successor.isPresent()) {
-            var _ = isMade(node, new Reform.HandOver(successor.get()), roster.name(successor.get()));
+        Map<NodeId, Long> free = freeBytes(status, answering);
+        Optional<NodeId> roomiest = disks.successor(
+                home.disk().usableBytes(), free, status.members().majority());
+        if (roomiest.isPresent()) {
+            handOver(node, roomiest.get(), "this machine's disk is nearly full");
+            return;
         }
+        Clocks.successor(aheadMillis(node))
+                .filter(median -> !disks.isNearlyFull(free.getOrDefault(median, -1L))) // It would hand back.
+                .ifPresent(median -> handOver(node, median, "this machine's clock is more than a second off"));
+    }
+
+    private void handOver(Node node, NodeId successor, String reason) {
+        if (node.reform(new Reform.HandOver(successor)).join() instanceof Reform.Outcome.Done) {
+            LOGGER.log(
+                    System.Logger.Level.WARNING,
+                    "handed over to " + book.roster().name(successor) + ", because " + reason);
+        }
+    }
+
+    /// The free space of the other voters that are ready.
+    private static Map<NodeId, Long> freeBytes(NodeStatus status, List<Greeting> answering) {
+        Map<NodeId, Long> free = new HashMap<>();
+        for (Greeting other : answering) {
+            if (status.members().voters().contains(other.id()) && other.state().getReady()) {
+                free.put(other.id(), other.state().getFreeBytes());
+            }
+        }
+        return free;
     }
 
     /// Fronts do not count, or anybody who started a small one would stop all grants.
@@ -94,7 +121,7 @@ final class Steward {
             return false;
         }
         LOGGER.log(
-                reform instanceof Reform.HandOver ? System.Logger.Level.WARNING : System.Logger.Level.INFO,
+                System.Logger.Level.INFO,
                 switch (reform) {
                     case Reform.Remove(var front)
                     when front.isFront() -> "the front server " + name + " does not answer, and is forgotten";
@@ -102,8 +129,7 @@ final class Steward {
                     case Reform.Remove _ -> "the former " + name + " is removed, because a new node has its name";
                     case Reform.Add _ -> name + " has joined as a learner";
                     case Reform.Promote _ -> name + " has caught up, and has a vote now";
-                    case Reform.HandOver _ ->
-                        "handed over to " + name + ", because this machine's clock is more than a second off";
+                    case Reform.HandOver _ -> "handed over to " + name;
                 });
         return true;
     }

@@ -11,7 +11,7 @@
 /// the [Greeter] learns from each [Greeting].
 ///
 /// Every member makes its [Rounds]. At the leader, the [Steward] does what [Admissions] and
-/// [Clocks] find due, and [Reforms] what operators ask for. [Presence] says how this node is, the
+/// [Clocks] and [Disks] find due, and [Reforms] what operators ask for. [Presence] says how this node is, the
 /// [Verdict] how all are, and the [Diary] tells the log.
 ///
 /// **Files.** `PEERS`, `PEERS.lock` and the authority in `tls`, in the directory of the node. They

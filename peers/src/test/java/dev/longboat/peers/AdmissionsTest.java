@@ -84,6 +84,17 @@ final class AdmissionsTest {
     }
 
     @Test
+    void leaderWithAFullDisk_handsOver_onlyWhenAMajorityHasClearlyMoreRoom() {
+        Disks disks = new Disks(100);
+        assertThat(disks.successor(0, Map.of(N2.id(), 200L, N3.id(), 900L), 2)).contains(N3.id());
+        assertThat(disks.successor(0, Map.of(N2.id(), 199L, N3.id(), 900L), 2)).isEmpty();
+        assertThat(disks.successor(0, Map.of(N3.id(), 900L), 2)).isEmpty();
+        assertThat(disks.successor(150, Map.of(N2.id(), 900L, N3.id(), 900L), 2))
+                .isEmpty();
+        assertThat(disks.successor(-1, Map.of(N2.id(), 900L, N3.id(), 900L), 2)).isEmpty();
+    }
+
+    @Test
     void leader_handsOver_onlyWhenMostClocksDisagreeWithIt() {
         assertThat(Clocks.successor(Map.of(N1.id(), 0L, N2.id(), 9000L, N3.id(), 5L)))
                 .isEmpty();
