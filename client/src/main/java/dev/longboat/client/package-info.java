@@ -50,7 +50,7 @@
 ///
 /// **Map.** Each type once, by what it is there for.
 /// - Connecting: LongboatClient, AsyncLongboatClient, Endpoint, ClientOptions, TlsSettings,
-///   Encryption, FileDriver.
+///   Channels, Encryption, FileDriver.
 /// - Several nodes: Nodes, NodeLink, Standing, RoutedCall, ScoutDriver.
 /// - Reads in a cluster: Freshness, Bookmark, Spreading, Spread, SpreadRead, Load, Acquaintances.
 /// - One call: UnaryCall, UnaryAnswer, CallDriver, Delivery, WireEncoder, WireDecoder.

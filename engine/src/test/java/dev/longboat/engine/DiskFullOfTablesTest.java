@@ -64,7 +64,7 @@ final class DiskFullOfTablesTest {
         }
     }
 
-    /// Each table has a few values of each segment, and each merge wastes blocks when it moves them.
+    /// Each table has a few values of each segment, and each merge that moves them wastes blocks.
     @Test
     void valuesThatAreSpreadOverAllTables_areMovedOnlyIfThereIsRoomForAllMerges() {
         try (Store store = small.open(ROOMY, 16 << 20)) {

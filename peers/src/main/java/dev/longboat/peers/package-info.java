@@ -10,9 +10,9 @@
 /// to the [Dispatcher], and each of the [Strangers] has a [Ration]. Nodes say hello twice a second;
 /// the [Greeter] learns from each [Greeting].
 ///
-/// Every member makes its [Rounds]. At the leader, the [Steward] does what [Admissions] and
-/// [Clocks] and [Disks] find due, and [Reforms] what operators ask for. [Presence] says how this node is, the
-/// [Verdict] how all are, and the [Diary] tells the log.
+/// Every member makes its [Rounds]. At the leader, the [Steward] does what [Admissions], [Disks]
+/// and [Clocks] find due, and [Reforms] what operators ask for. [Presence] says how this node is,
+/// the [Verdict] how all are, and the [Diary] tells the log.
 ///
 /// **Files.** `PEERS`, `PEERS.lock` and the authority in `tls`, in the directory of the node. They
 /// are described in `docs/formats/node.md`, with the frames.
