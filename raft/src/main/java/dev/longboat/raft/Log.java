@@ -213,9 +213,16 @@ final class Log {
     /// @param neededAfter the entries above this index are awaited by another node
     void shorten(long weightMax, long neededAfter) {
         while (base.index() < replica.appliedIndex()
-                && (base.index() < neededAfter ? weight : weight / STRETCH) > weightMax) {
+                && (base.index() < neededAfter ? weight : awaitedWeight() / STRETCH) > weightMax) {
             dropFirst();
         }
+    }
+
+    /// The entry that a node is fetching stays, however heavy it is, unless its room is needed.
+    private long awaitedWeight() {
+        return replica.isPressed()
+                ? weight
+                : weight - entries.firstEntry().getValue().weight();
     }
 
     /// Lets go of the oldest applied entries while they keep too much garbage, such as a refused

@@ -107,6 +107,25 @@ final class BacklogTest {
         }
     }
 
+    /// The value is heavier than the backlog can stretch, and the parts for one node are late.
+    @Test
+    void largeValue_staysForANodeThatIsFetchingIt() throws IOException {
+        try (Trio trio = new Trio(new NodeOptions(StoreOptions.tiny(), 32 << 10, 1 << 20))) {
+            NodeId leader = trio.leader();
+            NodeId slow = trio.followers().getFirst();
+            trio.catchUp(slow, leader);
+            CompletableFuture<Void> exchanged = trio.node(slow).exchanged();
+            trio.lose(letter -> letter.from().equals(slow) && letter.message() instanceof Message.WantPart);
+
+            trio.store(leader).put(Key.of("large"), Values.of("1x750000"));
+            trio.pass(Duration.ofMillis(500));
+            trio.lose(_ -> false);
+            trio.catchUp(slow, leader);
+
+            assertThat(exchanged).isNotDone();
+        }
+    }
+
     /// A sixteenth of it is heap, and a follower whose disk is full stretches it eight times.
     @Test
     void backlog_shrinksWithTheHeap() {
