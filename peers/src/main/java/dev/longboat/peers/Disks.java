@@ -1,14 +1,33 @@
 package dev.longboat.peers;
 
 import dev.longboat.raft.NodeId;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 
 /// Compares the free space of disks. A leader refuses puts when its own disk is full, so it should
-/// hand over if the others can go on without it. Immutable.
-///
-/// @param ballastBytes the measure of what is little room and what is clearly more
-record Disks(long ballastBytes) {
+/// hand over if the others can go on without it. Confined to the thread of the steward.
+final class Disks {
+    /// An upload fills only the leader's disk, and gives the room back sooner than this.
+    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(15);
+
+    private final long ballastBytes;
+    private OptionalLong fullSinceNanos = OptionalLong.empty();
+
+    /// @param ballastBytes the measure of what is little room and what is clearly more
+    Disks(long ballastBytes) {
+        this.ballastBytes = ballastBytes;
+    }
+
+    /// Notes whether this node leads and refuses puts for its disk.
+    ///
+    /// @return whether that has lasted long enough to hand over
+    boolean staysFull(boolean isFull, long nowNanos) {
+        fullSinceNanos = isFull ? OptionalLong.of(fullSinceNanos.orElse(nowNanos)) : OptionalLong.empty();
+        return nowNanos - fullSinceNanos.orElse(nowNanos) >= PATIENCE_NANOS;
+    }
+
     /// Whether there is too little room to make a ballast again.
     ///
     /// @param freeBytes -1 when that is not known
@@ -16,19 +35,15 @@ record Disks(long ballastBytes) {
         return freeBytes >= 0 && freeBytes < ballastBytes + ballastBytes / 2;
     }
 
-    /// Returns the voter with the most room, if the leader's disk is nearly full and a majority has
-    /// clearly more. Equal disks that fill up together differ by less.
+    /// Returns the voters with clearly more room than the leader, if they are a majority. Equal
+    /// disks that fill up together differ by less.
     ///
     /// @param othersFreeBytes the free space of the other voters that are ready
-    Optional<NodeId> successor(long freeBytes, Map<NodeId, Long> othersFreeBytes, int majority) {
-        long roomy = othersFreeBytes.values().stream()
-                .filter(other -> other >= freeBytes + 2 * ballastBytes)
-                .count();
-        if (!isNearlyFull(freeBytes) || roomy < majority) {
-            return Optional.empty();
-        }
-        return othersFreeBytes.entrySet().stream()
-                .max(Map.Entry.comparingByValue())
-                .map(Map.Entry::getKey);
+    List<NodeId> successors(long freeBytes, Map<NodeId, Long> othersFreeBytes, int majority) {
+        List<NodeId> roomy = othersFreeBytes.entrySet().stream()
+                .filter(other -> other.getValue() >= freeBytes + 2 * ballastBytes)
+                .map(Map.Entry::getKey)
+                .toList();
+        return roomy.size() >= majority ? roomy : List.of();
     }
 }

@@ -1,14 +1,15 @@
 package dev.longboat.peers;
 
+import dev.longboat.api.SpaceAlarm;
 import dev.longboat.raft.Node;
 import dev.longboat.raft.NodeId;
 import dev.longboat.raft.NodeStatus;
 import dev.longboat.raft.Reform;
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /// What a leader does unasked: it lets nodes in, keeps its leases to what they have room for, and
 /// hands over if its disk is full or its clock is wrong. Confined to the thread of the steward.
@@ -39,7 +40,11 @@ final class Steward {
         Roster roster = book.roster();
         node.noteOthersLeasesHeldMax(leasesOfTheSmallest(roster));
         boolean isCurrent = roster.census().orElseThrow().members().equals(status.members());
-        if (status.role() != NodeStatus.Role.LEADING) {
+        boolean leads = status.role() == NodeStatus.Role.LEADING;
+        boolean staysFull = disks.staysFull(
+                leads && node.store().statistics().space().alarm() == SpaceAlarm.DISK_FULL,
+                home.clock().monotonicNanos());
+        if (!leads) {
             admissions = new Admissions();
             return;
         }
@@ -59,14 +64,20 @@ final class Steward {
                 return;
             }
         }
-        Map<NodeId, Long> free = freeBytes(status, answering);
-        Optional<NodeId> roomiest = disks.successor(
-                home.disk().usableBytes(), free, status.members().majority());
-        if (roomiest.isPresent()) {
-            handOver(node, roomiest.get(), "this machine's disk is nearly full");
+        considerHandOver(node, status, freeBytes(status, answering), staysFull);
+    }
+
+    /// Of the nodes that have room, the one with the nearest clock takes over from a full leader.
+    private void considerHandOver(Node node, NodeStatus status, Map<NodeId, Long> free, boolean staysFull)
+            throws IOException {
+        Map<NodeId, Long> ahead = aheadMillis(node);
+        if (staysFull) {
+            disks.successors(home.disk().usableBytes(), free, status.members().majority()).stream()
+                    .min(Comparator.comparingLong(other -> Math.abs(ahead.getOrDefault(other, Long.MAX_VALUE))))
+                    .ifPresent(other -> handOver(node, other, "this machine's disk is full"));
             return;
         }
-        Clocks.successor(aheadMillis(node))
+        Clocks.successor(ahead)
                 .filter(median -> !disks.isNearlyFull(free.getOrDefault(median, -1L))) // It would hand back.
                 .ifPresent(median -> handOver(node, median, "this machine's clock is more than a second off"));
     }

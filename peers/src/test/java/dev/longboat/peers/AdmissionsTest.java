@@ -86,12 +86,19 @@ final class AdmissionsTest {
     @Test
     void leaderWithAFullDisk_handsOver_onlyWhenAMajorityHasClearlyMoreRoom() {
         Disks disks = new Disks(100);
-        assertThat(disks.successor(0, Map.of(N2.id(), 200L, N3.id(), 900L), 2)).contains(N3.id());
-        assertThat(disks.successor(0, Map.of(N2.id(), 199L, N3.id(), 900L), 2)).isEmpty();
-        assertThat(disks.successor(0, Map.of(N3.id(), 900L), 2)).isEmpty();
-        assertThat(disks.successor(150, Map.of(N2.id(), 900L, N3.id(), 900L), 2))
-                .isEmpty();
-        assertThat(disks.successor(-1, Map.of(N2.id(), 900L, N3.id(), 900L), 2)).isEmpty();
+        assertThat(disks.successors(0, Map.of(N2.id(), 200L, N3.id(), 900L), 2)).hasSize(2);
+        assertThat(disks.successors(0, Map.of(N2.id(), 199L, N3.id(), 900L), 2)).isEmpty();
+        assertThat(disks.successors(0, Map.of(N3.id(), 900L), 2)).isEmpty();
+    }
+
+    @Test
+    void diskThatIsFullForAMoment_isNoReasonToHandOver() {
+        Disks disks = new Disks(100);
+        long second = 1_000_000_000;
+        assertThat(disks.staysFull(true, 0)).isFalse();
+        assertThat(disks.staysFull(false, 10 * second)).isFalse();
+        assertThat(disks.staysFull(true, 20 * second)).isFalse();
+        assertThat(disks.staysFull(true, 35 * second)).isTrue();
     }
 
     @Test
