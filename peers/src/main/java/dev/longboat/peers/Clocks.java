@@ -12,6 +12,11 @@ final class Clocks {
 
     private Clocks() {}
 
+    /// Whether a clock that is this far ahead of the leader's agrees with it.
+    static boolean isNear(long aheadMillis) {
+        return Math.abs(aheadMillis) <= OFF_MILLIS_MAX;
+    }
+
     /// Returns the voter with the median clock, if the leader's is more than a second from that.
     /// Of two in the middle, the one that is nearer to the leader's counts. So the successor finds
     /// no reason to hand over again.

@@ -67,13 +67,15 @@ final class Steward {
         considerHandOver(node, status, freeBytes(status, answering), staysFull);
     }
 
-    /// Of the nodes that have room, the one with the nearest clock takes over from a full leader.
+    /// The node with the most room succeeds a full leader, if possible one with a good clock.
     private void considerHandOver(Node node, NodeStatus status, Map<NodeId, Long> free, boolean staysFull)
             throws IOException {
         Map<NodeId, Long> ahead = aheadMillis(node);
         if (staysFull) {
             disks.successors(home.disk().usableBytes(), free, status.members().majority()).stream()
-                    .min(Comparator.comparingLong(other -> Math.abs(ahead.getOrDefault(other, Long.MAX_VALUE))))
+                    .max(Comparator.comparing(
+                                    (NodeId other) -> Clocks.isNear(ahead.getOrDefault(other, Long.MAX_VALUE)))
+                            .thenComparing(other -> free.getOrDefault(other, 0L)))
                     .ifPresent(other -> handOver(node, other, "this machine's disk is full"));
             return;
         }
