@@ -38,6 +38,9 @@ final class Log {
 
     private long weight;
 
+    /// The weight of the heaviest entry that was added since the last such one was released.
+    private long heaviestWeight;
+
     /// The applied entries whose payloads are still in memory, the oldest first.
     private final Deque<ReplicaEntry> loaded = new ArrayDeque<>();
 
@@ -155,6 +158,7 @@ final class Log {
     void add(ReplicaEntry entry) {
         entries.put(entry.index(), entry);
         weight += entry.weight();
+        heaviestWeight = Math.max(heaviestWeight, entry.weight());
         entry.note().ifPresent(text -> notes.put(entry.index(), Note.parse(text)));
     }
 
@@ -218,11 +222,9 @@ final class Log {
         }
     }
 
-    /// The entry that a node is fetching stays, however heavy it is, unless its room is needed.
+    /// One very heavy entry stays for a node that has yet to fetch it, unless its room is needed.
     private long awaitedWeight() {
-        return replica.isPressed()
-                ? weight
-                : weight - entries.firstEntry().getValue().weight();
+        return replica.isPressed() ? weight : weight - heaviestWeight;
     }
 
     /// Lets go of the oldest applied entries while they keep too much garbage, such as a refused
@@ -244,6 +246,9 @@ final class Log {
 
     private void release(ReplicaEntry entry) {
         weight -= entry.weight();
+        if (entry.weight() == heaviestWeight) {
+            heaviestWeight = 0;
+        }
         entry.close();
     }
 }

@@ -1,11 +1,14 @@
 package dev.longboat.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.api.Retention;
 import dev.longboat.api.SpaceAlarm;
+import dev.longboat.api.Sweep;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.engine.Upload;
@@ -13,12 +16,18 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Shows that the backlog keeps what a node lacks, and takes no more of the heap than there is.
+/// Shows that the backlog keeps what a node lacks, and gives way to the heap and the disk.
 final class BacklogTest {
+    private static final StoreOptions OPTIONS = StoreOptions.tiny().toBuilder()
+            .zeroAheadBytes(0)
+            .ballastBytes(256 << 10)
+            .build();
+
     @Test
     void smallReverts_weighLittle_andMakeNoNodeCopyTheStore() throws IOException {
         StoreOptions options = StoreOptions.tiny().toBuilder()
@@ -108,14 +117,18 @@ final class BacklogTest {
     }
 
     /// The value is heavier than the backlog can stretch, and the parts for one node are late.
-    @Test
-    void largeValue_staysForANodeThatIsFetchingIt() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void largeValue_staysForANodeThatIsFetchingIt(boolean lacksAnEntryBefore) throws IOException {
         try (Trio trio = new Trio(new NodeOptions(StoreOptions.tiny(), 32 << 10, 1 << 20))) {
             NodeId leader = trio.leader();
             NodeId slow = trio.followers().getFirst();
             trio.catchUp(slow, leader);
             CompletableFuture<Void> exchanged = trio.node(slow).exchanged();
             trio.lose(letter -> letter.from().equals(slow) && letter.message() instanceof Message.WantPart);
+            if (lacksAnEntryBefore) {
+                trio.store(leader).put(Key.of("small"), Values.of("1x5000"));
+            }
 
             trio.store(leader).put(Key.of("large"), Values.of("1x750000"));
             trio.pass(Duration.ofMillis(500));
@@ -123,6 +136,61 @@ final class BacklogTest {
             trio.catchUp(slow, leader);
 
             assertThat(exchanged).isNotDone();
+        }
+    }
+
+    @Test
+    void backlog_givesWay_whenNewValuesAreRefused() throws IOException {
+        StoreOptions limited = OPTIONS.toBuilder().quotaBytes(1 << 20).build();
+        try (Trio trio = new Trio(new NodeOptions(limited, 4 << 20, 1 << 20))) {
+            Store store = trio.store(trio.leader());
+            assertThatThrownBy(() -> IntStream.range(0, 1000)
+                            .forEach(i -> store.put(Key.of("more/" + i), Values.of(i + "x3000"))))
+                    .isInstanceOf(ResourceExhaustedException.class);
+
+            store.sweep(KeyRange.prefix("more/"), new Sweep.Purge());
+            trio.runUntil(() -> store.statistics().space().alarm() == SpaceAlarm.NONE);
+
+            store.put("key", "value");
+        }
+    }
+
+    /// The entries of the other caller weigh next to nothing, but one lies in each segment.
+    @Test
+    void refusedUpload_givesItsRoomBack_althoughOthersHaveWrittenMeanwhile() throws IOException {
+        StoreOptions limited = OPTIONS.toBuilder().quotaBytes(1 << 20).build();
+        try (Trio trio = new Trio(new NodeOptions(limited, 8 << 20, 1 << 20))) {
+            Store store = trio.store(trio.leader());
+            try (Upload upload = store.upload()) {
+                while (upload.refusal().isEmpty()) {
+                    store.put("key", "value");
+                    trio.await(upload.append(ByteBuffer.allocate(limited.segmentBytes() / 2)));
+                }
+            }
+
+            trio.runUntil(() -> store.statistics().space().alarm() == SpaceAlarm.NONE);
+
+            store.put("key", "value");
+        }
+    }
+
+    /// No node lacks the entry that lies in the first segment of the upload.
+    @Test
+    void refusedUpload_givesAllItsRoomBack_whenNoNodeLags() throws IOException {
+        StoreOptions limited =
+                OPTIONS.toBuilder().segmentBytes(1 << 20).quotaBytes(1 << 20).build();
+        try (Trio trio = new Trio(new NodeOptions(limited, 8 << 20, 1 << 20))) {
+            Store store = trio.store(trio.leader());
+            store.put("key", "value");
+            try (Upload upload = store.upload()) {
+                while (upload.refusal().isEmpty()) {
+                    trio.await(upload.append(ByteBuffer.allocate(64 << 10)));
+                }
+            }
+
+            trio.runUntil(() -> store.statistics().space().alarm() == SpaceAlarm.NONE);
+
+            store.put("key", "value");
         }
     }
 

@@ -8,8 +8,6 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.Operation;
 import dev.longboat.api.ResourceExhaustedException;
-import dev.longboat.api.SpaceAlarm;
-import dev.longboat.api.Sweep;
 import dev.longboat.api.Transaction;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
@@ -490,61 +488,6 @@ final class DiskTroubleTest {
             SimDisk disk = trio.disk(id);
             disk.capacityBytes(plenty);
             disk.capacityBytes(plenty - disk.usableBytes() + bytes);
-        }
-    }
-
-    @Test
-    void backlog_givesWay_whenNewValuesAreRefused() throws IOException {
-        StoreOptions limited = OPTIONS.toBuilder().quotaBytes(1 << 20).build();
-        try (Trio trio = new Trio(new NodeOptions(limited, 4 << 20, 1 << 20))) {
-            Store store = trio.store(trio.leader());
-            assertThatThrownBy(() -> IntStream.range(0, 1000)
-                            .forEach(i -> store.put(Key.of("more/" + i), Values.of(i + "x3000"))))
-                    .isInstanceOf(ResourceExhaustedException.class);
-
-            store.sweep(KeyRange.prefix("more/"), new Sweep.Purge());
-            trio.runUntil(() -> store.statistics().space().alarm() == SpaceAlarm.NONE);
-
-            store.put("key", "value");
-        }
-    }
-
-    /// The entries of the other caller weigh next to nothing, but one lies in each segment.
-    @Test
-    void refusedUpload_givesItsRoomBack_althoughOthersHaveWrittenMeanwhile() throws IOException {
-        StoreOptions limited = OPTIONS.toBuilder().quotaBytes(1 << 20).build();
-        try (Trio trio = new Trio(new NodeOptions(limited, 8 << 20, 1 << 20))) {
-            Store store = trio.store(trio.leader());
-            try (Upload upload = store.upload()) {
-                while (upload.refusal().isEmpty()) {
-                    store.put("key", "value");
-                    trio.await(upload.append(ByteBuffer.allocate(limited.segmentBytes() / 2)));
-                }
-            }
-
-            trio.runUntil(() -> store.statistics().space().alarm() == SpaceAlarm.NONE);
-
-            store.put("key", "value");
-        }
-    }
-
-    /// No node lacks the entry that lies in the first segment of the upload.
-    @Test
-    void refusedUpload_givesAllItsRoomBack_whenNoNodeLags() throws IOException {
-        StoreOptions limited =
-                OPTIONS.toBuilder().segmentBytes(1 << 20).quotaBytes(1 << 20).build();
-        try (Trio trio = new Trio(new NodeOptions(limited, 8 << 20, 1 << 20))) {
-            Store store = trio.store(trio.leader());
-            store.put("key", "value");
-            try (Upload upload = store.upload()) {
-                while (upload.refusal().isEmpty()) {
-                    trio.await(upload.append(ByteBuffer.allocate(64 << 10)));
-                }
-            }
-
-            trio.runUntil(() -> store.statistics().space().alarm() == SpaceAlarm.NONE);
-
-            store.put("key", "value");
         }
     }
 
