@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 /// Compares the free space of disks. A leader refuses puts when its own disk is full, so it should
 /// hand over if the others can go on without it. Confined to the thread of the steward.
 final class Disks {
-    /// An upload fills only the leader's disk, and gives the room back sooner than this.
+    /// An upload fills only the leader's disk, and usually gives the room back sooner than this.
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(15);
 
     private final long ballastBytes;
