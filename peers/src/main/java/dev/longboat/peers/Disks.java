@@ -3,8 +3,10 @@ package dev.longboat.peers;
 import dev.longboat.raft.NodeId;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /// Compares the free space of disks. A leader refuses puts when its own disk is full, so it should
 /// hand over if the others can go on without it. Confined to the thread of the steward.
@@ -35,15 +37,23 @@ final class Disks {
         return freeBytes >= 0 && freeBytes < ballastBytes + ballastBytes / 2;
     }
 
-    /// Returns the voters with clearly more room than the leader, if they are a majority. Equal
-    /// disks that fill up together differ by less.
+    /// Returns who should succeed a full leader, if a majority has clearly more room. Equal disks
+    /// that fill up together differ by less. A good clock counts first, and then the most room.
     ///
     /// @param othersFreeBytes the free space of the other voters that are ready
-    List<NodeId> successors(long freeBytes, Map<NodeId, Long> othersFreeBytes, int majority) {
-        List<NodeId> roomy = othersFreeBytes.entrySet().stream()
+    Optional<NodeId> successor(
+            long freeBytes, Map<NodeId, Long> othersFreeBytes, int majority, Predicate<NodeId> hasGoodClock) {
+        List<Map.Entry<NodeId, Long>> roomy = othersFreeBytes.entrySet().stream()
                 .filter(other -> other.getValue() >= freeBytes + 2 * ballastBytes)
-                .map(Map.Entry::getKey)
+                .sorted(Map.Entry.<NodeId, Long>comparingByValue().reversed())
                 .toList();
-        return roomy.size() >= majority ? roomy : List.of();
+        if (roomy.size() < majority) {
+            return Optional.empty();
+        }
+        return roomy.stream()
+                .map(Map.Entry::getKey)
+                .filter(hasGoodClock)
+                .findFirst()
+                .or(() -> Optional.of(roomy.getFirst().getKey()));
     }
 }

@@ -6,10 +6,10 @@ import dev.longboat.raft.NodeId;
 import dev.longboat.raft.NodeStatus;
 import dev.longboat.raft.Reform;
 import java.io.IOException;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /// What a leader does unasked: it lets nodes in, keeps its leases to what they have room for, and
 /// hands over if its disk is full or its clock is wrong. Confined to the thread of the steward.
@@ -64,22 +64,22 @@ final class Steward {
                 return;
             }
         }
-        considerHandOver(node, status, freeBytes(status, answering), staysFull);
+        if (staysFull) {
+            handOverForDisk(node, status, freeBytes(status, answering));
+        } else {
+            handOverForClock(node, freeBytes(status, answering));
+        }
     }
 
-    /// The node with the most room succeeds a full leader, if possible one with a good clock.
-    private void considerHandOver(Node node, NodeStatus status, Map<NodeId, Long> free, boolean staysFull)
-            throws IOException {
+    private void handOverForDisk(Node node, NodeStatus status, Map<NodeId, Long> free) throws IOException {
         Map<NodeId, Long> ahead = aheadMillis(node);
-        if (staysFull) {
-            disks.successors(home.disk().usableBytes(), free, status.members().majority()).stream()
-                    .max(Comparator.comparing(
-                                    (NodeId other) -> Clocks.isNear(ahead.getOrDefault(other, Long.MAX_VALUE)))
-                            .thenComparing(other -> free.getOrDefault(other, 0L)))
-                    .ifPresent(other -> handOver(node, other, "this machine's disk is full"));
-            return;
-        }
-        Clocks.successor(ahead)
+        Predicate<NodeId> hasGoodClock = other -> Clocks.isNear(ahead.getOrDefault(other, Long.MAX_VALUE));
+        disks.successor(home.disk().usableBytes(), free, status.members().majority(), hasGoodClock)
+                .ifPresent(other -> handOver(node, other, "this machine's disk is full"));
+    }
+
+    private void handOverForClock(Node node, Map<NodeId, Long> free) {
+        Clocks.successor(aheadMillis(node))
                 .filter(median -> !disks.isNearlyFull(free.getOrDefault(median, -1L))) // It would hand back.
                 .ifPresent(median -> handOver(node, median, "this machine's clock is more than a second off"));
     }

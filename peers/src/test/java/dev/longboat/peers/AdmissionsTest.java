@@ -86,9 +86,19 @@ final class AdmissionsTest {
     @Test
     void leaderWithAFullDisk_handsOver_onlyWhenAMajorityHasClearlyMoreRoom() {
         Disks disks = new Disks(100);
-        assertThat(disks.successors(0, Map.of(N2.id(), 200L, N3.id(), 900L), 2)).hasSize(2);
-        assertThat(disks.successors(0, Map.of(N2.id(), 199L, N3.id(), 900L), 2)).isEmpty();
-        assertThat(disks.successors(0, Map.of(N3.id(), 900L), 2)).isEmpty();
+        assertThat(disks.successor(0, Map.of(N2.id(), 200L, N3.id(), 900L), 2, _ -> true))
+                .contains(N3.id());
+        assertThat(disks.successor(0, Map.of(N2.id(), 199L, N3.id(), 900L), 2, _ -> true))
+                .isEmpty();
+        assertThat(disks.successor(0, Map.of(N3.id(), 900L), 2, _ -> true)).isEmpty();
+    }
+
+    @Test
+    void successorOfAFullLeader_hasAGoodClockIfPossible() {
+        Disks disks = new Disks(100);
+        Map<NodeId, Long> free = Map.of(N2.id(), 200L, N3.id(), 900L);
+        assertThat(disks.successor(0, free, 2, N2.id()::equals)).contains(N2.id());
+        assertThat(disks.successor(0, free, 2, _ -> false)).contains(N3.id());
     }
 
     @Test
