@@ -159,6 +159,12 @@ public final class Replica implements AutoCloseable {
         parts.space().foresee(written.payloadBytes() + written.paddingBytes(), bytes);
     }
 
+    /// How many bytes of the disk a copy of another store may take. Each write of it must be
+    /// [foreseen][#foresee], because this counts on the ballast.
+    public long bytesToSpare() {
+        return parts.space().bytesToSpare();
+    }
+
     /// The index of the last applied entry.
     public long appliedIndex() {
         return parts.state().index();

@@ -12,7 +12,6 @@ import dev.longboat.disk.ExhaustedException;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 
 /// Decides whether there is room for new values. When there is not, they are refused, so that the
@@ -72,9 +71,6 @@ final class SpaceGuard {
 
     /// The size of the ballast while it is being made, and otherwise 0.
     private volatile long comingBallastBytes;
-
-    /// Whether a merge has begun or a ballast was made since [#foresee] last looked.
-    private final AtomicBoolean isLookDue = new AtomicBoolean();
 
     /// Written by the store-compaction thread.
     private volatile boolean isCrowded;
@@ -257,13 +253,13 @@ final class SpaceGuard {
     /// Gives up the ballast if less than half its size would be free after a write and the running
     /// merge. This is for a replica, which can neither refuse nor repeat an entry that has met a
     /// full disk. The free space is looked at before each write, because flushes and other programs
-    /// take it too, and otherwise only when enough has happened.
+    /// take it too, and otherwise only when uploads have made the journal grow.
     ///
     /// @param journalBytes how much the journal has written so far
     /// @param bytes how much it is about to write
     void foresee(long journalBytes, long bytes) throws IOException {
         boolean hasGrown = journalBytes - foreseenAtBytes > ballast.bytes() / EDITS_SHARE;
-        if (reserve instanceof Reserve.Spent || !(isLookDue.getAndSet(false) || hasGrown || bytes > 0)) {
+        if (reserve instanceof Reserve.Spent || (bytes == 0 && !hasGrown)) {
             return;
         }
         foreseenAtBytes = journalBytes;
@@ -274,6 +270,14 @@ final class SpaceGuard {
                 && full(new DiskFullException("only " + free + " bytes are free"))) {
             waitForMoreThan(freeBytes()); // The ballast must not take the space again meanwhile.
         }
+    }
+
+    /// How much others may take of the disk if the ballast is given up, so that half its size stays
+    /// free.
+    long bytesToSpare() {
+        long free = freeBytes();
+        long held = reserve instanceof Reserve.Held ? ballast.bytes() : 0;
+        return free < 0 ? Long.MAX_VALUE : free + held - ballast.bytes() / 2;
     }
 
     /// One piece of housekeeping.
@@ -332,7 +336,6 @@ final class SpaceGuard {
             owe(e);
         } finally {
             comingBallastBytes = 0;
-            isLookDue.set(true);
         }
     }
 
@@ -351,7 +354,6 @@ final class SpaceGuard {
     /// remove. There is only one promise at a time.
     Promise promise(long bytes) {
         promisedBytes = bytes;
-        isLookDue.set(true);
         return new Promise();
     }
 

@@ -55,12 +55,16 @@ final class Copy implements Closeable {
         return isWhole;
     }
 
-    void take(NodeId from, Message.Range range) throws IOException {
+    /// Whether this is the range that was asked for last.
+    boolean awaits(NodeId from, Message.Range range) {
+        Message.WantRange awaited =
+                next.image() == 0 ? new Message.WantRange(range.wanted().image(), 0, 0) : next;
+        return from.equals(lender) && range.wanted().equals(awaited);
+    }
+
+    /// Writes the range that it [#awaits], and asks for the next one.
+    void take(Message.Range range) throws IOException {
         long image = range.wanted().image();
-        Message.WantRange awaited = next.image() == 0 ? new Message.WantRange(image, 0, 0) : next;
-        if (!from.equals(lender) || !range.wanted().equals(awaited)) {
-            return;
-        }
         boolean isLast = write(range);
         bytes += range.bytes().remaining();
         next = isLast

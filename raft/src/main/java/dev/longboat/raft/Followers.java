@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /// What the leader of one term knows of the other nodes, and what it sends them. Confined to the
@@ -192,12 +193,14 @@ final class Followers {
                         Comparator.comparingLong(Progress::index).thenComparingLong(Progress::heardMillis)));
     }
 
-    /// The lowest index of the nodes that have answered lately. Fronts do not count.
-    long slowestIndex() {
+    /// The lowest index of the nodes that have answered lately and have a use for the backlog. One
+    /// that lacks older entries has none until it copies the store. Fronts do not count.
+    long slowestIndex(Predicate<NodeId> isCopying) {
         long slowest = Long.MAX_VALUE;
         for (Map.Entry<NodeId, Progress> each : known.entrySet()) {
             Progress progress = each.getValue();
-            if (!each.getKey().isFront() && post.millis() - progress.heardMillis() < Post.PATIENCE_MILLIS) {
+            boolean hasUse = progress.index() >= log.base().index() || isCopying.test(each.getKey());
+            if (hasUse && !each.getKey().isFront() && post.millis() - progress.heardMillis() < Post.PATIENCE_MILLIS) {
                 slowest = Math.min(slowest, progress.index());
             }
         }

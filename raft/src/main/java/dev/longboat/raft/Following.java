@@ -1,6 +1,7 @@
 package dev.longboat.raft;
 
 import dev.longboat.disk.Disk;
+import dev.longboat.disk.DiskFullException;
 import dev.longboat.disk.TooManyFilesException;
 import dev.longboat.engine.Replica;
 import dev.longboat.engine.ReplicaEntry;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// - If they do not follow its log, it answers with what it has applied, and the leader goes on
 ///   from there.
 /// - If the leader no longer has those entries, it begins a [Copy]. It also does so if an entry
-///   brings back values that it cannot read.
+///   brings back values that it cannot read. If there is no room for a copy, it tries again later.
 /// - If an entry has parts, it asks for one after the other before it takes the entry. So no
 ///   message is longer than a frame, and the node goes on to answer meanwhile.
 /// - If its disk has no room for entries or parts, it does not take them, and they come again. If
@@ -30,6 +31,7 @@ final class Following implements Closeable {
     private final Log log;
     private final Raft raft;
     private final NodeDirectory directory;
+    private final CopyDelay delay;
     private final Forwarding forwarding;
     private @Nullable Arrival arrival;
     private @Nullable Copy copy;
@@ -68,12 +70,20 @@ final class Following implements Closeable {
         }
     }
 
-    Following(Post post, Replica replica, Log log, Raft raft, NodeDirectory directory, Forwarding forwarding) {
+    Following(
+            Post post,
+            Replica replica,
+            Log log,
+            Raft raft,
+            NodeDirectory directory,
+            CopyDelay delay,
+            Forwarding forwarding) {
         this.post = post;
         this.replica = replica;
         this.log = log;
         this.raft = raft;
         this.directory = directory;
+        this.delay = delay;
         this.forwarding = forwarding;
     }
 
@@ -83,7 +93,7 @@ final class Following implements Closeable {
             raft.handle(leader, append.with(append.previous(), List.of()));
         } else if (isStuck || !log.holds(append.previous())) {
             raft.handle(leader, append.with(log.applied(), List.of()));
-            if (append.isOldest()) {
+            if (isStuck || append.isOldest()) {
                 copyFrom(leader);
             }
         } else if (!entries.isEmpty() && !log.holds(append.last()) && !hasRoomFor(entries)) {
@@ -134,15 +144,23 @@ final class Following implements Closeable {
     }
 
     private void copyFrom(NodeId leader) throws IOException {
-        if (copy == null) {
+        if (copy != null || !delay.isOver()) {
+            return;
+        }
+        try {
+            replica.foresee(Disk.BLOCK_BYTES);
             Disk next = directory.beginNext(post.cluster(), post.ports().clock());
             copy = Copy.begin(post, leader, next);
+        } catch (DiskFullException _) {
+            directory.discardNext();
+            delay.putOff(Disk.BLOCK_BYTES);
         }
     }
 
     /// A node that confirms entries gives up its copy, which might not have them.
     private void deliver(NodeId leader, Message.Append append, Optional<ReplicaEntry.Parts> parts) throws IOException {
         giveUpCopy();
+        delay.end();
         raft.deliver(leader, new Delivery(append, parts));
     }
 
@@ -198,9 +216,26 @@ final class Following implements Closeable {
     }
 
     void take(NodeId lender, Message.Range range) throws IOException {
-        if (copy != null) {
-            copy.take(lender, range);
+        if (copy == null || !copy.awaits(lender, range)) {
+            return;
         }
+        long restBytes = range.imageBytes() - copy.bytes();
+        long lackingBytes = restBytes - replica.bytesToSpare();
+        if (lackingBytes > 0) {
+            putOffCopy(lackingBytes);
+            return;
+        }
+        try {
+            replica.foresee(range.bytes().remaining());
+            copy.take(range);
+        } catch (DiskFullException _) {
+            putOffCopy(restBytes);
+        }
+    }
+
+    private void putOffCopy(long lackingBytes) throws IOException {
+        giveUpCopy();
+        delay.putOff(lackingBytes);
     }
 
     /// Asks again for what is overdue, and gives up what will not come.
@@ -216,6 +251,11 @@ final class Following implements Closeable {
     /// The copy that is being made, or is whole.
     Optional<Copy> copy() {
         return Optional.ofNullable(copy);
+    }
+
+    /// How much room is lacking for a copy; 0 unless this node waits for it.
+    long lackingBytes() {
+        return copy != null && copy.bytes() > 0 ? 0 : delay.lackingBytes();
     }
 
     private void endArrival() {

@@ -119,7 +119,8 @@ final class LetterCodec {
             case INDEX -> new Message.Index(source.u64(), source.u64());
             case WANT_RANGE -> wantRange(source);
             case RANGE ->
-                new Message.Range(wantRange(source), source.u32(), source.text(), source.u64(), source.view());
+                new Message.Range(
+                        wantRange(source), source.u32(), source.u64(), source.text(), source.u64(), source.view());
             case WANT_DESK -> new Message.WantDesk(source.u32(), source.u64());
             case DESK_OPENED -> new Message.DeskOpened(source.u64(), source.u64());
             case ITEMS -> items(source);
@@ -162,7 +163,7 @@ final class LetterCodec {
     }
 
     private static Packer packRange(Message.Range range, Packer target) {
-        packWanted(range.wanted(), target).put(range.fileCount());
+        packWanted(range.wanted(), target).put(range.fileCount()).put(range.imageBytes());
         return target.put(range.name()).put(range.fileBytes()).put(range.bytes());
     }
 

@@ -67,7 +67,15 @@ final class Loans implements AutoCloseable {
                     "no copy can be made", new DamagedFileException(file.name(), offset, "it cannot be read"));
         }
         Message.WantRange wanted = new Message.WantRange(loan.number(), place, offset);
-        post.send(borrower, new Message.Range(wanted, loan.files().size(), file.name(), file.bytes(), bytes.flip()));
+        long imageBytes = loan.files().stream().mapToLong(ImageFile::bytes).sum();
+        post.send(
+                borrower,
+                new Message.Range(wanted, loan.files().size(), imageBytes, file.name(), file.bytes(), bytes.flip()));
+    }
+
+    /// Whether a node has asked for a range lately.
+    boolean isBorrower(NodeId node) {
+        return loans.containsKey(node);
     }
 
     /// Ends the loans for which nobody asks any more.

@@ -89,7 +89,10 @@ sealed interface Message {
     record WantRange(long image, int file, long offset) implements Message {}
 
     /// Answers a [WantRange].
-    record Range(WantRange wanted, int fileCount, String name, long fileBytes, ByteBuffer bytes) implements Message {}
+    ///
+    /// @param imageBytes the length of all files together
+    record Range(WantRange wanted, int fileCount, long imageBytes, String name, long fileBytes, ByteBuffer bytes)
+            implements Message {}
 
     /// Asks the leader of a term for a desk that takes the sender's errands.
     ///

@@ -40,6 +40,7 @@ public final class Node implements AutoCloseable {
     private final NodeOptions options;
     private final NodeDirectory directory;
     private final Runner runner;
+    private final CopyDelay copyDelay;
     private final Inbox inbox = new Inbox();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private volatile Peer peer;
@@ -59,6 +60,7 @@ public final class Node implements AutoCloseable {
         this.options = options;
         this.directory = directory;
         this.runner = runner;
+        this.copyDelay = new CopyDelay(post);
         this.peer = openPeer(directory.store());
         this.status = peer.status();
     }
@@ -113,7 +115,7 @@ public final class Node implements AutoCloseable {
                 new StorePorts(disk, post.ports().clock(), post.ports().randomness(), runner.hasThreads());
         Replica replica = Replica.open(ports, options.store(), new Hosting());
         try {
-            return new Peer(post, replica, directory, options);
+            return new Peer(post, replica, directory, copyDelay, options);
         } catch (RuntimeException e) {
             replica.close();
             throw e;
@@ -290,6 +292,12 @@ public final class Node implements AutoCloseable {
             next = openPeer(disk);
         } catch (CorruptionException | StoreFormatException e) {
             LOGGER.log(System.Logger.Level.WARNING, "a copy is damaged, and is made again: " + e.getMessage());
+            return Optional.empty();
+        } catch (ResourceExhaustedException e) {
+            if (e.reason() != ResourceExhaustedException.Reason.DISK_FULL) {
+                throw e;
+            }
+            copyDelay.putOff(options.store().segmentBytes());
             return Optional.empty();
         }
         if (next.last().isBefore(own) || next.last().term() > directory.file().term()) {

@@ -9,15 +9,23 @@ import java.util.Optional;
 /// @param members the members after the applied entries
 /// @param appliedIndex the index of the last applied entry
 /// @param copiedBytes how much of a copy has arrived; 0 while it makes none
+/// @param lackingBytes about how much more free space it needs to make a copy; 0 unless it waits
+///     for that
 public record NodeStatus(
-        Role role, long term, Optional<NodeId> leader, Members members, long appliedIndex, long copiedBytes) {
+        Role role,
+        long term,
+        Optional<NodeId> leader,
+        Members members,
+        long appliedIndex,
+        long copiedBytes,
+        long lackingBytes) {
     /// What a node does.
     public enum Role {
         /// Its store takes changes.
         LEADING,
         /// It takes the entries of a leader, or waits for one.
         FOLLOWING,
-        /// It lags too far for entries, and copies the store of the leader.
+        /// It lags too far for entries, and copies the store of the leader or waits for the room.
         COPYING,
         /// It has been closed, or has failed.
         ENDED

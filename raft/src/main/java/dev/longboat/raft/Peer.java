@@ -39,7 +39,7 @@ final class Peer implements Closeable {
     private boolean closed;
 
     /// Puts a peer together. It does nothing before its first step.
-    Peer(Post post, Replica replica, NodeDirectory directory, NodeOptions options) {
+    Peer(Post post, Replica replica, NodeDirectory directory, CopyDelay delay, NodeOptions options) {
         this.post = post;
         this.replica = replica;
         this.backlogBytes = options.backlogBytes();
@@ -50,7 +50,7 @@ final class Peer implements Closeable {
         this.loans = new Loans(post, replica, options.messageBytes());
         this.barriers = new Barriers(post);
         this.forwarding = new Forwarding(post, replica, log, options.windowBytes());
-        this.following = new Following(post, replica, log, raft, directory, forwarding);
+        this.following = new Following(post, replica, log, raft, directory, delay, forwarding);
         this.desks = new Desks(post, replica, leading, options.windowBytes());
         this.retirement = new Retirement(post, raft, leading, desks);
     }
@@ -122,7 +122,7 @@ final class Peer implements Closeable {
     /// node that is away, which would otherwise have to copy the store for want of a few entries.
     /// A follower does not, because it needs as much room as its leader.
     private void shortenBacklog() {
-        long neededAfter = raft.followers().slowestIndex();
+        long neededAfter = raft.followers().slowestIndex(loans::isBorrower);
         if (replica.isPressed()) {
             long keptBytes = backlogBytes / PRESSED_SHARE;
             log.shorten(keptBytes, neededAfter);
@@ -191,7 +191,8 @@ final class Peer implements Closeable {
                 raft.leader().filter(_ -> !closed),
                 log.appliedNote().members(),
                 replica.appliedIndex(),
-                following.copy().map(Copy::bytes).orElse(0L));
+                following.copy().map(Copy::bytes).orElse(0L),
+                following.lackingBytes());
     }
 
     private NodeStatus.Role role() {
@@ -201,7 +202,8 @@ final class Peer implements Closeable {
         if (leading.isOn()) {
             return NodeStatus.Role.LEADING;
         }
-        return following.copy().isPresent() ? NodeStatus.Role.COPYING : NodeStatus.Role.FOLLOWING;
+        boolean mustCopy = following.copy().isPresent() || following.lackingBytes() > 0;
+        return mustCopy ? NodeStatus.Role.COPYING : NodeStatus.Role.FOLLOWING;
     }
 
     @Override

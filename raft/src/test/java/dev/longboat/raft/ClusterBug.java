@@ -71,7 +71,7 @@ enum ClusterBug implements Runnable {
     // Copies
     COPIED_BYTES_ARE_NOT_SYNCED(Mutation.dropped("raft.Copy", "write", "DiskFile.sync")),
     COPIED_NAMES_ARE_NOT_SYNCED(Mutation.dropped("raft.Copy", "finish", "Disk.syncDirectory")),
-    REPEATED_RANGE_IS_TAKEN_AGAIN(Mutation.notLookedAt("raft.Copy", "take", "Message$WantRange.equals")),
+    REPEATED_RANGE_IS_TAKEN_AGAIN(Mutation.notLookedAt("raft.Copy", "awaits", "Message$WantRange.equals")),
     EXCHANGE_IS_NOT_RECORDED(Mutation.dropped("raft.Node", "exchange", "NodeDirectory.switchToNext")),
     EXCHANGE_FORGETS_THE_TERM(Mutation.dropped("raft.NodeDirectory", "switchToNext", "NodeFile.term"));
 

@@ -1,0 +1,48 @@
+package dev.longboat.raft;
+
+import org.jspecify.annotations.Nullable;
+
+/// Puts off a [Copy] for which the disk has no room. The node tries again from time to time,
+/// because room may have been made or the leader's store may have shrunk. Each pause is as long as
+/// the wait has lasted so far, within limits. Confined to the store-journal thread.
+final class CopyDelay {
+    private static final System.Logger LOGGER = System.getLogger("dev.longboat.raft");
+    private static final long PAUSE_MILLIS_MIN = 1000;
+    private static final long PAUSE_MILLIS_MAX = 30_000;
+
+    private final Post post;
+    private @Nullable Wait wait;
+
+    private record Wait(long lackingBytes, long sinceMillis, long untilMillis) {}
+
+    CopyDelay(Post post) {
+        this.post = post;
+    }
+
+    /// Notes that a copy has been given up, because about this much room was lacking.
+    void putOff(long lackingBytes) {
+        long now = post.millis();
+        if (wait == null) {
+            LOGGER.log(
+                    System.Logger.Level.WARNING,
+                    "this node must copy the store of the leader, and waits until its disk has room for that");
+        }
+        long since = wait == null ? now : wait.sinceMillis();
+        wait = new Wait(lackingBytes, since, now + Math.clamp(now - since, PAUSE_MILLIS_MIN, PAUSE_MILLIS_MAX));
+    }
+
+    /// Whether a copy may begin now.
+    boolean isOver() {
+        return wait == null || post.millis() >= wait.untilMillis();
+    }
+
+    /// How much room the last try lacked; 0 if the node does not wait.
+    long lackingBytes() {
+        return wait == null ? 0 : wait.lackingBytes();
+    }
+
+    /// Notes that the node needs no copy any more.
+    void end() {
+        wait = null;
+    }
+}
