@@ -7,8 +7,8 @@ import java.nio.file.Path;
 
 /// Chooses the sizes of a store's files by the size of its disk, so that deleting makes room again
 /// on a full disk. The ballast must hold the last two flushes, and then the live values of a
-/// segment and a merge of two tables. So it is as large as two segments, or as eight tables.
-/// Immutable; holds no state.
+/// segment and a merge of two tables. So on disks from 288 MiB it is as large as two segments, or
+/// as eight tables. Immutable; holds no state.
 final class DiskShare {
     private static final long MIB = 1L << 20;
     private static final long BLOCK_BYTES = 4096;
