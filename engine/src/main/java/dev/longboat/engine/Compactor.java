@@ -214,12 +214,14 @@ final class Compactor {
                 SpaceGuard.Promise room = space.promise(collector.bytesToWrite(compaction, victims));
                 CompactionTally.Merging _ = tally.begin(compaction, victims)) {
             Relocation relocation = new Relocation(victims, values, damaged, writer, room, pace, nextMove++, options);
+            // A delete in the held tables must be judged by a retention that is no older than it.
+            Reach reachOfRemovals = state.reach();
             CompactionJob job = new CompactionJob(
                     compaction,
                     files,
                     reach,
                     SiteStore.mayBeSite(whole),
-                    new RemovalsAbove(whole, state.reach(), compaction.reason()),
+                    new RemovalsAbove(whole, reachOfRemovals, compaction.reason()),
                     new OwnRows(
                             reach,
                             compaction.bottom(),
