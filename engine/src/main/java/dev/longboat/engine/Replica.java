@@ -133,7 +133,9 @@ public final class Replica implements AutoCloseable {
     public long bytesKeptByEntries() {
         ManifestState files = parts.manifest().state();
         int firstReplayed = files.applied().position().segment();
-        return files.segments().stream()
+        int oldest = parts.pins().oldestOfEntries();
+        return files.segments().reversed().stream()
+                .takeWhile(segment -> segment.id() >= oldest)
                 .filter(segment -> segment.id() < firstReplayed && parts.pins().isKeptByEntries(segment.id()))
                 .mapToLong(ChainedSegment::end)
                 .sum();
@@ -143,7 +145,7 @@ public final class Replica implements AutoCloseable {
     /// If not, they must wait: uploads of this node's callers may hold space of which the leader
     /// knows nothing, and a write that meets a full disk ends the replica.
     public boolean hasRoomFor(long bytes) throws IOException {
-        foresee(bytes);
+        makeRoomFor(bytes);
         return parts.space().admits(bytes);
     }
 
@@ -154,13 +156,13 @@ public final class Replica implements AutoCloseable {
     }
 
     /// Gives up the ballast beforehand if a write of this many bytes would nearly fill the disk.
-    public void foresee(long bytes) throws IOException {
+    public void makeRoomFor(long bytes) throws IOException {
         JournalStatistics written = log.journal().statistics();
-        parts.space().foresee(written.payloadBytes() + written.paddingBytes(), bytes);
+        parts.space().makeRoomFor(written.payloadBytes() + written.paddingBytes(), bytes);
     }
 
-    /// How many bytes of the disk a copy of another store may take. Each write of it must be
-    /// [foreseen][#foresee], because this counts on the ballast.
+    /// How many bytes of the disk a copy of another store may take. This counts on the ballast, so
+    /// [#makeRoomFor] must precede each write.
     public long bytesToSpare() {
         return parts.space().bytesToSpare();
     }
@@ -189,7 +191,7 @@ public final class Replica implements AutoCloseable {
         if (text.length > NOTE_BYTES_MAX) {
             throw new IllegalArgumentException("a note of " + text.length + " bytes");
         }
-        foresee(EntryCodec.HEAD_BYTES + text.length);
+        makeRoomFor(EntryCodec.HEAD_BYTES + text.length);
         log.append(term, List.of(), EntryCodec.HEAD_BYTES + text.length, target -> EntryCodec.encodeNote(target, text));
         return ReplicaEntry.keepLast(log);
     }
@@ -247,7 +249,7 @@ public final class Replica implements AutoCloseable {
 
     /// Takes back the entries above an index. None of them may be committed.
     public void truncate(long term, long index) throws IOException {
-        foresee(Disk.BLOCK_BYTES);
+        makeRoomFor(Disk.BLOCK_BYTES);
         log.truncate(term, index);
     }
 
@@ -271,7 +273,7 @@ public final class Replica implements AutoCloseable {
         log.sync();
         boolean more = writer.tend(log.journal().durable());
         parts.health().check();
-        foresee(0);
+        makeRoomFor(0);
         return more;
     }
 
@@ -292,7 +294,7 @@ public final class Replica implements AutoCloseable {
         }
         Optional<Batch> batch = parts.lessor().withoutRenewals(writer::nextBatch);
         if (batch.isPresent() && batch.get() instanceof Batch.Changing changing) {
-            foresee(changing.entry().payload().remaining()); // It is written by the next sync.
+            makeRoomFor(changing.entry().payload().remaining()); // It is written by the next sync.
         }
         return batch;
     }

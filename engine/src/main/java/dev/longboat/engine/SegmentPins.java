@@ -18,8 +18,8 @@ import java.util.Set;
 
 /// Knows which segments of the journal may still be read, and so which ones can be deleted.
 ///
-/// A table says exactly to which segments it refers. Memtables, uploads and running merges each pin
-/// a [Range].
+/// Tables, entries for other replicas and results say exactly to which segments they refer.
+/// Memtables, uploads and running merges each pin a [Range].
 ///
 /// Safe for concurrent use; does no I/O.
 final class SegmentPins {
@@ -204,6 +204,11 @@ final class SegmentPins {
                 && !tables.containsKey(segment)
                 && !entries.containsKey(segment)
                 && !isPinned(segment);
+    }
+
+    /// The oldest segment with bytes of an open entry; the highest number if there is none.
+    synchronized int oldestOfEntries() {
+        return entries.keySet().stream().reduce(Integer.MAX_VALUE, Math::min);
     }
 
     /// Whether entries keep the segment, although no table or range needs it.

@@ -82,8 +82,8 @@ final class SpaceGuard {
     private volatile Reserve reserve;
     private volatile Runnable wake = () -> {};
 
-    /// How much the journal had written when [#foresee] last looked. Only store-journal uses it.
-    private long foreseenAtBytes;
+    /// How much the journal had written when [#makeRoomFor] last looked. Only store-journal uses it.
+    private long lookedAtBytes;
 
     /// The state of the ballast.
     private sealed interface Reserve {
@@ -182,7 +182,7 @@ final class SpaceGuard {
 
     /// Whether a replica can write this many bytes of its leader, and still do the work that frees
     /// space. It keeps less for that than the leader does, so that it takes the leader's removals.
-    /// If there is no room, housekeeping is started. To be called after [#foresee].
+    /// If there is no room, housekeeping is started. To be called after [#makeRoomFor].
     boolean admits(long bytes) {
         return admits(bytes, () -> bytesKeptForMerges() / 2);
     }
@@ -257,12 +257,12 @@ final class SpaceGuard {
     ///
     /// @param journalBytes how much the journal has written so far
     /// @param bytes how much it is about to write
-    void foresee(long journalBytes, long bytes) throws IOException {
-        boolean hasGrown = journalBytes - foreseenAtBytes > ballast.bytes() / EDITS_SHARE;
+    void makeRoomFor(long journalBytes, long bytes) throws IOException {
+        boolean hasGrown = journalBytes - lookedAtBytes > ballast.bytes() / EDITS_SHARE;
         if (reserve instanceof Reserve.Spent || (bytes == 0 && !hasGrown)) {
             return;
         }
-        foreseenAtBytes = journalBytes;
+        lookedAtBytes = journalBytes;
         long coming = bytes + promisedBytes;
         long free = ballast.bytes() > 0 ? freeBytes() : -1;
         if (free >= 0
@@ -272,7 +272,7 @@ final class SpaceGuard {
         }
     }
 
-    /// How much others may take of the disk if the ballast is given up, so that half its size stays
+    /// How much of the disk a copy may take if the ballast is given up, so that half its size stays
     /// free.
     long bytesToSpare() {
         long free = freeBytes();

@@ -69,7 +69,7 @@ final class SpaceGuardTest {
         disk.capacityBytes(BALLAST_BYTES + (100 << 10));
 
         try (SpaceGuard.Promise _ = guard.promise(mergeKib << 10)) {
-            guard.foresee(0, 1);
+            guard.makeRoomFor(0, 1);
         }
 
         assertThat(guard.isPressed()).isEqualTo(isGivenUp);

@@ -133,10 +133,11 @@ final class Presence {
         if (!roster.isMember(self)) {
             return Optional.of("waits for a leader to add it" + silence(roster));
         }
-        if (status.lackingBytes() > 0) {
-            return Optional.of("must copy the data of the leader, and needs about "
-                    + Math.ceilDiv(status.lackingBytes(), 1 << 20) + " MiB more on its disk. Make room, or stop it and"
-                    + " let it join again with an empty directory");
+        if (status.role() == NodeStatus.Role.AWAITING_ROOM) {
+            long mib = Math.ceilDiv(status.lackingBytes(), 1 << 20);
+            return Optional.of("must copy the data of the leader, but its disk "
+                    + (mib > 0 ? "lacks " + mib + " MiB" : "has no room")
+                    + " for that. Make room, or stop it and let it join again with an empty directory");
         }
         if (status.role() == NodeStatus.Role.COPYING) {
             return Optional.of(

@@ -85,10 +85,8 @@ final class Steward {
     }
 
     private void handOver(Node node, NodeId successor, String reason) {
-        if (node.reform(new Reform.HandOver(successor)).join() instanceof Reform.Outcome.Done) {
-            LOGGER.log(
-                    System.Logger.Level.WARNING,
-                    "handed over to " + book.roster().name(successor) + ", because " + reason);
+        if (isMade(node, new Reform.HandOver(successor), book.roster().name(successor))) {
+            LOGGER.log(System.Logger.Level.WARNING, "the lead was handed over because " + reason);
         }
     }
 

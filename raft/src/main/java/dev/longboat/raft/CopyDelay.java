@@ -11,6 +11,7 @@ final class CopyDelay {
     private static final long PAUSE_MILLIS_MAX = 30_000;
 
     private final Post post;
+    private EntryId last = EntryId.NONE;
     private @Nullable Wait wait;
 
     private record Wait(long lackingBytes, long sinceMillis, long untilMillis) {}
@@ -19,7 +20,12 @@ final class CopyDelay {
         this.post = post;
     }
 
-    /// Notes that a copy has been given up, because about this much room was lacking.
+    /// Notes that a write for the copy has found the disk full.
+    void putOff() {
+        putOff(0);
+    }
+
+    /// Notes that the copy needs this much more room than there is.
     void putOff(long lackingBytes) {
         long now = post.millis();
         if (wait == null) {
@@ -36,13 +42,21 @@ final class CopyDelay {
         return wait == null || post.millis() >= wait.untilMillis();
     }
 
-    /// How much room the last try lacked; 0 if the node does not wait.
+    /// Whether the node still needs the copy that it has put off.
+    boolean isWaiting() {
+        return wait != null;
+    }
+
+    /// How much room the last try lacked; 0 if that is not known, or the node does not wait.
     long lackingBytes() {
         return wait == null ? 0 : wait.lackingBytes();
     }
 
-    /// Notes that the node needs no copy any more.
-    void end() {
-        wait = null;
+    /// Ends the wait if the log has moved on, whether by a copy or by entries.
+    void noteEndOfLog(EntryId now) {
+        if (!now.equals(last)) {
+            last = now;
+            wait = null;
+        }
     }
 }

@@ -178,10 +178,17 @@ final class Followers {
         return progress != null && progress.index() >= log.applied().index();
     }
 
-    /// Whether every other member has confirmed all that is applied here.
-    boolean lackNothing() {
+    /// Whether another member lacks applied entries, and could still catch up without a copy.
+    boolean mayNeedTheBacklog() {
         return log.lastNote().members().all().stream()
-                .allMatch(node -> node.equals(post.self()) || node.isFront() || hasAllApplied(node));
+                .filter(node -> !node.equals(post.self()) && !node.isFront())
+                .anyMatch(node -> !hasAllApplied(node) && !mustCopy(node));
+    }
+
+    /// Whether a node is known to lack entries that are older than the backlog.
+    private boolean mustCopy(NodeId node) {
+        Progress progress = known.get(node);
+        return progress != null && progress.index() < log.base().index();
     }
 
     /// The voter that would take over the lead soonest; empty when none has caught up.
@@ -194,12 +201,12 @@ final class Followers {
     }
 
     /// The lowest index of the nodes that have answered lately and have a use for the backlog. One
-    /// that lacks older entries has none until it copies the store. Fronts do not count.
+    /// that must copy the store has none until it has begun. Fronts do not count.
     long slowestIndex(Predicate<NodeId> isCopying) {
         long slowest = Long.MAX_VALUE;
         for (Map.Entry<NodeId, Progress> each : known.entrySet()) {
             Progress progress = each.getValue();
-            boolean hasUse = progress.index() >= log.base().index() || isCopying.test(each.getKey());
+            boolean hasUse = !mustCopy(each.getKey()) || isCopying.test(each.getKey());
             if (hasUse && !each.getKey().isFront() && post.millis() - progress.heardMillis() < Post.PATIENCE_MILLIS) {
                 slowest = Math.min(slowest, progress.index());
             }

@@ -93,7 +93,7 @@ final class Following implements Closeable {
             raft.handle(leader, append.with(append.previous(), List.of()));
         } else if (isStuck || !log.holds(append.previous())) {
             raft.handle(leader, append.with(log.applied(), List.of()));
-            if (isStuck || append.isOldest()) {
+            if (append.isOldest()) {
                 copyFrom(leader);
             }
         } else if (!entries.isEmpty() && !log.holds(append.last()) && !hasRoomFor(entries)) {
@@ -102,7 +102,9 @@ final class Following implements Closeable {
             deliver(leader, append, Optional.empty());
         } else {
             deliver(leader, append.with(append.previous(), entries.subList(0, entries.size() - 1)), Optional.empty());
-            await(leader, append.lastAlone());
+            if (delay.isOver()) { // Otherwise this entry would only ask for a copy again.
+                await(leader, append.lastAlone());
+            }
         }
     }
 
@@ -148,19 +150,18 @@ final class Following implements Closeable {
             return;
         }
         try {
-            replica.foresee(Disk.BLOCK_BYTES);
+            replica.makeRoomFor(Disk.BLOCK_BYTES);
             Disk next = directory.beginNext(post.cluster(), post.ports().clock());
             copy = Copy.begin(post, leader, next);
         } catch (DiskFullException _) {
             directory.discardNext();
-            delay.putOff(Disk.BLOCK_BYTES);
+            delay.putOff();
         }
     }
 
     /// A node that confirms entries gives up its copy, which might not have them.
     private void deliver(NodeId leader, Message.Append append, Optional<ReplicaEntry.Parts> parts) throws IOException {
         giveUpCopy();
-        delay.end();
         raft.deliver(leader, new Delivery(append, parts));
     }
 
@@ -210,8 +211,8 @@ final class Following implements Closeable {
         } catch (TooManyFilesException _) {
             return false; // The leader offers the entry again.
         }
-        isStuck = true;
         copyFrom(leader);
+        isStuck = copy != null;
         return false;
     }
 
@@ -219,27 +220,24 @@ final class Following implements Closeable {
         if (copy == null || !copy.awaits(lender, range)) {
             return;
         }
-        long restBytes = range.imageBytes() - copy.bytes();
-        long lackingBytes = restBytes - replica.bytesToSpare();
+        long lackingBytes = range.imageBytes() - copy.bytes() - replica.bytesToSpare();
         if (lackingBytes > 0) {
-            putOffCopy(lackingBytes);
+            giveUpCopy();
+            delay.putOff(lackingBytes);
             return;
         }
         try {
-            replica.foresee(range.bytes().remaining());
+            replica.makeRoomFor(range.bytes().remaining());
             copy.take(range);
         } catch (DiskFullException _) {
-            putOffCopy(restBytes);
+            giveUpCopy();
+            delay.putOff();
         }
-    }
-
-    private void putOffCopy(long lackingBytes) throws IOException {
-        giveUpCopy();
-        delay.putOff(lackingBytes);
     }
 
     /// Asks again for what is overdue, and gives up what will not come.
     void step() throws IOException {
+        delay.noteEndOfLog(log.last());
         if (arrival != null && arrival.append.term() < raft.term()) {
             endArrival();
         }
@@ -251,11 +249,6 @@ final class Following implements Closeable {
     /// The copy that is being made, or is whole.
     Optional<Copy> copy() {
         return Optional.ofNullable(copy);
-    }
-
-    /// How much room is lacking for a copy; 0 unless this node waits for it.
-    long lackingBytes() {
-        return copy != null && copy.bytes() > 0 ? 0 : delay.lackingBytes();
     }
 
     private void endArrival() {

@@ -38,7 +38,8 @@ final class Log {
 
     private long weight;
 
-    /// The weight of the heaviest entry that was added since the last such one was released.
+    /// The weight of the one heavy entry that may stay beyond the limit. When it is released, only
+    /// an entry that is added later can take its place.
     private long heaviestWeight;
 
     /// The applied entries whose payloads are still in memory, the oldest first.
@@ -186,8 +187,8 @@ final class Log {
     }
 
     /// Makes room for a vote, which is written beside the log.
-    void foreseeVote() throws IOException {
-        replica.foresee(Disk.BLOCK_BYTES);
+    void makeRoomForVote() throws IOException {
+        replica.makeRoomFor(Disk.BLOCK_BYTES);
     }
 
     void sync() throws IOException {

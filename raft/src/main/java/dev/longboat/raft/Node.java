@@ -297,7 +297,7 @@ public final class Node implements AutoCloseable {
             if (e.reason() != ResourceExhaustedException.Reason.DISK_FULL) {
                 throw e;
             }
-            copyDelay.putOff(options.store().segmentBytes());
+            copyDelay.putOff();
             return Optional.empty();
         }
         if (next.last().isBefore(own) || next.last().term() > directory.file().term()) {

@@ -9,8 +9,8 @@ import java.util.Optional;
 /// @param members the members after the applied entries
 /// @param appliedIndex the index of the last applied entry
 /// @param copiedBytes how much of a copy has arrived; 0 while it makes none
-/// @param lackingBytes about how much more free space it needs to make a copy; 0 unless it waits
-///     for that
+/// @param lackingBytes how much more free space the copy needs for which it awaits room; 0 if that
+///     is not known
 public record NodeStatus(
         Role role,
         long term,
@@ -25,8 +25,10 @@ public record NodeStatus(
         LEADING,
         /// It takes the entries of a leader, or waits for one.
         FOLLOWING,
-        /// It lags too far for entries, and copies the store of the leader or waits for the room.
+        /// It lags too far for entries, and copies the store of the leader.
         COPYING,
+        /// It must copy the store, and waits until its disk has room for that.
+        AWAITING_ROOM,
         /// It has been closed, or has failed.
         ENDED
     }

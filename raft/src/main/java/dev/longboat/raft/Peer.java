@@ -29,6 +29,7 @@ final class Peer implements Closeable {
     private final Raft raft;
     private final Leading leading;
     private final Following following;
+    private final CopyDelay delay;
     private final Loans loans;
     private final Barriers barriers;
     private final Forwarding forwarding;
@@ -50,6 +51,7 @@ final class Peer implements Closeable {
         this.loans = new Loans(post, replica, options.messageBytes());
         this.barriers = new Barriers(post);
         this.forwarding = new Forwarding(post, replica, log, options.windowBytes());
+        this.delay = delay;
         this.following = new Following(post, replica, log, raft, directory, delay, forwarding);
         this.desks = new Desks(post, replica, leading, options.windowBytes());
         this.retirement = new Retirement(post, raft, leading, desks);
@@ -126,7 +128,7 @@ final class Peer implements Closeable {
         if (replica.isPressed()) {
             long keptBytes = backlogBytes / PRESSED_SHARE;
             log.shorten(keptBytes, neededAfter);
-            boolean someoneLags = raft.leadsIn(raft.term()) && !raft.followers().lackNothing();
+            boolean someoneLags = raft.leadsIn(raft.term()) && raft.followers().mayNeedTheBacklog();
             log.dropGarbage(someoneLags ? keptBytes + segmentBytes : keptBytes, neededAfter);
         } else {
             log.shorten(backlogBytes, neededAfter);
@@ -191,8 +193,8 @@ final class Peer implements Closeable {
                 raft.leader().filter(_ -> !closed),
                 log.appliedNote().members(),
                 replica.appliedIndex(),
-                following.copy().map(Copy::bytes).orElse(0L),
-                following.lackingBytes());
+                copiedBytes(),
+                delay.lackingBytes());
     }
 
     private NodeStatus.Role role() {
@@ -202,8 +204,14 @@ final class Peer implements Closeable {
         if (leading.isOn()) {
             return NodeStatus.Role.LEADING;
         }
-        boolean mustCopy = following.copy().isPresent() || following.lackingBytes() > 0;
-        return mustCopy ? NodeStatus.Role.COPYING : NodeStatus.Role.FOLLOWING;
+        if (delay.isWaiting() && copiedBytes() == 0) {
+            return NodeStatus.Role.AWAITING_ROOM;
+        }
+        return following.copy().isPresent() ? NodeStatus.Role.COPYING : NodeStatus.Role.FOLLOWING;
+    }
+
+    private long copiedBytes() {
+        return following.copy().map(Copy::bytes).orElse(0L);
     }
 
     @Override

@@ -46,7 +46,7 @@ final class Storage implements RaftStore, StateMachine, InternalCommitAware {
     }
 
     private void promise(RaftTermPersistentState state) throws IOException {
-        log.foreseeVote();
+        log.makeRoomForVote();
         directory.promise(
                 state.getTerm(), Optional.ofNullable(state.getVotedFor()).map(Dialect::node));
     }

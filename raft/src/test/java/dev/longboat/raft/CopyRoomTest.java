@@ -3,6 +3,8 @@ package dev.longboat.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
+import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.testkit.CallKind;
 import dev.longboat.testkit.Fault;
@@ -10,6 +12,8 @@ import dev.longboat.testkit.FaultEffect;
 import dev.longboat.testkit.SimDisk;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +28,9 @@ final class CopyRoomTest {
     private static final NodeOptions OPTIONS = new NodeOptions(STORE, 0, 1 << 20);
     private static final long PLENTY = 1 << 30;
 
+    /// Files take whole blocks.
+    private static final long SLACK_BYTES = 128 << 10;
+
     @ParameterizedTest
     @ValueSource(ints = {0, 4, 100, 400})
     void nodeWithoutRoom_waits_andCopiesWhenThereIsRoom(int freeKib) throws IOException {
@@ -33,9 +40,10 @@ final class CopyRoomTest {
 
             trio.cutOnly();
             trio.pass(Duration.ofSeconds(20));
-            assertThat(trio.node(lagging).status().role()).isEqualTo(NodeStatus.Role.COPYING);
+            assertThat(awaitsRoom(trio, lagging)).isTrue();
 
-            trio.disk(lagging).capacityBytes(PLENTY);
+            long lackingBytes = trio.node(lagging).status().lackingBytes();
+            leaveFree(trio.disk(lagging), trio.disk(lagging).usableBytes() + lackingBytes + SLACK_BYTES);
             trio.catchUp(lagging, trio.leader());
             assertThat(trio.store(lagging).get("key/0")).isPresent();
         }
@@ -54,8 +62,7 @@ final class CopyRoomTest {
             CompletableFuture<Void> exchanged = trio.node(lagging).exchanged();
 
             trio.cutOnly();
-            trio.runUntil(
-                    () -> exchanged.isDone() || trio.node(lagging).status().lackingBytes() > 0);
+            trio.runUntil(() -> exchanged.isDone() || awaitsRoom(trio, lagging));
             trio.disk(lagging).clearFaults();
 
             trio.catchUp(lagging, trio.leader());
@@ -81,6 +88,54 @@ final class CopyRoomTest {
 
             assertThat(exchanged).isDone();
         }
+    }
+
+    /// The follower cannot read the table in which the revert's value lies.
+    @Test
+    void nodeThatMustCopyForARevert_waitsToo() throws IOException {
+        try (Trio trio = new Trio(NodeOptions.of(STORE))) {
+            Store leader = trio.store(trio.leader());
+            NodeId follower = trio.followers().getFirst();
+            long revision = leader.put("old", DiskTroubleTest.MARK).revision();
+            leader.put("old", "another");
+            put(trio, 30);
+            trio.catchUp(follower, trio.leader());
+            DiskTroubleTest.rot(trio, follower, "tables");
+            trio.restart(follower); // This empties its caches.
+            leaveFree(trio.disk(follower), 400 << 10);
+            leader.revert(KeyRange.prefix("old"), revision);
+            trio.runUntil(() -> awaitsRoom(trio, follower));
+
+            List<Letter> tries = new ArrayList<>();
+            trio.lose(letter -> letter.message() instanceof Message.WantRange && !tries.add(letter));
+            trio.pass(Duration.ofSeconds(20));
+            assertThat(tries).hasSizeLessThan(10);
+
+            trio.disk(follower).capacityBytes(PLENTY);
+            trio.catchUp(follower, trio.leader());
+        }
+    }
+
+    @Test
+    void wait_endsWithTheCopy_althoughNoLeaderIsHeard() throws IOException {
+        try (Trio trio = new Trio(OPTIONS)) {
+            NodeId lagging = leaveBehind(trio, 30);
+            leaveFree(trio.disk(lagging), 0);
+            trio.cutOnly();
+            trio.runUntil(() -> awaitsRoom(trio, lagging));
+            CompletableFuture<Void> exchanged = trio.node(lagging).exchanged();
+            trio.lose(_ -> exchanged.isDone());
+
+            trio.disk(lagging).capacityBytes(PLENTY);
+            trio.runUntil(exchanged::isDone);
+            trio.stepWithoutTime(1);
+
+            assertThat(trio.node(lagging).status().lackingBytes()).isZero();
+        }
+    }
+
+    private static boolean awaitsRoom(Trio trio, NodeId node) {
+        return trio.node(node).status().role() == NodeStatus.Role.AWAITING_ROOM;
     }
 
     /// Cuts a follower off, and puts this many values.

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Shows that no node ends for a byte that has rotted, for want of file handles, or for a caller
 /// who fills the disks.
 final class DiskTroubleTest {
-    private static final String MARK = "this will rot";
+    static final String MARK = "this will rot";
     private static final String LARGE = "1x750000";
     private static final StoreOptions OPTIONS = StoreOptions.tiny().toBuilder()
             .zeroAheadBytes(0)
@@ -197,10 +197,13 @@ final class DiskTroubleTest {
             trio.store(leader).put("old", "another");
             fill(trio, leader, 30);
             rot(trio, follower, "tables");
+            trio.restart(follower); // This empties its caches.
+            CompletableFuture<Void> exchanged = trio.node(follower).exchanged();
 
             trio.store(leader).revert(KeyRange.prefix("old"), revision);
             trio.catchUp(follower, leader);
 
+            assertThat(exchanged).isDone();
             assertThat(trio.store(follower).get("old").orElseThrow().value().bytes())
                     .asString(StandardCharsets.UTF_8)
                     .isEqualTo(MARK);
@@ -538,7 +541,7 @@ final class DiskTroubleTest {
     }
 
     /// Flips a bit wherever the files in a folder of a node's store have the mark.
-    private static void rot(Trio trio, NodeId node, String folder) {
+    static void rot(Trio trio, NodeId node, String folder) {
         AtRest disk = trio.disk(node).atRest();
         int count = 0;
         for (String name : disk.files()) {
