@@ -126,6 +126,7 @@ final class StoreImage implements Image {
     /// @throws NotLeadingException when that cannot be told
     static StoreImage ofCommitted(Store replica, int segmentBytes) {
         OpenStore store = replica.parts;
+        store.replicator().awaitCurrent(); // An empty commit is answered even if this node lags.
         for (int tries = 0; tries < TRIES_MAX; tries++) {
             replica.commit(Transaction.of());
             Position truncation = store.log().truncation();
