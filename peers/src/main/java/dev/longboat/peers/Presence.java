@@ -101,6 +101,7 @@ final class Presence {
                 .setReady(trouble.isEmpty())
                 .setTrouble(
                         trouble.map(what -> state.getName() + " " + what + ".").orElse(""))
+                .setFull(status.isFull())
                 .setTerm(status.term())
                 .setLeader(status.leader().map(roster::name).orElse(""))
                 .setAppliedIndex(status.appliedIndex())
@@ -134,10 +135,7 @@ final class Presence {
             return Optional.of("waits for a leader to add it" + silence(roster));
         }
         if (status.role() == NodeStatus.Role.AWAITING_ROOM) {
-            long mib = Math.ceilDiv(status.lackingBytes(), 1 << 20);
-            return Optional.of("must copy the data of the leader, but its disk "
-                    + (mib > 0 ? "lacks " + mib + " MiB" : "has no room")
-                    + " for that. Make room, or stop it and let it join again with an empty directory");
+            return Optional.of(shortage(status.lackingBytes()));
         }
         if (status.role() == NodeStatus.Role.COPYING) {
             return Optional.of(
@@ -162,6 +160,13 @@ final class Presence {
                         || !status.members().all().contains(self)
                 ? Optional.of("is catching up" + (lag > 1 ? ", and is " + lag + " entries behind" : ""))
                 : Optional.empty();
+    }
+
+    private static String shortage(long lackingBytes) {
+        return lackingBytes == 0
+                ? "has no room on its disk for the data of the leader"
+                : "must copy the data of the leader, but its disk lacks " + Math.ceilDiv(lackingBytes, 1 << 20)
+                        + " MiB for that. Make room there, and it goes on by itself";
     }
 
     /// The status stands still while the thread of the store does, but hellos go on.

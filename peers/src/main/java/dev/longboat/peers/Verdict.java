@@ -7,6 +7,7 @@ import dev.longboat.raft.NodeId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -65,22 +66,26 @@ final class Verdict {
                             + (answering == 1 ? " does." : " do.");
             return status.clearLeader().setHealth(ClusterStatus.Health.DOWN).setVerdict("Down. " + why);
         }
-        int spare = Math.max(
-                0, names(nodes, node -> node.getVoter() && node.getReady()).size() - majority);
-        status.setFailuresTolerated(spare);
+        int spare = names(nodes, node -> node.getVoter() && node.getReady()).size() - majority;
+        status.setFailuresTolerated(Math.max(0, spare));
         List<String> silent = names(nodes, node -> !answers(node));
         List<String> unready = names(nodes, node -> answers(node) && !node.getReady());
-        if (silent.isEmpty() && unready.isEmpty()) {
+        List<String> full =
+                names(nodes, node -> node.getFull() && node.getName().equals(status.getLeader()));
+        List<String> faults = Stream.of(
+                        told(silent, "does not answer", "do not answer"),
+                        told(unready, "is not ready", "are not ready"),
+                        full.stream().map(leader -> "the leader " + leader + " is full and refuses puts"))
+                .flatMap(Function.identity())
+                .toList();
+        if (faults.isEmpty()) {
             return status.setHealth(ClusterStatus.Health.HEALTHY).setVerdict("Healthy. " + outlook(spare));
         }
-        String faults = String.join(
-                ", and ",
-                Stream.concat(
-                                told(silent, "does not answer", "do not answer"),
-                                told(unready, "is not ready", "are not ready"))
-                        .toList());
+        String outlook = spare < 0 && !unready.isEmpty()
+                ? "Too few voters are ready, so writes may wait."
+                : outlook(Math.max(0, spare));
         return status.setHealth(ClusterStatus.Health.DEGRADED)
-                .setVerdict("Degraded: " + faults + ". " + outlook(spare));
+                .setVerdict("Degraded: " + String.join(", and ", faults) + ". " + outlook);
     }
 
     private static Stream<String> told(List<String> names, String ofOne, String ofSeveral) {

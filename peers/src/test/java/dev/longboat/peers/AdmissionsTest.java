@@ -10,6 +10,7 @@ import static dev.longboat.peers.Samples.fresh;
 import static dev.longboat.peers.Samples.greeting;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longboat.raft.NodeId;
 import dev.longboat.raft.Reform;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,8 @@
 package dev.longboat.peers;
 
 import static dev.longboat.peers.Samples.N1;
+import static dev.longboat.peers.Samples.N2;
+import static dev.longboat.peers.Samples.N3;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.proto.v1.ClusterStatus;
@@ -8,7 +10,7 @@ import dev.longboat.proto.v1.NodeState;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Judges states that last only for seconds in a real cluster.
+/// Judges states that are hard to bring about in a real cluster.
 final class VerdictTest {
     @Test
     void withoutAMajority_theClusterIsDown_evenIfANodeStillBelievesInALeader() {
@@ -23,5 +25,32 @@ final class VerdictTest {
 
         assertThat(status.getHealth()).isEqualTo(ClusterStatus.Health.DOWN);
         assertThat(status.getLeader()).isEmpty();
+    }
+
+    @Test
+    void fullLeader_isNotCalledHealthy() {
+        List<NodeState> others =
+                List.of(ready(N2).setFull(true).build(), ready(N3).build());
+
+        assertThat(Verdict.of(Samples.founded(N1), ready(N1).build(), others, true)
+                        .getVerdict())
+                .isEqualTo("Degraded: the leader n2 is full and refuses puts. One more node may fail.");
+    }
+
+    @Test
+    void votersThatAnswerButAreNotReady_areNoMajorityForWrites() {
+        NodeState own = ready(N1).setReady(false).build();
+
+        assertThat(Verdict.of(Samples.founded(N1), own, List.of(ready(N2).build()), true)
+                        .getVerdict())
+                .isEqualTo(
+                        "Degraded: n3 does not answer, and n1 is not ready. Too few voters are ready, so writes may wait.");
+    }
+
+    private static NodeState.Builder ready(Contact node) {
+        return Presence.known(node.id(), Samples.founded(N1))
+                .setRole(NodeState.Role.FOLLOWER)
+                .setReady(true)
+                .setLeader("n2");
     }
 }

@@ -153,6 +153,14 @@ final class Followers {
         return members.voters().stream().filter(this::answers).count() >= members.majority();
     }
 
+    /// Whether a majority of these voters could confirm the next entry soon.
+    boolean hasMajorityCaughtUp(Members members) {
+        return members.voters().stream()
+                        .filter(node -> node.equals(post.self()) || hasCaughtUp(node))
+                        .count()
+                >= members.majority();
+    }
+
     /// Whether a majority of these voters answers without this node, which must be one of them.
     boolean hasMajorityOfOthers(Members members) {
         return members.voters().stream().filter(this::answers).count() > members.majority();

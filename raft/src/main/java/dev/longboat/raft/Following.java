@@ -44,8 +44,8 @@ final class Following implements Closeable {
 
     private @Nullable Shortage shortage;
 
-    /// Since when there has been no room for the entry after this index.
-    private record Shortage(long index, long sinceMillis) {}
+    /// When there was first and last no room for the entry after this index.
+    private record Shortage(long index, long sinceMillis, long latestMillis) {}
 
     /// An entry whose parts are on their way.
     private static final class Arrival {
@@ -138,11 +138,25 @@ final class Following implements Closeable {
             quietUntil = post.millis() + QUIET_MILLIS;
             LOGGER.log(System.Logger.Level.WARNING, "the disk is full: no entries are taken until there is room");
         }
-        if (shortage == null || shortage.index() != log.last().index()) {
-            shortage = new Shortage(log.last().index(), post.millis());
-        } else if (post.millis() - shortage.sinceMillis() >= Post.PATIENCE_MILLIS) {
+        long index = log.last().index();
+        long since = shortage != null && shortage.index() == index ? shortage.sinceMillis() : post.millis();
+        shortage = new Shortage(index, since, post.millis());
+        if (hasLongShortage()) {
             forwarding.dropLargeValues();
         }
+    }
+
+    /// Whether the next entry has waited long for room, and is still being offered.
+    private boolean hasLongShortage() {
+        return shortage != null
+                && shortage.index() == log.last().index()
+                && shortage.latestMillis() - shortage.sinceMillis() >= Post.PATIENCE_MILLIS
+                && post.millis() - shortage.latestMillis() < Post.PATIENCE_MILLIS;
+    }
+
+    /// Whether this node can go on only when its disk has more room.
+    boolean awaitsRoom() {
+        return hasLongShortage() || (delay.isWaiting() && (copy == null || copy.bytes() == 0));
     }
 
     private void copyFrom(NodeId leader) throws IOException {

@@ -173,6 +173,9 @@ final class Leading {
                     case Reform.Remove _
                     when !followers.hasMajority(members.without(node)) ->
                         "without " + node + ", no majority would answer";
+                    case Reform.Remove _
+                    when !followers.hasMajorityCaughtUp(members.without(node)) ->
+                        "without " + node + ", no majority would have caught up";
                     case Reform _ -> null;
                 });
     }

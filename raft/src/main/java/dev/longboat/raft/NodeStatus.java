@@ -11,6 +11,7 @@ import java.util.Optional;
 /// @param copiedBytes how much of a copy has arrived; 0 while it makes none
 /// @param lackingBytes how much more free space the copy needs for which it awaits room; 0 if that
 ///     is not known
+/// @param isFull whether its store refuses new values, because of the disk or the quota
 public record NodeStatus(
         Role role,
         long term,
@@ -18,7 +19,8 @@ public record NodeStatus(
         Members members,
         long appliedIndex,
         long copiedBytes,
-        long lackingBytes) {
+        long lackingBytes,
+        boolean isFull) {
     /// What a node does.
     public enum Role {
         /// Its store takes changes.
@@ -27,7 +29,7 @@ public record NodeStatus(
         FOLLOWING,
         /// It lags too far for entries, and copies the store of the leader.
         COPYING,
-        /// It must copy the store, and waits until its disk has room for that.
+        /// Its disk has no room for a copy, or has had none for the next entry for some seconds.
         AWAITING_ROOM,
         /// It has been closed, or has failed.
         ENDED

@@ -193,8 +193,9 @@ final class Peer implements Closeable {
                 raft.leader().filter(_ -> !closed),
                 log.appliedNote().members(),
                 replica.appliedIndex(),
-                copiedBytes(),
-                delay.lackingBytes());
+                following.copy().map(Copy::bytes).orElse(0L),
+                delay.lackingBytes(),
+                replica.isPressed());
     }
 
     private NodeStatus.Role role() {
@@ -204,14 +205,10 @@ final class Peer implements Closeable {
         if (leading.isOn()) {
             return NodeStatus.Role.LEADING;
         }
-        if (delay.isWaiting() && copiedBytes() == 0) {
+        if (following.awaitsRoom()) {
             return NodeStatus.Role.AWAITING_ROOM;
         }
         return following.copy().isPresent() ? NodeStatus.Role.COPYING : NodeStatus.Role.FOLLOWING;
-    }
-
-    private long copiedBytes() {
-        return following.copy().map(Copy::bytes).orElse(0L);
     }
 
     @Override

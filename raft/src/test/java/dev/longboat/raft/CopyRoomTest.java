@@ -1,9 +1,11 @@
 package dev.longboat.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.NotLeadingException;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.testkit.CallKind;
@@ -119,10 +121,7 @@ final class CopyRoomTest {
     @Test
     void wait_endsWithTheCopy_althoughNoLeaderIsHeard() throws IOException {
         try (Trio trio = new Trio(OPTIONS)) {
-            NodeId lagging = leaveBehind(trio, 30);
-            leaveFree(trio.disk(lagging), 0);
-            trio.cutOnly();
-            trio.runUntil(() -> awaitsRoom(trio, lagging));
+            NodeId lagging = makeWait(trio);
             CompletableFuture<Void> exchanged = trio.node(lagging).exchanged();
             trio.lose(_ -> exchanged.isDone());
 
@@ -132,6 +131,53 @@ final class CopyRoomTest {
 
             assertThat(trio.node(lagging).status().lackingBytes()).isZero();
         }
+    }
+
+    @Test
+    void nodeThatWaits_givesNoOldImageForABackup() throws IOException {
+        try (Trio trio = new Trio(OPTIONS)) {
+            Store waiting = trio.store(makeWait(trio));
+
+            assertThatThrownBy(() -> waiting.image().close()).isInstanceOf(NotLeadingException.class);
+        }
+    }
+
+    @Test
+    void nodeThatWaits_cannotStandInForOneThatIsRemoved() throws IOException {
+        try (Trio trio = new Trio(OPTIONS)) {
+            NodeId waiting = makeWait(trio);
+            Node leader = trio.node(trio.leader());
+
+            for (NodeId removed : List.of(trio.followers().getLast(), waiting)) {
+                CompletableFuture<Reform.Outcome> outcome = leader.reform(new Reform.Remove(removed));
+                trio.await(outcome);
+                assertThat(outcome.join() instanceof Reform.Outcome.Done).isEqualTo(removed.equals(waiting));
+            }
+        }
+    }
+
+    @Test
+    void nodeWithoutRoomForEntries_saysSo_untilItTakesThem() throws IOException {
+        try (Trio trio = new Trio(NodeOptions.of(STORE))) {
+            NodeId follower = trio.followers().getFirst();
+            leaveFree(trio.disk(follower), 0);
+            put(trio, 10);
+
+            trio.runUntil(() -> awaitsRoom(trio, follower));
+            trio.disk(follower).capacityBytes(PLENTY);
+            trio.catchUp(follower, trio.leader());
+
+            assertThat(awaitsRoom(trio, follower)).isFalse();
+        }
+    }
+
+    /// @return the first follower, which now waits for room to copy the store
+    private static NodeId makeWait(Trio trio) throws IOException {
+        NodeId lagging = leaveBehind(trio, 30);
+        leaveFree(trio.disk(lagging), 0);
+        trio.cutOnly();
+        trio.runUntil(() -> awaitsRoom(trio, lagging));
+        return lagging;
     }
 
     private static boolean awaitsRoom(Trio trio, NodeId node) {
