@@ -22,7 +22,7 @@ final class Recency implements AutoCloseable {
     private static final Optional<String> NEVER =
             Optional.of("this node has not caught up with a leader since it started");
     private static final Optional<String> TOO_OLD =
-            Optional.of("this node has lost touch with the leader, or has been removed");
+            Optional.of("this node has lost touch with the leader, cannot keep up with it, or has been removed");
 
     private final Store store;
     private final Clock clock;

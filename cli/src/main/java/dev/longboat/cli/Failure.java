@@ -78,7 +78,7 @@ record Failure(ExitCode code, Phrase phrase) {
                         ? Phrase.of("the cluster is not available; nothing was changed")
                         : Phrase.of("no answer from %s; nothing was changed", target.servers());
             case DEADLINE -> Phrase.of("the time was up; nothing was changed");
-            case UNKNOWN_OUTCOME -> Phrase.of("the write was sent and not answered, so it may have been applied");
+            case UNKNOWN_OUTCOME -> Phrase.of("the write was sent, and may have been applied");
             case NOT_PERMITTED ->
                 failure.reason().equals(UNAUTHENTICATED) ? target.unknownUser() : Phrase.of("not permitted");
             case OK, FAULT, USAGE, NOT_FOUND, LOCAL_FILE, DAMAGED, DEGRADED, DOWN -> Phrase.of("the server failed");

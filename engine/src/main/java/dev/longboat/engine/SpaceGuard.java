@@ -82,7 +82,7 @@ final class SpaceGuard {
     private volatile Reserve reserve;
     private volatile Runnable wake = () -> {};
 
-    /// How much the journal had written when [#makeRoomFor] last looked. Only store-journal uses it.
+    /// How much the journal had written at the last look for room. Only store-journal uses it.
     private long lookedAtBytes;
 
     /// The state of the ballast.
@@ -126,7 +126,8 @@ final class SpaceGuard {
         } else if (disk.usableBytes() >= freeBytesNeeded(ballast)) {
             reserve = new Reserve.Owed(clock.monotonicNanos(), RETRY_NANOS);
         } else {
-            reserve = new Reserve.Spent("there is no room for the ballast", -1, clock.monotonicNanos());
+            reserve = new Reserve.Spent(
+                    "there is no room for the ballast; a smaller one may fit", -1, clock.monotonicNanos());
         }
         return new SpaceGuard(disk, clock, ballast, quota, mergeBytes, reserve);
     }
@@ -267,7 +268,7 @@ final class SpaceGuard {
         long free = ballast.bytes() > 0 ? freeBytes() : -1;
         if (free >= 0
                 && free - coming < ballast.bytes() / 2
-                && full(new DiskFullException("only " + free + " bytes are free"))) {
+                && full(new DiskFullException("the next write would have left too little room"))) {
             waitForMoreThan(freeBytes()); // The ballast must not take the space again meanwhile.
         }
     }

@@ -512,7 +512,7 @@ final class ReplicaDoorsTest {
     }
 
     private void assertTellsThatItIsNotReady() {
-        String why = "this node has lost touch with the leader, or has been removed";
+        String why = "this node has lost touch with the leader, cannot keep up with it, or has been removed";
         assertThat(describe()).contains(why).doesNotContain("ready: true");
         assertThat(visit.ask(ClusterGrpc.getStatusMethod(), ClusterStatusRequest.getDefaultInstance())
                         .join())
