@@ -18,7 +18,10 @@ import org.junit.jupiter.api.Test;
 /// Goal: a put of the timestamp interface tells the value that it has replaced, although the store
 /// keeps no history. Method: its answer waits for a reader while the store frees its garbage.
 final class ReplacedValueTest {
-    private static final String OLD = "v".repeat(2_000);
+    /// It is written in pieces, so the cache does not have it.
+    private static final String OLD = "v".repeat(20_000);
+
+    private static final String FILLER = "v".repeat(2_000);
 
     @Test
     void valueThatIsGarbage_staysUntilItIsTold() throws Exception {
@@ -43,10 +46,10 @@ final class ReplacedValueTest {
 
     private static void overwriteUntilGone(ClassicServer server, String segment) throws Exception {
         while (!server.disk.exists(segment)) {
-            server.store.put("filler", OLD);
+            server.store.put("filler", FILLER);
         }
         await().pollInterval(Duration.ofMillis(1)).until(() -> {
-            server.store.put("filler", OLD);
+            server.store.put("filler", FILLER);
             return !server.disk.exists(segment);
         });
     }
