@@ -96,12 +96,13 @@ final class Presence {
                     .build();
         }
         NodeStatus status = open.get().status();
-        Optional<String> trouble = trouble(roster, status).or(this::closedDoors);
+        Optional<String> trouble = trouble(roster, status).or(() -> closedDoors(status));
         return state.setRole(role(roster, status, state.getVoter()))
                 .setReady(trouble.isEmpty())
                 .setTrouble(
                         trouble.map(what -> state.getName() + " " + what + ".").orElse(""))
-                .setFull(status.isFull())
+                .setFull(status.room() != NodeStatus.Room.ENOUGH)
+                .setStalled(status.room() == NodeStatus.Room.NOT_FOR_ENTRIES)
                 .setTerm(status.term())
                 .setLeader(status.leader().map(roster::name).orElse(""))
                 .setAppliedIndex(status.appliedIndex())
@@ -175,10 +176,14 @@ final class Presence {
                 .anyMatch(other -> other.state().getReady() && other.state().getTerm() > status.term());
     }
 
-    private Optional<String> closedDoors() {
-        return isAdmitting.getAsBoolean()
-                ? Optional.empty()
-                : Optional.of("admits nobody until a leader has confirmed that it knows all users");
+    private Optional<String> closedDoors(NodeStatus status) {
+        if (isAdmitting.getAsBoolean()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                status.room() == NodeStatus.Room.NOT_FOR_ENTRIES
+                        ? shortage(0)
+                        : "admits nobody until a leader has confirmed that it knows all users");
     }
 
     /// Returns the end of a sentence that names the voters who do not answer, or says why this node

@@ -114,9 +114,6 @@ final class Reforms {
         if (rest.stream().filter(voter -> answers(node, voter)).count() <= rest.size() / 2) {
             throw refusal("without " + name + ", no majority would answer");
         }
-        if (rest.stream().filter(voter -> isReady(node, voter)).count() <= rest.size() / 2) {
-            throw refusal("without " + name + ", no majority would be ready");
-        }
         if (!member.equals(node.id())) {
             reform(node, new Reform.Remove(member));
             return name + " has been removed. Stop it if it still runs.";
@@ -159,14 +156,6 @@ final class Reforms {
 
     private boolean answers(Node node, NodeId other) {
         return other.equals(node.id()) || neighbours.find(other).isPresent();
-    }
-
-    private boolean isReady(Node node, NodeId other) {
-        return other.equals(node.id())
-                || neighbours
-                        .find(other)
-                        .filter(found -> found.greeting().state().getReady())
-                        .isPresent();
     }
 
     private void reform(Node node, Reform reform) {

@@ -66,23 +66,27 @@ final class Verdict {
                             + (answering == 1 ? " does." : " do.");
             return status.clearLeader().setHealth(ClusterStatus.Health.DOWN).setVerdict("Down. " + why);
         }
-        int spare = names(nodes, node -> node.getVoter() && node.getReady()).size() - majority;
+        int spare = names(nodes, node -> node.getVoter() && node.getReady() && !node.getStalled())
+                        .size()
+                - majority;
         status.setFailuresTolerated(Math.max(0, spare));
         List<String> silent = names(nodes, node -> !answers(node));
-        List<String> unready = names(nodes, node -> answers(node) && !node.getReady());
+        List<String> unready = names(nodes, node -> answers(node) && !node.getReady() && !node.getStalled());
+        List<String> stalled = names(nodes, NodeState::getStalled);
         List<String> full =
                 names(nodes, node -> node.getFull() && node.getName().equals(status.getLeader()));
         List<String> faults = Stream.of(
                         told(silent, "does not answer", "do not answer"),
                         told(unready, "is not ready", "are not ready"),
+                        told(stalled, "has no room on its disk", "have no room on their disks"),
                         full.stream().map(leader -> "the leader " + leader + " is full and refuses puts"))
                 .flatMap(Function.identity())
                 .toList();
         if (faults.isEmpty()) {
             return status.setHealth(ClusterStatus.Health.HEALTHY).setVerdict("Healthy. " + outlook(spare));
         }
-        String outlook = spare < 0 && !unready.isEmpty()
-                ? "Too few voters are ready, so writes may wait."
+        String outlook = spare < 0 && !(unready.isEmpty() && stalled.isEmpty())
+                ? "Too few voters can confirm writes, so these may wait."
                 : outlook(Math.max(0, spare));
         return status.setHealth(ClusterStatus.Health.DEGRADED)
                 .setVerdict("Degraded: " + String.join(", and ", faults) + ". " + outlook);

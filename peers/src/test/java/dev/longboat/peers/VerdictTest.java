@@ -44,7 +44,17 @@ final class VerdictTest {
         assertThat(Verdict.of(Samples.founded(N1), own, List.of(ready(N2).build()), true)
                         .getVerdict())
                 .isEqualTo(
-                        "Degraded: n3 does not answer, and n1 is not ready. Too few voters are ready, so writes may wait.");
+                        "Degraded: n3 does not answer, and n1 is not ready. Too few voters can confirm writes, so these may wait.");
+    }
+
+    @Test
+    void followerWithoutRoom_isNotCountedOn_althoughItServesReads() {
+        List<NodeState> others =
+                List.of(ready(N2).build(), ready(N3).setStalled(true).build());
+
+        assertThat(Verdict.of(Samples.founded(N1), ready(N1).build(), others, true)
+                        .getVerdict())
+                .isEqualTo("Degraded: n3 has no room on its disk. If one more voter fails, the store stops.");
     }
 
     private static NodeState.Builder ready(Contact node) {

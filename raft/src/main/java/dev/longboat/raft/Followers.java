@@ -30,6 +30,9 @@ final class Followers {
     private final Witnesses witnesses;
     private final Map<NodeId, Progress> known = new HashMap<>();
 
+    /// When each node has last said that it has no room for entries.
+    private final Map<NodeId, Long> noRoomMillis = new HashMap<>();
+
     /// The last message to each node, without its entries.
     private final Map<NodeId, Message.Append> beats = new TreeMap<>();
 
@@ -136,6 +139,18 @@ final class Followers {
                 new Message.Appended(term, new Message.Echo(round, answer.echo().flow()), index));
     }
 
+    void note(NodeId from, Message.NoRoom told) {
+        if (told.term() == term) {
+            noRoomMillis.put(from, post.millis());
+        }
+    }
+
+    /// Whether a node has said lately that it has no room for entries.
+    boolean lacksRoom(NodeId node) {
+        Long said = noRoomMillis.get(node);
+        return said != null && post.millis() - said < Post.SILENCE_MILLIS;
+    }
+
     /// Returns the highest number that enough voters have reached to be a majority with this node.
     private long ofMajority(Members members, ToLongFunction<Progress> number) {
         long[] reached = members.voters().stream()
@@ -172,11 +187,13 @@ final class Followers {
                 || (progress != null && post.millis() - progress.heardMillis() < Post.SILENCE_MILLIS);
     }
 
-    /// Whether a node answers, and lacks no more entries than a message can bring.
+    /// Whether a node answers, lacks no more entries than a message can bring, and has room for
+    /// them.
     boolean hasCaughtUp(NodeId node) {
         Progress progress = known.get(node);
         return progress != null
                 && answers(node)
+                && !lacksRoom(node)
                 && progress.index() >= Math.max(log.base().index(), log.last().index() - Raft.ENTRIES_MAX);
     }
 

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 ///   message is longer than a frame, and the node goes on to answer meanwhile.
 /// - If its disk has no room for entries or parts, it does not take them, and they come again. If
 ///   that lasts, the node gives up the large values of its own callers, which may hold the room.
+///   It tells the leader, which then does not count on it when the members change.
 final class Following implements Closeable {
     private static final System.Logger LOGGER = System.getLogger("dev.longboat.raft");
     private static final long QUIET_MILLIS = 60_000;
@@ -38,6 +39,8 @@ final class Following implements Closeable {
 
     /// Whether the copy is made because the next entry cannot be taken.
     private boolean isStuck;
+
+    private boolean lacksRoom;
 
     /// Until when the warning of a full disk is not repeated.
     private long quietUntil = Long.MIN_VALUE;
@@ -106,6 +109,11 @@ final class Following implements Closeable {
                 await(leader, append.lastAlone());
             }
         }
+        lacksRoom =
+                delay.isWaiting() || hasShortage() || (replica.isPressed() && !replica.hasRoomFor(Disk.BLOCK_BYTES));
+        if (lacksRoom) {
+            post.send(leader, new Message.NoRoom(append.term()));
+        }
     }
 
     /// Whether there is room for these entries. If there is not, the shortage is noted.
@@ -141,22 +149,21 @@ final class Following implements Closeable {
         long index = log.last().index();
         long since = shortage != null && shortage.index() == index ? shortage.sinceMillis() : post.millis();
         shortage = new Shortage(index, since, post.millis());
-        if (hasLongShortage()) {
+        if (post.millis() - since >= Post.PATIENCE_MILLIS) {
             forwarding.dropLargeValues();
         }
     }
 
-    /// Whether the next entry has waited long for room, and is still being offered.
-    private boolean hasLongShortage() {
+    /// Whether the next entry has found no room, and is still being offered.
+    private boolean hasShortage() {
         return shortage != null
                 && shortage.index() == log.last().index()
-                && shortage.latestMillis() - shortage.sinceMillis() >= Post.PATIENCE_MILLIS
-                && post.millis() - shortage.latestMillis() < Post.PATIENCE_MILLIS;
+                && post.millis() - shortage.latestMillis() < Post.SILENCE_MILLIS;
     }
 
-    /// Whether this node can go on only when its disk has more room.
-    boolean awaitsRoom() {
-        return hasLongShortage() || (delay.isWaiting() && (copy == null || copy.bytes() == 0));
+    /// Whether the disk had no room for entries when a leader was heard last.
+    boolean lacksRoom() {
+        return lacksRoom;
     }
 
     private void copyFrom(NodeId leader) throws IOException {

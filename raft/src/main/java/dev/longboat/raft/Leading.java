@@ -168,6 +168,8 @@ final class Leading {
                     when members.voters().size() == Members.VOTERS_MAX -> "there can be no more voters";
                     case Reform.HandOver _ when !members.voters().contains(node) -> node + " is no voter";
                     case Reform.Promote _, Reform.HandOver _
+                    when followers.lacksRoom(node) -> node + " has no room on its disk";
+                    case Reform.Promote _, Reform.HandOver _
                     when !followers.hasCaughtUp(node) -> node + " has not caught up";
                     case Reform.Remove _ when !members.all().contains(node) -> node + " is no member";
                     case Reform.Remove _
@@ -175,7 +177,7 @@ final class Leading {
                         "without " + node + ", no majority would answer";
                     case Reform.Remove _
                     when !followers.hasMajorityCaughtUp(members.without(node)) ->
-                        "without " + node + ", no majority would have caught up";
+                        "without " + node + ", no majority would have caught up and have room";
                     case Reform _ -> null;
                 });
     }

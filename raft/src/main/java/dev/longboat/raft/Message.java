@@ -68,6 +68,9 @@ sealed interface Message {
     /// Answers an [Append] of an earlier term than this one.
     record Outdated(int term) implements OfRaft {}
 
+    /// Follows each answer to an [Append] while the sender's disk has no room for entries.
+    record NoRoom(int term) implements Message {}
+
     /// Asks the leader of a term for a part of an entry.
     record WantPart(int term, long index, int number) implements Message {}
 

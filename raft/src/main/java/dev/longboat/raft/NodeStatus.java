@@ -11,7 +11,6 @@ import java.util.Optional;
 /// @param copiedBytes how much of a copy has arrived; 0 while it makes none
 /// @param lackingBytes how much more free space the copy needs for which it awaits room; 0 if that
 ///     is not known
-/// @param isFull whether its store refuses new values, because of the disk or the quota
 public record NodeStatus(
         Role role,
         long term,
@@ -20,7 +19,7 @@ public record NodeStatus(
         long appliedIndex,
         long copiedBytes,
         long lackingBytes,
-        boolean isFull) {
+        Room room) {
     /// What a node does.
     public enum Role {
         /// Its store takes changes.
@@ -29,9 +28,18 @@ public record NodeStatus(
         FOLLOWING,
         /// It lags too far for entries, and copies the store of the leader.
         COPYING,
-        /// Its disk has no room for a copy, or has had none for the next entry for some seconds.
+        /// It must copy the store, and waits until its disk has room for that.
         AWAITING_ROOM,
         /// It has been closed, or has failed.
         ENDED
+    }
+
+    /// What a node has room for.
+    public enum Room {
+        ENOUGH,
+        /// Its disk or its quota is full. If it leads, puts are refused.
+        NOT_FOR_VALUES,
+        /// It cannot take the entries of its leader, and so confirms no writes.
+        NOT_FOR_ENTRIES
     }
 }

@@ -144,6 +144,7 @@ final class Peer implements Closeable {
         switch (message) {
             case Message.Append append -> following.take(from, append);
             case Message.Appended answer -> raft.count(from, answer);
+            case Message.NoRoom told -> raft.followers().note(from, told);
             case Message.Vote vote -> raft.count(from, vote);
             case Message.OfRaft other -> raft.handle(from, other);
             case Message.WantPart wanted -> leading.send(from, wanted);
@@ -193,9 +194,20 @@ final class Peer implements Closeable {
                 raft.leader().filter(_ -> !closed),
                 log.appliedNote().members(),
                 replica.appliedIndex(),
-                following.copy().map(Copy::bytes).orElse(0L),
+                copiedBytes(),
                 delay.lackingBytes(),
-                replica.isPressed());
+                room());
+    }
+
+    private long copiedBytes() {
+        return following.copy().map(Copy::bytes).orElse(0L);
+    }
+
+    private NodeStatus.Room room() {
+        if (following.lacksRoom() && !leading.isOn()) {
+            return NodeStatus.Room.NOT_FOR_ENTRIES;
+        }
+        return replica.isPressed() ? NodeStatus.Room.NOT_FOR_VALUES : NodeStatus.Room.ENOUGH;
     }
 
     private NodeStatus.Role role() {
@@ -205,7 +217,7 @@ final class Peer implements Closeable {
         if (leading.isOn()) {
             return NodeStatus.Role.LEADING;
         }
-        if (following.awaitsRoom()) {
+        if (delay.isWaiting() && copiedBytes() == 0) {
             return NodeStatus.Role.AWAITING_ROOM;
         }
         return following.copy().isPresent() ? NodeStatus.Role.COPYING : NodeStatus.Role.FOLLOWING;

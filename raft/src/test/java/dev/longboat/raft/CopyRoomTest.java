@@ -156,21 +156,6 @@ final class CopyRoomTest {
         }
     }
 
-    @Test
-    void nodeWithoutRoomForEntries_saysSo_untilItTakesThem() throws IOException {
-        try (Trio trio = new Trio(NodeOptions.of(STORE))) {
-            NodeId follower = trio.followers().getFirst();
-            leaveFree(trio.disk(follower), 0);
-            put(trio, 10);
-
-            trio.runUntil(() -> awaitsRoom(trio, follower));
-            trio.disk(follower).capacityBytes(PLENTY);
-            trio.catchUp(follower, trio.leader());
-
-            assertThat(awaitsRoom(trio, follower)).isFalse();
-        }
-    }
-
     /// @return the first follower, which now waits for room to copy the store
     private static NodeId makeWait(Trio trio) throws IOException {
         NodeId lagging = leaveBehind(trio, 30);
