@@ -177,6 +177,20 @@ final class ReplicaDoorsTest {
         watch.requests().cancel("the test is over", null);
     }
 
+    /// Two classic interfaces say by version -1 that the store cannot be reached.
+    @Test
+    void readsThatWaitInVainForALeader_areRefused() throws Exception {
+        follower.store().barrier().join();
+        follower.hold();
+        Map<String, CompletableFuture<String>> reads = readsOf("absent");
+        awaitArrival();
+
+        follower.pass(Duration.ofSeconds(6));
+
+        reads.forEach(
+                (door, read) -> assertThat(read.join()).as(door).containsAnyOf("NO_LEADER", "ver: -1", "versao: -1"));
+    }
+
     /// G10.
     @Test
     void readsAtAFollowerThatIsCutOff_areStaleOnlyWhereTheCallerAllowsIt() throws Exception {
