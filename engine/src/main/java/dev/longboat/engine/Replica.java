@@ -149,6 +149,11 @@ public final class Replica implements AutoCloseable {
         return parts.space().admits(bytes);
     }
 
+    /// Whether the disk has room for an entry of one block, with the ballast if it is still there.
+    public boolean hasRoomForSmallEntries() {
+        return parts.space().admits(Disk.BLOCK_BYTES);
+    }
+
     /// Whether a part may be written, once [#hasRoomFor] has allowed it. Pieces of large values
     /// must leave more room free, because their entry may never come. Sheets need not.
     public boolean mayKeep(ByteBuffer part) {

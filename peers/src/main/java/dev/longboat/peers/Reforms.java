@@ -118,6 +118,9 @@ final class Reforms {
             reform(node, new Reform.Remove(member));
             return name + " has been removed. Stop it if it still runs.";
         }
+        if (ableVoters(node).size() <= rest.size() / 2) {
+            throw refusal("without " + name + ", no majority would be ready and have room");
+        }
         var _ = transfer(node, successor(node));
         throw NotLeadingException.before(); // This makes ask() repeat the removal at the new leader.
     }
@@ -146,12 +149,19 @@ final class Reforms {
     }
 
     private NodeId successor(Node node) {
+        return ableVoters(node).stream()
+                .max(Comparator.comparingLong(other -> other.state().getAppliedIndex()))
+                .orElseThrow(() -> refusal("no other voter is ready and has room"))
+                .id();
+    }
+
+    /// The other voters that are ready and take entries.
+    private List<Greeting> ableVoters(Node node) {
         List<NodeId> voters = node.status().members().voters();
         return neighbours.greetings().stream()
-                .filter(other -> voters.contains(other.id()) && other.state().getReady())
-                .max(Comparator.comparingLong(other -> other.state().getAppliedIndex()))
-                .orElseThrow(() -> refusal("no other voter is ready"))
-                .id();
+                .filter(other -> voters.contains(other.id()))
+                .filter(other -> other.state().getReady() && !other.state().getStalled())
+                .toList();
     }
 
     private boolean answers(Node node, NodeId other) {

@@ -30,8 +30,8 @@ final class Followers {
     private final Witnesses witnesses;
     private final Map<NodeId, Progress> known = new HashMap<>();
 
-    /// When each node has last said that it has no room for entries.
-    private final Map<NodeId, Long> noRoomMillis = new HashMap<>();
+    /// When each node has last said that it cannot take entries.
+    private final Map<NodeId, Long> stalledMillis = new HashMap<>();
 
     /// The last message to each node, without its entries.
     private final Map<NodeId, Message.Append> beats = new TreeMap<>();
@@ -139,15 +139,15 @@ final class Followers {
                 new Message.Appended(term, new Message.Echo(round, answer.echo().flow()), index));
     }
 
-    void note(NodeId from, Message.NoRoom told) {
+    void note(NodeId from, Message.Stalled told) {
         if (told.term() == term) {
-            noRoomMillis.put(from, post.millis());
+            stalledMillis.put(from, post.millis());
         }
     }
 
-    /// Whether a node has said lately that it has no room for entries.
-    boolean lacksRoom(NodeId node) {
-        Long said = noRoomMillis.get(node);
+    /// Whether a node has said lately that it cannot take entries.
+    boolean isStalled(NodeId node) {
+        Long said = stalledMillis.get(node);
         return said != null && post.millis() - said < Post.SILENCE_MILLIS;
     }
 
@@ -169,11 +169,17 @@ final class Followers {
     }
 
     /// Whether a majority of these voters could confirm the next entry soon.
-    boolean hasMajorityCaughtUp(Members members) {
-        return members.voters().stream()
-                        .filter(node -> node.equals(post.self()) || hasCaughtUp(node))
-                        .count()
-                >= members.majority();
+    ///
+    /// @param hasRoomHere whether this node could
+    boolean hasAbleMajority(Members members, boolean hasRoomHere) {
+        Predicate<NodeId> isAble = node -> node.equals(post.self()) ? hasRoomHere : hasCaughtUp(node);
+        return members.voters().stream().filter(isAble).count() >= members.majority();
+    }
+
+    /// Whether all voters have answered in this term, or have had the time for it.
+    boolean areKnown() {
+        return post.millis() - begunMillis >= Post.SILENCE_MILLIS
+                || log.lastNote().members().voters().stream().allMatch(this::answers);
     }
 
     /// Whether a majority of these voters answers without this node, which must be one of them.
@@ -187,13 +193,12 @@ final class Followers {
                 || (progress != null && post.millis() - progress.heardMillis() < Post.SILENCE_MILLIS);
     }
 
-    /// Whether a node answers, lacks no more entries than a message can bring, and has room for
-    /// them.
+    /// Whether a node answers, lacks no more entries than a message can bring, and can take them.
     boolean hasCaughtUp(NodeId node) {
         Progress progress = known.get(node);
         return progress != null
                 && answers(node)
-                && !lacksRoom(node)
+                && !isStalled(node)
                 && progress.index() >= Math.max(log.base().index(), log.last().index() - Raft.ENTRIES_MAX);
     }
 

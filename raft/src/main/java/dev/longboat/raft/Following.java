@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 ///   message is longer than a frame, and the node goes on to answer meanwhile.
 /// - If its disk has no room for entries or parts, it does not take them, and they come again. If
 ///   that lasts, the node gives up the large values of its own callers, which may hold the room.
-///   It tells the leader, which then does not count on it when the members change.
+/// - While it lacks room or copies, it tells the leader, which then does not count on it when the
+///   members change.
 final class Following implements Closeable {
     private static final System.Logger LOGGER = System.getLogger("dev.longboat.raft");
     private static final long QUIET_MILLIS = 60_000;
@@ -109,11 +110,15 @@ final class Following implements Closeable {
                 await(leader, append.lastAlone());
             }
         }
-        lacksRoom =
-                delay.isWaiting() || hasShortage() || (replica.isPressed() && !replica.hasRoomFor(Disk.BLOCK_BYTES));
-        if (lacksRoom) {
-            post.send(leader, new Message.NoRoom(append.term()));
+        lacksRoom = awaitsRoomToCopy() || hasShortage() || !replica.hasRoomForSmallEntries();
+        if (lacksRoom || copy != null) {
+            post.send(leader, new Message.Stalled(append.term()));
         }
+    }
+
+    /// Whether a copy has been put off, and no later one has got under way.
+    boolean awaitsRoomToCopy() {
+        return delay.isWaiting() && (copy == null || copy.bytes() == 0);
     }
 
     /// Whether there is room for these entries. If there is not, the shortage is noted.

@@ -54,7 +54,10 @@ final class Leading {
     ///
     /// @return whether there is a voter that could take over
     boolean handOver() {
-        Optional<NodeId> successor = raft.followers().successor();
+        Members members = log.lastNote().members();
+        Optional<NodeId> successor = raft.followers()
+                .successor()
+                .filter(node -> objection(new Reform.HandOver(node), members).isEmpty());
         if (successor.isPresent() && motions.isEmpty()) {
             add(new Call.Motion(new Reform.HandOver(successor.get()), new CompletableFuture<>()));
         }
@@ -110,12 +113,17 @@ final class Leading {
         if (!isOn() || underWay != null) {
             return false;
         }
-        if (!motions.isEmpty()) {
+        if (!motions.isEmpty() && mayJudge(motions.getFirst().reform())) {
             begin(motions.removeFirst());
             return true;
         }
         Optional<Replica.Batch> batch = replica.propose();
         return batch.isPresent() && begin(batch.get());
+    }
+
+    /// Just after an election, a removal would be refused for voters whose answers are on their way.
+    private boolean mayJudge(Reform reform) {
+        return !(reform instanceof Reform.Remove) || raft.followers().areKnown();
     }
 
     /// @return whether the batch is decided already
@@ -153,6 +161,7 @@ final class Leading {
     private Optional<String> objection(Reform reform, Members members) {
         NodeId node = reform.node();
         Followers followers = raft.followers();
+        boolean hasRoom = replica.hasRoomForSmallEntries();
         return Optional.ofNullable(
                 switch (reform) {
                     case Reform _ when node.equals(post.self()) -> node + " leads";
@@ -168,15 +177,18 @@ final class Leading {
                     when members.voters().size() == Members.VOTERS_MAX -> "there can be no more voters";
                     case Reform.HandOver _ when !members.voters().contains(node) -> node + " is no voter";
                     case Reform.Promote _, Reform.HandOver _
-                    when followers.lacksRoom(node) -> node + " has no room on its disk";
+                    when followers.isStalled(node) -> node + " has no room on its disk, or copies the store";
                     case Reform.Promote _, Reform.HandOver _
                     when !followers.hasCaughtUp(node) -> node + " has not caught up";
                     case Reform.Remove _ when !members.all().contains(node) -> node + " is no member";
                     case Reform.Remove _
                     when !followers.hasMajority(members.without(node)) ->
                         "without " + node + ", no majority would answer";
+                    case Reform.HandOver _ ->
+                        followers.hasAbleMajority(members, hasRoom) ? null : "no majority has caught up and has room";
+                    case Reform _ when !hasRoom -> post.self() + " has no room on its disk";
                     case Reform.Remove _
-                    when !followers.hasMajorityCaughtUp(members.without(node)) ->
+                    when !followers.hasAbleMajority(members.without(node), true) ->
                         "without " + node + ", no majority would have caught up and have room";
                     case Reform _ -> null;
                 });

@@ -38,7 +38,7 @@ final class LetterCodec {
     private static final byte DESK_OPENED = 14;
     private static final byte ITEMS = 15;
     private static final byte ANSWERS = 16;
-    private static final byte NO_ROOM = 17;
+    private static final byte STALLED = 17;
 
     private LetterCodec() {}
 
@@ -102,7 +102,7 @@ final class LetterCodec {
                 target.put(DESK_OPENED).put(question).put(desk);
             case Message.Items items -> packItems(items, target.put(ITEMS));
             case Message.Answers answers -> packAnswers(answers, target.put(ANSWERS));
-            case Message.NoRoom(var term) -> target.put(NO_ROOM).put(term);
+            case Message.Stalled(var term) -> target.put(STALLED).put(term);
         };
     }
 
@@ -127,7 +127,7 @@ final class LetterCodec {
             case DESK_OPENED -> new Message.DeskOpened(source.u64(), source.u64());
             case ITEMS -> items(source);
             case ANSWERS -> answers(source);
-            case NO_ROOM -> new Message.NoRoom(source.u32());
+            case STALLED -> new Message.Stalled(source.u32());
             default -> throw new IllegalArgumentException("a message of unknown kind " + kind);
         };
     }

@@ -8,7 +8,9 @@ import java.util.Optional;
 /// What one node tells another. Immutable, and so are its buffers.
 sealed interface Message {
     /// A message of Raft itself. The others concern parts of entries, reads, copies and errands.
-    sealed interface OfRaft extends Message {}
+    sealed interface OfRaft extends Message {
+        int term();
+    }
 
     /// Asks for a vote.
     ///
@@ -68,8 +70,9 @@ sealed interface Message {
     /// Answers an [Append] of an earlier term than this one.
     record Outdated(int term) implements OfRaft {}
 
-    /// Follows each answer to an [Append] while the sender's disk has no room for entries.
-    record NoRoom(int term) implements Message {}
+    /// Follows each answer to an [Append] while the sender cannot take entries, because it has no
+    /// room or copies the store.
+    record Stalled(int term) implements Message {}
 
     /// Asks the leader of a term for a part of an entry.
     record WantPart(int term, long index, int number) implements Message {}

@@ -29,6 +29,8 @@ final class NodeDirectory implements Closeable {
     private static final Set<String> IN_AN_EMPTY_ONE =
             Set.of(DataDirectory.LOCK, SealedText.beingMade(NodeFile.NAME), DataDirectory.TLS, "lost+found");
 
+    private static final long ELECTION_BYTES = 8L * Disk.BLOCK_BYTES;
+
     private final Disk disk;
     private final Closeable lock;
     private NodeFile file;
@@ -84,9 +86,21 @@ final class NodeDirectory implements Closeable {
         return new Subtree(disk, nameOf(file.store()));
     }
 
+    /// Whether there is room for a promise, and for the note with which a leader begins its term.
+    boolean hasRoom() {
+        try {
+            return disk.usableBytes() >= ELECTION_BYTES;
+        } catch (IOException _) {
+            return true; // The write will tell.
+        }
+    }
+
     /// Records a term and the vote in it. They are durable when this returns.
     void promise(int term, Optional<NodeId> vote) throws IOException {
-        write(new NodeFile(file.node(), file.cluster(), file.store(), term, vote));
+        NodeFile next = new NodeFile(file.node(), file.cluster(), file.store(), term, vote);
+        if (!next.equals(file)) {
+            write(next);
+        }
     }
 
     /// Makes the directory for the next store, with nothing in it but its identity.

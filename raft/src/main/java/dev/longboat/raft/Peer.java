@@ -144,7 +144,7 @@ final class Peer implements Closeable {
         switch (message) {
             case Message.Append append -> following.take(from, append);
             case Message.Appended answer -> raft.count(from, answer);
-            case Message.NoRoom told -> raft.followers().note(from, told);
+            case Message.Stalled told -> raft.followers().note(from, told);
             case Message.Vote vote -> raft.count(from, vote);
             case Message.OfRaft other -> raft.handle(from, other);
             case Message.WantPart wanted -> leading.send(from, wanted);
@@ -194,13 +194,9 @@ final class Peer implements Closeable {
                 raft.leader().filter(_ -> !closed),
                 log.appliedNote().members(),
                 replica.appliedIndex(),
-                copiedBytes(),
+                following.copy().map(Copy::bytes).orElse(0L),
                 delay.lackingBytes(),
                 room());
-    }
-
-    private long copiedBytes() {
-        return following.copy().map(Copy::bytes).orElse(0L);
     }
 
     private NodeStatus.Room room() {
@@ -217,7 +213,7 @@ final class Peer implements Closeable {
         if (leading.isOn()) {
             return NodeStatus.Role.LEADING;
         }
-        if (delay.isWaiting() && copiedBytes() == 0) {
+        if (following.awaitsRoomToCopy()) {
             return NodeStatus.Role.AWAITING_ROOM;
         }
         return following.copy().isPresent() ? NodeStatus.Role.COPYING : NodeStatus.Role.FOLLOWING;

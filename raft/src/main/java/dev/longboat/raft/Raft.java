@@ -145,10 +145,17 @@ final class Raft implements Transport {
 
     /// Handles a message that brings no entries.
     void handle(NodeId from, Message.OfRaft message) throws IOException {
-        if (!(hasRetired && message instanceof Message.TakeOver)) {
+        if (!(hasRetired && message instanceof Message.TakeOver) && mayHear(message)) {
             node.handle(Dialect.incoming(from, message));
             run();
         }
+    }
+
+    /// A node without room to record a term or a vote takes a message that needs this for lost.
+    private boolean mayHear(Message.OfRaft message) throws IOException {
+        boolean mayNeedPromise =
+                message.term() > term() || message instanceof Message.Canvass || message instanceof Message.TakeOver;
+        return !mayNeedPromise || storage.mayPromise();
     }
 
     void deliver(NodeId from, Delivery delivery) throws IOException {
@@ -271,10 +278,11 @@ final class Raft implements Transport {
 
     /// MicroRaft counts the own vote of a candidate that is no voter, so such a node never
     /// canvasses. It also lets a node stand just after it has voted, which would depose the winner.
-    private boolean mayCanvass(Message.Canvass canvass) {
+    private boolean mayCanvass(Message.Canvass canvass) throws IOException {
         return !hasRetired
                 && log.lastNote().members().voters().contains(post.self())
-                && !(canvass.isTrial() && post.millis() < patientUntil);
+                && !(canvass.isTrial() && post.millis() < patientUntil)
+                && (!canvass.isTrial() || storage.mayPromise());
     }
 
     @Override

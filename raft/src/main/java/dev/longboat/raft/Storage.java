@@ -45,6 +45,12 @@ final class Storage implements RaftStore, StateMachine, InternalCommitAware {
         fuse.run(() -> promise(state));
     }
 
+    /// Whether the disk has room to record a term and a vote. The ballast is given up if need be.
+    boolean mayPromise() throws IOException {
+        log.makeRoomForVote();
+        return directory.hasRoom();
+    }
+
     private void promise(RaftTermPersistentState state) throws IOException {
         log.makeRoomForVote();
         directory.promise(

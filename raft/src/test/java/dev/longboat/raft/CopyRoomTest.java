@@ -92,20 +92,13 @@ final class CopyRoomTest {
         }
     }
 
-    /// The follower cannot read the table in which the revert's value lies.
     @Test
     void nodeThatMustCopyForARevert_waitsToo() throws IOException {
         try (Trio trio = new Trio(NodeOptions.of(STORE))) {
-            Store leader = trio.store(trio.leader());
             NodeId follower = trio.followers().getFirst();
-            long revision = leader.put("old", DiskTroubleTest.MARK).revision();
-            leader.put("old", "another");
-            put(trio, 30);
-            trio.catchUp(follower, trio.leader());
-            DiskTroubleTest.rot(trio, follower, "tables");
-            trio.restart(follower); // This empties its caches.
+            long revision = rotAnOldValue(trio, follower);
             leaveFree(trio.disk(follower), 400 << 10);
-            leader.revert(KeyRange.prefix("old"), revision);
+            trio.store(trio.leader()).revert(KeyRange.prefix("old"), revision);
             trio.runUntil(() -> awaitsRoom(trio, follower));
 
             List<Letter> tries = new ArrayList<>();
@@ -116,6 +109,38 @@ final class CopyRoomTest {
             trio.disk(follower).capacityBytes(PLENTY);
             trio.catchUp(follower, trio.leader());
         }
+    }
+
+    /// It lacks only one entry, and has room.
+    @Test
+    void nodeThatCopiesForARevert_cannotStandInForOneThatIsRemoved() throws IOException {
+        try (Trio trio = new Trio(NodeOptions.of(STORE))) {
+            NodeId follower = trio.followers().getFirst();
+            long revision = rotAnOldValue(trio, follower);
+            trio.lose(letter -> letter.message() instanceof Message.Range);
+            trio.store(trio.leader()).revert(KeyRange.prefix("old"), revision);
+            trio.pass(Duration.ofSeconds(1));
+
+            CompletableFuture<Reform.Outcome> outcome = trio.node(trio.leader())
+                    .reform(new Reform.Remove(trio.followers().getLast()));
+            trio.await(outcome);
+
+            assertThat(outcome.join()).isInstanceOf(Reform.Outcome.Refused.class);
+        }
+    }
+
+    /// Damages the table in which a follower has the old value of a key.
+    ///
+    /// @return the revision of that value
+    private static long rotAnOldValue(Trio trio, NodeId follower) throws IOException {
+        Store leader = trio.store(trio.leader());
+        long revision = leader.put("old", DiskTroubleTest.MARK).revision();
+        leader.put("old", "another");
+        put(trio, 30);
+        trio.catchUp(follower, trio.leader());
+        DiskTroubleTest.rot(trio, follower, "tables");
+        trio.restart(follower); // This empties its caches.
+        return revision;
     }
 
     @Test

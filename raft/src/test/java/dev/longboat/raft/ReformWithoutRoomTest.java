@@ -7,6 +7,7 @@ import dev.longboat.engine.StoreOptions;
 import dev.longboat.testkit.SimDisk;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,7 +48,7 @@ final class ReformWithoutRoomTest {
             fill(trio, learner);
 
             assertThat(ask(trio, new Reform.Promote(learner)))
-                    .isEqualTo(new Reform.Outcome.Refused(learner + " has no room on its disk"));
+                    .isEqualTo(new Reform.Outcome.Refused(learner + " has no room on its disk, or copies the store"));
         }
     }
 
@@ -59,6 +60,57 @@ final class ReformWithoutRoomTest {
 
             assertThat(ask(trio, new Reform.HandOver(full))).isInstanceOf(Reform.Outcome.Refused.class);
             assertThat(trio.node(full).status().room()).isEqualTo(NodeStatus.Room.NOT_FOR_ENTRIES);
+        }
+    }
+
+    @Test
+    void leaderWithoutRoom_removesNobody_andKeepsALeadThatItCouldNotFollow() throws IOException {
+        try (Trio trio = new Trio(OPTIONS)) {
+            List<NodeId> others = trio.followers();
+            fill(trio, trio.leader());
+            assertThat(ask(trio, new Reform.Remove(others.getFirst()))).isInstanceOf(Reform.Outcome.Refused.class);
+
+            trio.cutOnly(others.getFirst());
+            trio.pass(Duration.ofSeconds(2));
+
+            assertThat(ask(trio, new Reform.HandOver(others.getLast()))).isInstanceOf(Reform.Outcome.Refused.class);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void election_endsNoNodeWithoutRoomForItsVote(boolean hasLed) throws IOException {
+        try (Trio trio = new Trio(OPTIONS)) {
+            NodeId full = hasLed ? trio.leader() : trio.followers().getFirst();
+            NodeId next = trio.followers().getLast();
+            fill(trio, full);
+
+            var _ = ask(trio, new Reform.HandOver(next));
+            trio.runUntil(() -> trio.leads(next));
+            trio.pass(Duration.ofSeconds(10));
+            trio.store(next).put("key", "value");
+
+            trio.disk(full).capacityBytes(PLENTY);
+            trio.catchUp(full, next);
+        }
+    }
+
+    @Test
+    void removal_justAfterAHandOver_waitsForASlowVoter() throws IOException {
+        try (Trio trio = new Trio(OPTIONS)) {
+            NodeId first = trio.leader();
+            List<NodeId> others = trio.followers();
+            trio.lose(letter -> letter.from().equals(others.getLast()));
+            var _ = ask(trio, new Reform.HandOver(others.getFirst()));
+            trio.runUntil(() -> trio.leads(others.getFirst()));
+
+            CompletableFuture<Reform.Outcome> outcome =
+                    trio.node(others.getFirst()).reform(new Reform.Remove(first));
+            trio.pass(Duration.ofMillis(100));
+            trio.lose(_ -> false);
+            trio.await(outcome);
+
+            assertThat(outcome.join()).isInstanceOf(Reform.Outcome.Done.class);
         }
     }
 
