@@ -177,18 +177,22 @@ final class ReplicaDoorsTest {
         watch.requests().cancel("the test is over", null);
     }
 
-    /// Two classic interfaces say by version -1 that the store cannot be reached.
+    /// The node recovers before it would cut its callers off, so nothing else ends the text's read.
     @Test
     void readsThatWaitInVainForALeader_areRefused() throws Exception {
         follower.store().barrier().join();
         follower.hold();
-        Map<String, CompletableFuture<String>> reads = readsOf("absent");
+        long gets = follower.resources.statistics().gets().sum();
+        CompletableFuture<String> text = visit.text("GET absent");
+        soon().until(() -> follower.resources.statistics().gets().sum() > gets);
+        CompletableFuture<String> later = visit.ask(LongboatGrpc.getGetMethod(), get("absent"));
         awaitArrival();
 
         follower.pass(Duration.ofSeconds(6));
+        assertThat(later.join()).contains("NO_LEADER");
+        heal();
 
-        reads.forEach(
-                (door, read) -> assertThat(read.join()).as(door).containsAnyOf("NO_LEADER", "ver: -1", "versao: -1"));
+        assertThat(text).succeedsWithin(Duration.ofMinutes(1)).asString().contains("NO_LEADER");
     }
 
     /// G10.
