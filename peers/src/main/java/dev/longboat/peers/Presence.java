@@ -144,7 +144,9 @@ final class Presence {
         }
         boolean leads = status.role() == NodeStatus.Role.LEADING;
         if (!leads && status.leader().filter(leader -> !leader.equals(self)).isEmpty()) {
-            return Optional.of("knows of no leader" + silence(roster));
+            boolean lacksRoom = status.room() == NodeStatus.Room.NOT_FOR_ENTRIES;
+            return Optional.of(
+                    "knows of no leader" + (lacksRoom ? ", and has no room on its disk" : "") + silence(roster));
         }
         if (hasMissedElection(status)) {
             return Optional.of("has missed an election; its disk may hang");

@@ -56,9 +56,16 @@ final class Agenda implements RaftNodeExecutor, InstantSource {
     }
 
     /// Makes the tasks ready whose time has come.
-    void advance() {
+    ///
+    /// @param mayStandAgain false to make a candidate wait longer
+    void advance(boolean mayStandAgain) {
         while (millisToNext() == 0) {
-            ready.addLast(timers.remove().task());
+            Runnable task = timers.remove().task();
+            if (task instanceof LeaderElectionTimeoutTask && !mayStandAgain) {
+                schedule(task, 1, TimeUnit.SECONDS);
+            } else {
+                ready.addLast(task);
+            }
         }
     }
 

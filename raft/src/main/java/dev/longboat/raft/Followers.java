@@ -30,8 +30,8 @@ final class Followers {
     private final Witnesses witnesses;
     private final Map<NodeId, Progress> known = new HashMap<>();
 
-    /// When each node has last said that it cannot take entries.
-    private final Map<NodeId, Long> stalledMillis = new HashMap<>();
+    /// What each node has said last about entries that it cannot take.
+    private final Map<NodeId, Stall> stalls = new HashMap<>();
 
     /// The last message to each node, without its entries.
     private final Map<NodeId, Message.Append> beats = new TreeMap<>();
@@ -48,6 +48,8 @@ final class Followers {
             return new Progress(Math.max(index, next.index), Math.max(round, next.round), next.heardMillis);
         }
     }
+
+    private record Stall(boolean mayVote, long heardMillis) {}
 
     Followers(int term, Post post, Log log, int messageBytes) {
         this.term = term;
@@ -141,14 +143,18 @@ final class Followers {
 
     void note(NodeId from, Message.Stalled told) {
         if (told.term() == term) {
-            stalledMillis.put(from, post.millis());
+            stalls.put(from, new Stall(told.mayVote(), post.millis()));
         }
     }
 
     /// Whether a node has said lately that it cannot take entries.
     boolean isStalled(NodeId node) {
-        Long said = stalledMillis.get(node);
-        return said != null && post.millis() - said < Post.SILENCE_MILLIS;
+        return stallOf(node).isPresent();
+    }
+
+    private Optional<Stall> stallOf(NodeId node) {
+        return Optional.ofNullable(stalls.get(node))
+                .filter(stall -> post.millis() - stall.heardMillis() < Post.SILENCE_MILLIS);
     }
 
     /// Returns the highest number that enough voters have reached to be a majority with this node.
@@ -182,9 +188,12 @@ final class Followers {
                 || log.lastNote().members().voters().stream().allMatch(this::answers);
     }
 
-    /// Whether a majority of these voters answers without this node, which must be one of them.
+    /// Whether a majority of these voters could elect a leader without this node.
     boolean hasMajorityOfOthers(Members members) {
-        return members.voters().stream().filter(this::answers).count() > members.majority();
+        Predicate<NodeId> mayVote = node -> !node.equals(post.self())
+                && answers(node)
+                && stallOf(node).map(Stall::mayVote).orElse(true);
+        return members.voters().stream().filter(mayVote).count() >= members.majority();
     }
 
     private boolean answers(NodeId node) {

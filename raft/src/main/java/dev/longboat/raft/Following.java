@@ -92,6 +92,7 @@ final class Following implements Closeable {
     }
 
     void take(NodeId leader, Message.Append append) throws IOException {
+        tellIfStalled(leader, append.term());
         List<Message.Entry> entries = append.entries();
         if (append.term() < raft.term()) {
             raft.handle(leader, append.with(append.previous(), List.of()));
@@ -110,9 +111,12 @@ final class Following implements Closeable {
                 await(leader, append.lastAlone());
             }
         }
+    }
+
+    private void tellIfStalled(NodeId leader, int term) throws IOException {
         lacksRoom = awaitsRoomToCopy() || hasShortage() || !replica.hasRoomForSmallEntries();
         if (lacksRoom || copy != null) {
-            post.send(leader, new Message.Stalled(append.term()));
+            post.send(leader, new Message.Stalled(term, raft.mayPromise()));
         }
     }
 

@@ -121,7 +121,7 @@ final class Leading {
         return batch.isPresent() && begin(batch.get());
     }
 
-    /// Just after an election, a removal would be refused for voters whose answers are on their way.
+    /// Just after an election, a removal would be refused for answers that are on their way.
     private boolean mayJudge(Reform reform) {
         return !(reform instanceof Reform.Remove) || raft.followers().areKnown();
     }
@@ -142,13 +142,15 @@ final class Leading {
     private void begin(Call.Motion motion) throws IOException {
         Members members = log.lastNote().members();
         CompletableFuture<Reform.Outcome> outcome = motion.outcome();
-        Optional<String> objection = objection(motion.reform(), members);
+        Runnable unknown = () -> outcome.complete(new Reform.Outcome.Unknown());
+        underWay = new UnderWay(outcome, unknown, unknown); // This holds if the node fails now.
+        Optional<String> objection = motion.reform() instanceof Reform.HandOver || raft.mayPromise()
+                ? objection(motion.reform(), members)
+                : Optional.of(post.self() + " has no room on its disk");
         if (objection.isPresent()) {
             outcome.complete(new Reform.Outcome.Refused(objection.get()));
             return;
         }
-        Runnable unknown = () -> outcome.complete(new Reform.Outcome.Unknown());
-        underWay = new UnderWay(outcome, unknown, unknown); // This holds if the node fails now.
         CompletableFuture<?> made = switch (motion.reform()) {
             case Reform.Add(var node) -> raft.commit(members.withLearner(node));
             case Reform.Promote(var node) -> raft.commit(members.withVoter(node));
@@ -186,12 +188,16 @@ final class Leading {
                         "without " + node + ", no majority would answer";
                     case Reform.HandOver _ ->
                         followers.hasAbleMajority(members, hasRoom) ? null : "no majority has caught up and has room";
-                    case Reform _ when !hasRoom -> post.self() + " has no room on its disk";
                     case Reform.Remove _
-                    when !followers.hasAbleMajority(members.without(node), true) ->
+                    when !followers.hasAbleMajority(members.without(node), hasRoom || !isWorkingVoter(node, members)) ->
                         "without " + node + ", no majority would have caught up and have room";
                     case Reform _ -> null;
                 });
+    }
+
+    /// A leader without room needs such a voter, so that it can hand over.
+    private boolean isWorkingVoter(NodeId node, Members members) {
+        return members.voters().contains(node) && raft.followers().hasCaughtUp(node);
     }
 
     private void finish(boolean hasSucceeded) {

@@ -102,7 +102,8 @@ final class LetterCodec {
                 target.put(DESK_OPENED).put(question).put(desk);
             case Message.Items items -> packItems(items, target.put(ITEMS));
             case Message.Answers answers -> packAnswers(answers, target.put(ANSWERS));
-            case Message.Stalled(var term) -> target.put(STALLED).put(term);
+            case Message.Stalled(var term, var mayVote) ->
+                target.put(STALLED).put(term).put(mayVote);
         };
     }
 
@@ -127,7 +128,7 @@ final class LetterCodec {
             case DESK_OPENED -> new Message.DeskOpened(source.u64(), source.u64());
             case ITEMS -> items(source);
             case ANSWERS -> answers(source);
-            case STALLED -> new Message.Stalled(source.u32());
+            case STALLED -> new Message.Stalled(source.u32(), source.flag());
             default -> throw new IllegalArgumentException("a message of unknown kind " + kind);
         };
     }

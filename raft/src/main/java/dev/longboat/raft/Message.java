@@ -70,9 +70,11 @@ sealed interface Message {
     /// Answers an [Append] of an earlier term than this one.
     record Outdated(int term) implements OfRaft {}
 
-    /// Follows each answer to an [Append] while the sender cannot take entries, because it has no
+    /// Precedes each answer to an [Append] while the sender cannot take entries, because it has no
     /// room or copies the store.
-    record Stalled(int term) implements Message {}
+    ///
+    /// @param mayVote whether it has room at least for a vote
+    record Stalled(int term, boolean mayVote) implements Message {}
 
     /// Asks the leader of a term for a part of an entry.
     record WantPart(int term, long index, int number) implements Message {}

@@ -134,7 +134,7 @@ final class Raft implements Transport {
 
     /// Does what has become due.
     void advance() throws IOException {
-        agenda.advance();
+        agenda.advance(node.state().candidateState() == null || mayPromise());
         run();
     }
 
@@ -151,11 +151,16 @@ final class Raft implements Transport {
         }
     }
 
+    /// Whether there is room to record a term, a vote or a note.
+    boolean mayPromise() throws IOException {
+        return storage.mayPromise();
+    }
+
     /// A node without room to record a term or a vote takes a message that needs this for lost.
     private boolean mayHear(Message.OfRaft message) throws IOException {
         boolean mayNeedPromise =
                 message.term() > term() || message instanceof Message.Canvass || message instanceof Message.TakeOver;
-        return !mayNeedPromise || storage.mayPromise();
+        return !mayNeedPromise || mayPromise();
     }
 
     void deliver(NodeId from, Delivery delivery) throws IOException {
@@ -282,7 +287,7 @@ final class Raft implements Transport {
         return !hasRetired
                 && log.lastNote().members().voters().contains(post.self())
                 && !(canvass.isTrial() && post.millis() < patientUntil)
-                && (!canvass.isTrial() || storage.mayPromise());
+                && (!canvass.isTrial() || mayPromise());
     }
 
     @Override

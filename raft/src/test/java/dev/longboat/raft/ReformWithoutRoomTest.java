@@ -114,19 +114,66 @@ final class ReformWithoutRoomTest {
         }
     }
 
+    @Test
+    void leaderWithRoomOnlyForNotes_replacesAVoterThatIsGone() throws IOException {
+        try (Trio trio = new Trio(OPTIONS)) {
+            NodeId gone = trio.followers().getFirst();
+            fill(trio, trio.leader());
+            leaveFree(trio.disk(trio.leader()), 34 << 10);
+            trio.cutOnly(gone);
+            trio.pass(Duration.ofSeconds(2));
+
+            assertThat(ask(trio, new Reform.Remove(gone))).isInstanceOf(Reform.Outcome.Done.class);
+        }
+    }
+
+    /// No other leader could be elected to take the value back.
+    @Test
+    void largeValueThatNoMajorityTakes_leavesReadsAlone_ifAFollowerCannotVote() throws IOException {
+        try (Trio trio = new Trio(OPTIONS)) {
+            NodeId leader = trio.leader();
+            fill(trio, trio.followers().getFirst());
+            leaveFree(trio.disk(trio.followers().getLast()), 300 << 10);
+
+            var _ = trio.store(leader).putAsync(Key.of("large"), Values.of("1x2000000"));
+            trio.pass(Duration.ofSeconds(45));
+
+            assertThat(trio.store(leader).get("first")).isPresent();
+        }
+    }
+
+    @Test
+    void candidateThatIsCutOff_stopsStandingWhenItsDiskIsFull() throws IOException {
+        try (Trio trio = new Trio(OPTIONS)) {
+            NodeId first = trio.leader();
+            NodeId candidate = trio.followers().getFirst();
+            trio.lose(letter -> letter.message() instanceof Message.Canvass);
+            var _ = ask(trio, new Reform.HandOver(candidate));
+            trio.cutOnly(candidate);
+
+            for (int i = 0; i < 2; i++) { // The first time, it still has its ballast.
+                leaveFree(trio.disk(candidate), 0);
+                trio.pass(Duration.ofSeconds(5));
+            }
+
+            assertThat(trio.node(candidate).status().term())
+                    .isGreaterThan(trio.node(first).status().term());
+        }
+    }
+
     /// Makes a node give up its ballast for an entry, and then takes that room too.
     private static void fill(Trio trio, NodeId node) throws IOException {
-        leaveNothing(trio.disk(node));
+        leaveFree(trio.disk(node), 0);
         trio.store(trio.leader()).put(Key.of("first"), Values.of("1x100"));
         trio.catchUp(node, trio.leader());
         trio.pass(Duration.ofSeconds(1));
-        leaveNothing(trio.disk(node));
+        leaveFree(trio.disk(node), 0);
         trio.pass(Duration.ofSeconds(1));
     }
 
-    private static void leaveNothing(SimDisk disk) throws IOException {
+    private static void leaveFree(SimDisk disk, long bytes) throws IOException {
         disk.capacityBytes(PLENTY);
-        disk.capacityBytes(PLENTY - disk.usableBytes());
+        disk.capacityBytes(PLENTY - disk.usableBytes() + bytes);
     }
 
     private static Reform.Outcome ask(Trio trio, Reform reform) {
