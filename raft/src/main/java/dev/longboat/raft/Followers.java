@@ -188,12 +188,14 @@ final class Followers {
                 || log.lastNote().members().voters().stream().allMatch(this::answers);
     }
 
-    /// Whether a majority of these voters could elect a leader without this node.
-    boolean hasMajorityOfOthers(Members members) {
-        Predicate<NodeId> mayVote = node -> !node.equals(post.self())
-                && answers(node)
-                && stallOf(node).map(Stall::mayVote).orElse(true);
-        return members.voters().stream().filter(mayVote).count() >= members.majority();
+    /// Whether the voters that lack an entry could elect one of them. The others would not help.
+    boolean couldElectWithout(EntryId entry, Members members) {
+        long count = members.voters().stream()
+                .filter(node -> known.containsKey(node) && known.get(node).index() < entry.index())
+                .filter(node ->
+                        answers(node) && stallOf(node).map(Stall::mayVote).orElse(true))
+                .count();
+        return count >= members.majority();
     }
 
     private boolean answers(NodeId node) {

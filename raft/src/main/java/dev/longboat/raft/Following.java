@@ -170,7 +170,7 @@ final class Following implements Closeable {
                 && post.millis() - shortage.latestMillis() < Post.SILENCE_MILLIS;
     }
 
-    /// Whether the disk had no room for entries when a leader was heard last.
+    /// Whether the disk had no room for entries at the last look.
     boolean lacksRoom() {
         return lacksRoom;
     }
@@ -268,6 +268,9 @@ final class Following implements Closeable {
     /// Asks again for what is overdue, and gives up what will not come.
     void step() throws IOException {
         delay.noteEndOfLog(log.last());
+        if (lacksRoom && raft.leader().isEmpty()) {
+            lacksRoom = !replica.hasRoomForSmallEntries();
+        }
         if (arrival != null && arrival.append.term() < raft.term()) {
             endArrival();
         }

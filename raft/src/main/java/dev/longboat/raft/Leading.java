@@ -96,10 +96,16 @@ final class Leading {
     }
 
     /// An entry that no majority takes holds up all writes, also those that would make room. Only
-    /// another leader can take it back.
+    /// a leader that lacks it can take it back, so the followers that have it stand back too.
     private void endStandstill() {
-        if (standstill.hasLasted(raft.leadsIn(raft.term()))
-                && raft.followers().hasMajorityOfOthers(log.lastNote().members())) {
+        standstill.step(raft.leadsIn(raft.term()));
+        if (standstill.isSuspected() && raft.leader().isPresent()) {
+            raft.standBack();
+        }
+        Optional<EntryId> stuck = standstill.stuck();
+        if (stuck.isPresent()
+                && raft.followers()
+                        .couldElectWithout(stuck.get(), log.lastNote().members())) {
             LOGGER.log(System.Logger.Level.WARNING, "the lead ends, because too few nodes take a large entry");
             standstill.forget();
             raft.fallSilent();

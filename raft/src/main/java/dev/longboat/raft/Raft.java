@@ -116,6 +116,11 @@ final class Raft implements Transport {
     /// are given time to elect one of them.
     void fallSilent() {
         silentTerm = term();
+        standBack();
+    }
+
+    /// Leaves the next election to the others for a while.
+    void standBack() {
         patientUntil = post.millis() + Post.PATIENCE_MILLIS;
     }
 

@@ -2,6 +2,7 @@ package dev.longboat.raft;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /// Notices that the parts of a leader's entry get no further, as when the other nodes have no room
 /// for them. Confined to the store-journal thread.
@@ -12,7 +13,11 @@ final class Standstill {
     private final Post post;
     private final Log log;
     private final Map<NodeId, Message.WantPart> lastWanted = new HashMap<>();
-    private long appliedIndex;
+
+    /// The first entry with parts that is not applied.
+    private Optional<EntryId> entry = Optional.empty();
+
+    private boolean hasLed;
     private long movedMillis;
 
     Standstill(Post post, Log log) {
@@ -23,22 +28,33 @@ final class Standstill {
 
     /// Notes that a node has asked for a part. Asking for the same one again is no progress.
     void note(NodeId from, Message.WantPart wanted) {
-        if (wanted.index() > appliedIndex && !wanted.equals(lastWanted.put(from, wanted))) {
+        if (wanted.index() > log.applied().index() && !wanted.equals(lastWanted.put(from, wanted))) {
             movedMillis = post.millis();
         }
     }
 
-    /// Whether an entry with parts has made no progress for too long. This must be called in every
-    /// step, because it also restarts the time while no such entry waits.
-    boolean hasLasted(boolean leads) {
-        long applied = log.applied().index();
-        boolean waits = leads && log.after(applied).stream().anyMatch(entry -> entry.partCount() > 0);
-        if (!waits || applied != appliedIndex) {
-            appliedIndex = applied;
+    /// Looks at the log. This must be called in every step.
+    void step(boolean leads) {
+        Optional<EntryId> waiting = log.after(log.applied().index()).stream()
+                .filter(it -> it.partCount() > 0)
+                .map(EntryId::of)
+                .findFirst();
+        if (!waiting.equals(entry) || leads != hasLed) {
+            entry = waiting;
+            hasLed = leads;
             movedMillis = post.millis();
             lastWanted.clear();
         }
-        return post.millis() - movedMillis >= MILLIS_MAX;
+    }
+
+    /// The entry that has made no progress for too long under this node's lead.
+    Optional<EntryId> stuck() {
+        return entry.filter(_ -> hasLed && post.millis() - movedMillis >= MILLIS_MAX);
+    }
+
+    /// Whether this follower has held such an entry for so long that its leader may soon give up.
+    boolean isSuspected() {
+        return entry.isPresent() && !hasLed && post.millis() - movedMillis >= MILLIS_MAX - Post.PATIENCE_MILLIS;
     }
 
     /// Begins to count the time again.

@@ -7,6 +7,7 @@ import dev.longboat.engine.StoreOptions;
 import dev.longboat.testkit.SimDisk;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -115,7 +116,7 @@ final class ReformWithoutRoomTest {
     }
 
     @Test
-    void leaderWithRoomOnlyForNotes_replacesAVoterThatIsGone() throws IOException {
+    void leaderWithRoomOnlyForNotes_removesAVoterThatIsGone() throws IOException {
         try (Trio trio = new Trio(OPTIONS)) {
             NodeId gone = trio.followers().getFirst();
             fill(trio, trio.leader());
@@ -139,6 +140,35 @@ final class ReformWithoutRoomTest {
             trio.pass(Duration.ofSeconds(45));
 
             assertThat(trio.store(leader).get("first")).isPresent();
+        }
+    }
+
+    /// With two nodes short of room and one away, nobody could take the value back. With three
+    /// short, they can, if the follower that has the value leaves the election to them.
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void largeValueThatNoMajorityOfFiveTakes_leavesReadsAlone(int shortCount) throws IOException {
+        try (Trio trio = new Trio(OPTIONS)) {
+            NodeId leader = trio.leader();
+            for (int i = 0; i < 2; i++) {
+                var _ = ask(trio, new Reform.Promote(trio.addLearner(false)));
+            }
+            trio.store(leader).put("first", "value");
+            List<NodeId> others = trio.followers();
+            for (NodeId node : others.subList(0, shortCount)) {
+                leaveFree(trio.disk(node), 300 << 10);
+            }
+            if (shortCount == 2) {
+                trio.cutOnly(others.get(2));
+            }
+            List<NodeId> candidates = new ArrayList<>();
+            trio.lose(letter -> letter.message() instanceof Message.Canvass && !candidates.add(letter.from()));
+
+            var _ = trio.store(leader).putAsync(Key.of("large"), Values.of("1x2000000"));
+            trio.pass(Duration.ofSeconds(45));
+
+            assertThat(trio.store(leader).get("first")).isPresent();
+            assertThat(candidates).doesNotContain(others.getLast());
         }
     }
 
