@@ -59,9 +59,10 @@ final class Verdict {
         int voters = names(nodes, NodeState::getVoter).size();
         int majority = voters / 2 + 1;
         int answering = names(nodes, node -> node.getVoter() && answers(node)).size();
+        List<String> stalled = names(nodes, NodeState::getStalled);
         if ((answering < majority && !isLeadConfirmed) || status.getLeader().isEmpty()) {
             String why = answering >= majority
-                    ? "The voters have not elected a leader yet."
+                    ? whyNoLeader(stalled)
                     : "There is no leader: " + majority + " of the " + voters + " voters must answer, but " + answering
                             + (answering == 1 ? " does." : " do.");
             return status.clearLeader().setHealth(ClusterStatus.Health.DOWN).setVerdict("Down. " + why);
@@ -72,7 +73,6 @@ final class Verdict {
         status.setFailuresTolerated(Math.max(0, spare));
         List<String> silent = names(nodes, node -> !answers(node));
         List<String> unready = names(nodes, node -> answers(node) && !node.getReady() && !node.getStalled());
-        List<String> stalled = names(nodes, NodeState::getStalled);
         List<String> full =
                 names(nodes, node -> node.getFull() && node.getName().equals(status.getLeader()));
         List<String> faults = Stream.of(
@@ -90,6 +90,12 @@ final class Verdict {
                 : outlook(Math.max(0, spare));
         return status.setHealth(ClusterStatus.Health.DEGRADED)
                 .setVerdict("Degraded: " + String.join(", and ", faults) + ". " + outlook);
+    }
+
+    private static String whyNoLeader(List<String> stalled) {
+        return stalled.isEmpty()
+                ? "The voters have not elected a leader yet."
+                : "No leader is at work, and " + Words.listed(stalled, "has", "have") + " no room.";
     }
 
     private static Stream<String> told(List<String> names, String ofOne, String ofSeveral) {

@@ -57,6 +57,15 @@ final class VerdictTest {
                 .isEqualTo("Degraded: n3 has no room on its disk. If one more voter fails, the store stops.");
     }
 
+    @Test
+    void clusterThatIsDown_namesTheNodesWithoutRoom() {
+        NodeState own = ready(N1).setReady(false).build();
+        NodeState other = ready(N2).setReady(false).setStalled(true).build();
+
+        assertThat(Verdict.of(Samples.founded(N1), own, List.of(other), false).getVerdict())
+                .isEqualTo("Down. No leader is at work, and n2 has no room.");
+    }
+
     private static NodeState.Builder ready(Contact node) {
         return Presence.known(node.id(), Samples.founded(N1))
                 .setRole(NodeState.Role.FOLLOWER)

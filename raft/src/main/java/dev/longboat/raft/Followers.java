@@ -49,7 +49,7 @@ final class Followers {
         }
     }
 
-    private record Stall(boolean mayVote, long heardMillis) {}
+    private record Stall(Message.Stalled told, long heardMillis) {}
 
     Followers(int term, Post post, Log log, int messageBytes) {
         this.term = term;
@@ -143,7 +143,7 @@ final class Followers {
 
     void note(NodeId from, Message.Stalled told) {
         if (told.term() == term) {
-            stalls.put(from, new Stall(told.mayVote(), post.millis()));
+            stalls.put(from, new Stall(told, post.millis()));
         }
     }
 
@@ -152,9 +152,10 @@ final class Followers {
         return stallOf(node).isPresent();
     }
 
-    private Optional<Stall> stallOf(NodeId node) {
+    private Optional<Message.Stalled> stallOf(NodeId node) {
         return Optional.ofNullable(stalls.get(node))
-                .filter(stall -> post.millis() - stall.heardMillis() < Post.SILENCE_MILLIS);
+                .filter(stall -> post.millis() - stall.heardMillis() < Post.SILENCE_MILLIS)
+                .map(Stall::told);
     }
 
     /// Returns the highest number that enough voters have reached to be a majority with this node.
@@ -188,14 +189,22 @@ final class Followers {
                 || log.lastNote().members().voters().stream().allMatch(this::answers);
     }
 
-    /// Whether the voters that lack an entry could elect one of them. The others would not help.
-    boolean couldElectWithout(EntryId entry, Members members) {
-        long count = members.voters().stream()
-                .filter(node -> known.containsKey(node) && known.get(node).index() < entry.index())
-                .filter(node ->
-                        answers(node) && stallOf(node).map(Stall::mayVote).orElse(true))
+    /// Whether another leader could take an entry back. The voters that lack it must be able to
+    /// elect one of them, and a majority must take the note with which that one begins.
+    ///
+    /// @param hasRoomHere whether this node would take that note
+    boolean couldTakeBack(EntryId entry, Members members, boolean hasRoomHere) {
+        List<NodeId> others = members.voters().stream()
+                .filter(node -> !node.equals(post.self()) && answers(node))
+                .toList();
+        long electors = others.stream()
+                .filter(node -> Objects.requireNonNull(known.get(node)).index() < entry.index())
+                .filter(node -> stallOf(node).map(Message.Stalled::mayVote).orElse(true))
                 .count();
-        return count >= members.majority();
+        long takers = others.stream()
+                .filter(node -> stallOf(node).map(Message.Stalled::takesNotes).orElse(true))
+                .count();
+        return electors >= members.majority() && takers + (hasRoomHere ? 1 : 0) >= members.majority();
     }
 
     private boolean answers(NodeId node) {

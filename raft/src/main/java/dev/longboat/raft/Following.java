@@ -116,7 +116,8 @@ final class Following implements Closeable {
     private void tellIfStalled(NodeId leader, int term) throws IOException {
         lacksRoom = awaitsRoomToCopy() || hasShortage() || !replica.hasRoomForSmallEntries();
         if (lacksRoom || copy != null) {
-            post.send(leader, new Message.Stalled(term, raft.mayPromise()));
+            boolean takesNotes = copy == null && !delay.isWaiting() && replica.hasRoomForSmallEntries();
+            post.send(leader, new Message.Stalled(term, raft.mayPromise(), takesNotes));
         }
     }
 

@@ -102,14 +102,15 @@ final class Leading {
         if (standstill.isSuspected() && raft.leader().isPresent()) {
             raft.standBack();
         }
-        Optional<EntryId> stuck = standstill.stuck();
-        if (stuck.isPresent()
-                && raft.followers()
-                        .couldElectWithout(stuck.get(), log.lastNote().members())) {
+        if (standstill.stuck().filter(this::couldBeTakenBack).isPresent()) {
             LOGGER.log(System.Logger.Level.WARNING, "the lead ends, because too few nodes take a large entry");
             standstill.forget();
             raft.fallSilent();
         }
+    }
+
+    private boolean couldBeTakenBack(EntryId entry) {
+        return raft.followers().couldTakeBack(entry, log.lastNote().members(), replica.hasRoomForSmallEntries());
     }
 
     /// Begins the next thing, unless one is under way.

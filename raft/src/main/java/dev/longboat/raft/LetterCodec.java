@@ -102,8 +102,8 @@ final class LetterCodec {
                 target.put(DESK_OPENED).put(question).put(desk);
             case Message.Items items -> packItems(items, target.put(ITEMS));
             case Message.Answers answers -> packAnswers(answers, target.put(ANSWERS));
-            case Message.Stalled(var term, var mayVote) ->
-                target.put(STALLED).put(term).put(mayVote);
+            case Message.Stalled(var term, var mayVote, var takesNotes) ->
+                target.put(STALLED).put(term).put(mayVote).put(takesNotes);
         };
     }
 
@@ -128,7 +128,7 @@ final class LetterCodec {
             case DESK_OPENED -> new Message.DeskOpened(source.u64(), source.u64());
             case ITEMS -> items(source);
             case ANSWERS -> answers(source);
-            case STALLED -> new Message.Stalled(source.u32(), source.flag());
+            case STALLED -> new Message.Stalled(source.u32(), source.flag(), source.flag());
             default -> throw new IllegalArgumentException("a message of unknown kind " + kind);
         };
     }

@@ -74,7 +74,8 @@ sealed interface Message {
     /// room or copies the store.
     ///
     /// @param mayVote whether it has room at least for a vote
-    record Stalled(int term, boolean mayVote) implements Message {}
+    /// @param takesNotes whether it lacks room only for the entry that it is offered now
+    record Stalled(int term, boolean mayVote, boolean takesNotes) implements Message {}
 
     /// Asks the leader of a term for a part of an entry.
     record WantPart(int term, long index, int number) implements Message {}

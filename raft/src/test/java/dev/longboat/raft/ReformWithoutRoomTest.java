@@ -172,6 +172,30 @@ final class ReformWithoutRoomTest {
         }
     }
 
+    /// A successor could be elected, but could not commit its first entry.
+    @Test
+    void largeValue_leavesReadsAlone_ifTheOthersHaveRoomOnlyForVotes() throws IOException {
+        NodeOptions options =
+                NodeOptions.of(OPTIONS.store().toBuilder().ballastBytes(4 << 20).build());
+        try (Trio trio = new Trio(options)) {
+            NodeId leader = trio.leader();
+            var _ = ask(trio, new Reform.Promote(trio.addLearner(false)));
+            for (NodeId node : trio.followers()) {
+                leaveFree(trio.disk(node), 0);
+            }
+            trio.store(leader).put("first", "value");
+            trio.pass(Duration.ofSeconds(1));
+            for (NodeId node : trio.followers()) {
+                leaveFree(trio.disk(node), 200 << 10);
+            }
+
+            var _ = trio.store(leader).putAsync(Key.of("large"), Values.of("1x2000000"));
+            trio.pass(Duration.ofSeconds(45));
+
+            assertThat(trio.store(leader).get("first")).isPresent();
+        }
+    }
+
     @Test
     void candidateThatIsCutOff_stopsStandingWhenItsDiskIsFull() throws IOException {
         try (Trio trio = new Trio(OPTIONS)) {
