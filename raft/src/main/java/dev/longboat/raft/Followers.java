@@ -190,7 +190,7 @@ final class Followers {
     }
 
     /// Whether another leader could take an entry back. The voters that lack it must be able to
-    /// elect one of them, and a majority must take the note with which that one begins.
+    /// elect one of them, and a majority must have all earlier entries and take that one's first note.
     ///
     /// @param hasRoomHere whether this node would take that note
     boolean couldTakeBack(EntryId entry, Members members, boolean hasRoomHere) {
@@ -202,6 +202,7 @@ final class Followers {
                 .filter(node -> stallOf(node).map(Message.Stalled::mayVote).orElse(true))
                 .count();
         long takers = others.stream()
+                .filter(node -> Objects.requireNonNull(known.get(node)).index() >= entry.index() - 1)
                 .filter(node -> stallOf(node).map(Message.Stalled::takesNotes).orElse(true))
                 .count();
         return electors >= members.majority() && takers + (hasRoomHere ? 1 : 0) >= members.majority();

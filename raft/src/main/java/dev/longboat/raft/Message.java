@@ -74,7 +74,7 @@ sealed interface Message {
     /// room or copies the store.
     ///
     /// @param mayVote whether it has room at least for a vote
-    /// @param takesNotes whether it lacks room only for the entry that it is offered now
+    /// @param takesNotes whether it would take a note, if that were the next entry of its log
     record Stalled(int term, boolean mayVote, boolean takesNotes) implements Message {}
 
     /// Asks the leader of a term for a part of an entry.

@@ -196,6 +196,29 @@ final class ReformWithoutRoomTest {
         }
     }
 
+    /// Two of five could take a note, but not the committed value before it.
+    @Test
+    void largeValue_leavesReadsAlone_ifOthersHaveNoRoomForAnEarlierOne() throws IOException {
+        try (Trio trio = new Trio(OPTIONS)) {
+            NodeId leader = trio.leader();
+            for (int i = 0; i < 2; i++) {
+                var _ = ask(trio, new Reform.Promote(trio.addLearner(false)));
+            }
+            List<NodeId> others = trio.followers();
+            leaveFree(trio.disk(others.get(0)), 300 << 10);
+            leaveFree(trio.disk(others.get(1)), 300 << 10);
+            trio.store(leader).put(Key.of("first"), Values.of("1x1000000"));
+            trio.pass(Duration.ofSeconds(1));
+            leaveFree(trio.disk(others.get(2)), 300 << 10);
+            trio.cutOnly(others.get(3));
+
+            var _ = trio.store(leader).putAsync(Key.of("large"), Values.of("1x1000000"));
+            trio.pass(Duration.ofSeconds(45));
+
+            assertThat(trio.store(leader).get("first")).isPresent();
+        }
+    }
+
     @Test
     void candidateThatIsCutOff_stopsStandingWhenItsDiskIsFull() throws IOException {
         try (Trio trio = new Trio(OPTIONS)) {
