@@ -32,6 +32,8 @@ public final class Replica implements AutoCloseable {
     /// The length of the longest note in UTF-8.
     private static final int NOTE_BYTES_MAX = 0xffff;
 
+    private static final long SMALL_ENTRIES_BYTES = 8L * Disk.BLOCK_BYTES;
+
     private final Store store;
     private final OpenStore parts;
     private final EntryLog log;
@@ -149,9 +151,9 @@ public final class Replica implements AutoCloseable {
         return parts.space().admits(bytes);
     }
 
-    /// Whether the disk has room for an entry of one block, with the ballast if it is still there.
+    /// Whether the disk has room for a few short entries, with the ballast if it is still there.
     public boolean hasRoomForSmallEntries() {
-        return parts.space().admits(Disk.BLOCK_BYTES);
+        return parts.space().admits(SMALL_ENTRIES_BYTES);
     }
 
     /// Whether a part may be written, once [#hasRoomFor] has allowed it. Pieces of large values

@@ -59,10 +59,11 @@ final class Verdict {
         int voters = names(nodes, NodeState::getVoter).size();
         int majority = voters / 2 + 1;
         int answering = names(nodes, node -> node.getVoter() && answers(node)).size();
+        List<String> silent = names(nodes, node -> !answers(node));
         List<String> stalled = names(nodes, NodeState::getStalled);
         if ((answering < majority && !isLeadConfirmed) || status.getLeader().isEmpty()) {
             String why = answering >= majority
-                    ? whyNoLeader(stalled)
+                    ? whyNoLeader(silent, stalled)
                     : "There is no leader: " + majority + " of the " + voters + " voters must answer, but " + answering
                             + (answering == 1 ? " does." : " do.");
             return status.clearLeader().setHealth(ClusterStatus.Health.DOWN).setVerdict("Down. " + why);
@@ -71,7 +72,6 @@ final class Verdict {
                         .size()
                 - majority;
         status.setFailuresTolerated(Math.max(0, spare));
-        List<String> silent = names(nodes, node -> !answers(node));
         List<String> unready = names(nodes, node -> answers(node) && !node.getReady() && !node.getStalled());
         List<String> full =
                 names(nodes, node -> node.getFull() && node.getName().equals(status.getLeader()));
@@ -92,10 +92,13 @@ final class Verdict {
                 .setVerdict("Degraded: " + String.join(", and ", faults) + ". " + outlook);
     }
 
-    private static String whyNoLeader(List<String> stalled) {
-        return stalled.isEmpty()
-                ? "The voters have not elected a leader yet."
-                : "No leader is at work, and " + Words.listed(stalled, "has", "have") + " no room.";
+    private static String whyNoLeader(List<String> silent, List<String> stalled) {
+        if (stalled.isEmpty()) {
+            return "The voters have not elected a leader yet.";
+        }
+        Stream<String> faults = Stream.concat(
+                told(silent, "does not answer", "do not answer"), told(stalled, "has no room", "have no room"));
+        return "No leader is at work: " + String.join(", and ", faults.toList()) + ".";
     }
 
     private static Stream<String> told(List<String> names, String ofOne, String ofSeveral) {

@@ -63,7 +63,7 @@ final class VerdictTest {
         NodeState other = ready(N2).setReady(false).setStalled(true).build();
 
         assertThat(Verdict.of(Samples.founded(N1), own, List.of(other), false).getVerdict())
-                .isEqualTo("Down. No leader is at work, and n2 has no room.");
+                .isEqualTo("Down. No leader is at work: n3 does not answer, and n2 has no room.");
     }
 
     private static NodeState.Builder ready(Contact node) {

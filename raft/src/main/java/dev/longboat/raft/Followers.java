@@ -147,14 +147,16 @@ final class Followers {
         }
     }
 
-    /// Whether a node has said lately that it cannot take entries.
+    /// Whether a node has said with its last answers that it cannot take entries.
     boolean isStalled(NodeId node) {
         return stallOf(node).isPresent();
     }
 
+    /// A stall is over only when the node has gone on answering without it, not when it is silent.
     private Optional<Message.Stalled> stallOf(NodeId node) {
+        Progress progress = known.get(node);
         return Optional.ofNullable(stalls.get(node))
-                .filter(stall -> post.millis() - stall.heardMillis() < Post.SILENCE_MILLIS)
+                .filter(stall -> progress == null || progress.heardMillis() - stall.heardMillis() < Post.SILENCE_MILLIS)
                 .map(Stall::told);
     }
 
@@ -190,9 +192,9 @@ final class Followers {
     }
 
     /// Whether another leader could take an entry back. The voters that lack it must be able to
-    /// elect one of them, and a majority must have all earlier entries and take that one's first note.
+    /// elect one of them. And a majority must have all earlier entries, and room for a note.
     ///
-    /// @param hasRoomHere whether this node would take that note
+    /// @param hasRoomHere whether this node has that room
     boolean couldTakeBack(EntryId entry, Members members, boolean hasRoomHere) {
         List<NodeId> others = members.voters().stream()
                 .filter(node -> !node.equals(post.self()) && answers(node))

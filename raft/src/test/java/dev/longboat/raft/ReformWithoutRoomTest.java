@@ -143,6 +143,26 @@ final class ReformWithoutRoomTest {
         }
     }
 
+    /// The follower's last answer comes later than its last word about its room.
+    @Test
+    void pauseOfAFollowerThatCannotVote_doesNotMakeItCount() throws IOException {
+        try (Trio trio = new Trio(OPTIONS)) {
+            NodeId leader = trio.leader();
+            NodeId full = trio.followers().getFirst();
+            fill(trio, full);
+            leaveFree(trio.disk(trio.followers().getLast()), 300 << 10);
+            var _ = trio.store(leader).putAsync(Key.of("large"), Values.of("1x2000000"));
+            trio.pass(Duration.ofSeconds(20));
+
+            trio.lose(letter -> letter.from().equals(full) && letter.message() instanceof Message.Stalled);
+            trio.pass(Duration.ofMillis(500));
+            trio.cutOnly(full);
+            trio.pass(Duration.ofSeconds(10));
+
+            assertThat(trio.store(leader).get("first")).isPresent();
+        }
+    }
+
     /// With two nodes short of room and one away, nobody could take the value back. With three
     /// short, they can, if the follower that has the value leaves the election to them.
     @ParameterizedTest
@@ -173,8 +193,9 @@ final class ReformWithoutRoomTest {
     }
 
     /// A successor could be elected, but could not commit its first entry.
-    @Test
-    void largeValue_leavesReadsAlone_ifTheOthersHaveRoomOnlyForVotes() throws IOException {
+    @ParameterizedTest
+    @ValueSource(ints = {200, 512, 516, 520})
+    void largeValue_leavesReadsAlone_ifTheOthersHaveRoomOnlyForVotes(int freeKib) throws IOException {
         NodeOptions options =
                 NodeOptions.of(OPTIONS.store().toBuilder().ballastBytes(4 << 20).build());
         try (Trio trio = new Trio(options)) {
@@ -186,7 +207,7 @@ final class ReformWithoutRoomTest {
             trio.store(leader).put("first", "value");
             trio.pass(Duration.ofSeconds(1));
             for (NodeId node : trio.followers()) {
-                leaveFree(trio.disk(node), 200 << 10);
+                leaveFree(trio.disk(node), freeKib << 10);
             }
 
             var _ = trio.store(leader).putAsync(Key.of("large"), Values.of("1x2000000"));
