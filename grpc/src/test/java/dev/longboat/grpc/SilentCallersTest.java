@@ -270,12 +270,13 @@ final class SilentCallersTest {
             Unread<SetStreamRequest, ?> upload =
                     new Unread<>(small.channel, LongboatGrpc.getSetStreamMethod()).send(head("u"));
             upload.send(chunk(MIB));
-            while (takesPuts(small, 10)) {
-                upload.send(chunk(MIB));
-            }
 
+            // The store is filled again if it was full only until its garbage was collected.
             Patience patience = new Patience(small.resources.budget(), Duration.ofDays(1), Duration.ofSeconds(1));
-            await().until(() -> {
+            await().atMost(Duration.ofMinutes(1)).until(() -> {
+                while (!upload.ended.isDone() && takesPuts(small, 10)) {
+                    upload.send(chunk(MIB));
+                }
                 patience.look();
                 return upload.ended.isDone();
             });
