@@ -30,9 +30,6 @@ final class Followers {
     private final Witnesses witnesses;
     private final Map<NodeId, Progress> known = new HashMap<>();
 
-    /// What each node has said last about entries that it cannot take.
-    private final Map<NodeId, Stall> stalls = new HashMap<>();
-
     /// The last message to each node, without its entries.
     private final Map<NodeId, Message.Append> beats = new TreeMap<>();
 
@@ -42,14 +39,14 @@ final class Followers {
     /// When a message was last made or repeated.
     private long sentMillis;
 
-    /// The highest index and round that a node has confirmed, and when it last answered.
-    private record Progress(long index, long round, long heardMillis) {
+    /// The highest index and round that a node has confirmed, when it last answered, and what it
+    /// could write then.
+    private record Progress(long index, long round, long heardMillis, Ability ability) {
         Progress then(Progress next) {
-            return new Progress(Math.max(index, next.index), Math.max(round, next.round), next.heardMillis);
+            return new Progress(
+                    Math.max(index, next.index), Math.max(round, next.round), next.heardMillis, next.ability);
         }
     }
-
-    private record Stall(Message.Stalled told, long heardMillis) {}
 
     Followers(int term, Post post, Log log, int messageBytes) {
         this.term = term;
@@ -126,7 +123,10 @@ final class Followers {
     /// @return as much of it as MicroRaft may know
     Optional<Message.Appended> count(NodeId from, Message.Appended answer) {
         witnesses.answered(from);
-        known.merge(from, new Progress(answer.index(), answer.echo().round(), post.millis()), Progress::then);
+        known.merge(
+                from,
+                new Progress(answer.index(), answer.echo().round(), post.millis(), answer.ability()),
+                Progress::then);
         Members members = log.lastNote().members();
         if (post.millis() - begunMillis >= Post.SILENCE_MILLIS && !hasMajority(members)) {
             return Optional.empty();
@@ -138,26 +138,13 @@ final class Followers {
         long index = isChanging ? answer.index() : Math.min(answer.index(), ofMajority(members, Progress::index));
         long round = Math.min(answer.echo().round(), ofMajority(members, Progress::round));
         return Optional.of(
-                new Message.Appended(term, new Message.Echo(round, answer.echo().flow()), index));
+                new Message.Appended(term, new Message.Echo(round, answer.echo().flow()), index, answer.ability()));
     }
 
-    void note(NodeId from, Message.Stalled told) {
-        if (told.term() == term) {
-            stalls.put(from, new Stall(told, post.millis()));
-        }
-    }
-
-    /// Whether a node has said with its last answers that it cannot take entries.
+    /// Whether a node answers, and says that it cannot take its next entry.
     boolean isStalled(NodeId node) {
-        return stallOf(node).isPresent();
-    }
-
-    /// A stall is over only when the node has gone on answering without it, not when it is silent.
-    private Optional<Message.Stalled> stallOf(NodeId node) {
         Progress progress = known.get(node);
-        return Optional.ofNullable(stalls.get(node))
-                .filter(stall -> progress == null || progress.heardMillis() - stall.heardMillis() < Post.SILENCE_MILLIS)
-                .map(Stall::told);
+        return progress != null && answers(node) && progress.ability() != Ability.ENTRIES;
     }
 
     /// Returns the highest number that enough voters have reached to be a majority with this node.
@@ -196,16 +183,18 @@ final class Followers {
     ///
     /// @param hasRoomHere whether this node has that room
     boolean couldTakeBack(EntryId entry, Members members, boolean hasRoomHere) {
-        List<NodeId> others = members.voters().stream()
-                .filter(node -> !node.equals(post.self()) && answers(node))
+        List<Progress> others = members.voters().stream()
+                .filter(this::answers)
+                .map(known::get)
+                .filter(Objects::nonNull)
                 .toList();
         long electors = others.stream()
-                .filter(node -> Objects.requireNonNull(known.get(node)).index() < entry.index())
-                .filter(node -> stallOf(node).map(Message.Stalled::mayVote).orElse(true))
+                .filter(other ->
+                        other.index() < entry.index() && other.ability().includes(Ability.VOTES))
                 .count();
         long takers = others.stream()
-                .filter(node -> Objects.requireNonNull(known.get(node)).index() >= entry.index() - 1)
-                .filter(node -> stallOf(node).map(Message.Stalled::takesNotes).orElse(true))
+                .filter(other ->
+                        other.index() >= entry.index() - 1 && other.ability().includes(Ability.NOTES))
                 .count();
         return electors >= members.majority() && takers + (hasRoomHere ? 1 : 0) >= members.majority();
     }

@@ -22,8 +22,7 @@ import org.jspecify.annotations.Nullable;
 ///   message is longer than a frame, and the node goes on to answer meanwhile.
 /// - If its disk has no room for entries or parts, it does not take them, and they come again. If
 ///   that lasts, the node gives up the large values of its own callers, which may hold the room.
-/// - While it lacks room or copies, it tells the leader, which then does not count on it when the
-///   members change.
+/// - Each answer tells the leader its [Ability].
 final class Following implements Closeable {
     private static final System.Logger LOGGER = System.getLogger("dev.longboat.raft");
     private static final long QUIET_MILLIS = 60_000;
@@ -92,7 +91,8 @@ final class Following implements Closeable {
     }
 
     void take(NodeId leader, Message.Append append) throws IOException {
-        tellIfStalled(leader, append.term());
+        lacksRoom = awaitsRoomToCopy() || hasShortage() || !replica.hasRoomForSmallEntries();
+        raft.declare(ability());
         List<Message.Entry> entries = append.entries();
         if (append.term() < raft.term()) {
             raft.handle(leader, append.with(append.previous(), List.of()));
@@ -113,12 +113,11 @@ final class Following implements Closeable {
         }
     }
 
-    private void tellIfStalled(NodeId leader, int term) throws IOException {
-        lacksRoom = awaitsRoomToCopy() || hasShortage() || !replica.hasRoomForSmallEntries();
-        if (lacksRoom || copy != null) {
-            boolean takesNotes = copy == null && !delay.isWaiting() && replica.hasRoomForSmallEntries();
-            post.send(leader, new Message.Stalled(term, raft.mayPromise(), takesNotes));
+    private Ability ability() throws IOException {
+        if (copy == null && !delay.isWaiting() && replica.hasRoomForSmallEntries()) {
+            return hasShortage() ? Ability.NOTES : Ability.ENTRIES;
         }
+        return raft.mayPromise() ? Ability.VOTES : Ability.NOTHING;
     }
 
     /// Whether a copy has been put off, and no later one has got under way.

@@ -38,7 +38,6 @@ final class LetterCodec {
     private static final byte DESK_OPENED = 14;
     private static final byte ITEMS = 15;
     private static final byte ANSWERS = 16;
-    private static final byte STALLED = 17;
 
     private LetterCodec() {}
 
@@ -85,8 +84,7 @@ final class LetterCodec {
             case Message.TakeOver(var term, var last) ->
                 pack(last, target.put(TAKE_OVER).put(term));
             case Message.Append append -> packAppend(append, target.put(APPEND));
-            case Message.Appended(var term, var echo, var index) ->
-                pack(echo, target.put(APPENDED).put(term)).put(index);
+            case Message.Appended answer -> packAppended(answer, target.put(APPENDED));
             case Message.Outdated(var term) -> target.put(OUTDATED).put(term);
             case Message.WantPart wanted -> packWanted(wanted, target.put(WANT_PART));
             case Message.Part(var wanted, var bytes) ->
@@ -102,8 +100,6 @@ final class LetterCodec {
                 target.put(DESK_OPENED).put(question).put(desk);
             case Message.Items items -> packItems(items, target.put(ITEMS));
             case Message.Answers answers -> packAnswers(answers, target.put(ANSWERS));
-            case Message.Stalled(var term, var mayVote, var takesNotes) ->
-                target.put(STALLED).put(term).put(mayVote).put(takesNotes);
         };
     }
 
@@ -114,7 +110,7 @@ final class LetterCodec {
             case VOTE -> new Message.Vote(source.u32(), source.flag(), source.flag());
             case TAKE_OVER -> new Message.TakeOver(source.u32(), id(source));
             case APPEND -> append(source);
-            case APPENDED -> new Message.Appended(source.u32(), echo(source), source.u64());
+            case APPENDED -> appended(source);
             case OUTDATED -> new Message.Outdated(source.u32());
             case WANT_PART -> wantPart(source);
             case PART -> new Message.Part(wantPart(source), source.view());
@@ -128,7 +124,6 @@ final class LetterCodec {
             case DESK_OPENED -> new Message.DeskOpened(source.u64(), source.u64());
             case ITEMS -> items(source);
             case ANSWERS -> answers(source);
-            case STALLED -> new Message.Stalled(source.u32(), source.flag(), source.flag());
             default -> throw new IllegalArgumentException("a message of unknown kind " + kind);
         };
     }
@@ -164,6 +159,20 @@ final class LetterCodec {
     private static Message append(Unpacker source) {
         return new Message.Append(
                 source.u32(), echo(source), id(source), source.flag(), source.u64(), source.list(() -> entry(source)));
+    }
+
+    /// The usual ability is left out.
+    private static Packer packAppended(Message.Appended answer, Packer target) {
+        pack(answer.echo(), target.put(answer.term())).put(answer.index());
+        return answer.ability() == Ability.ENTRIES ? target : target.put(answer.ability());
+    }
+
+    private static Message.Appended appended(Unpacker source) {
+        return new Message.Appended(
+                source.u32(),
+                echo(source),
+                source.u64(),
+                source.isAtEnd() ? Ability.ENTRIES : source.oneOf(Ability.values()));
     }
 
     private static Packer packRange(Message.Range range, Packer target) {

@@ -65,17 +65,14 @@ sealed interface Message {
 
     /// Answers an [Append]: up to this index, the sender's log is durable and equal to the
     /// leader's.
-    record Appended(int term, Echo echo, long index) implements OfRaft {}
+    record Appended(int term, Echo echo, long index, Ability ability) implements OfRaft {
+        Appended with(Ability other) {
+            return new Appended(term, echo, index, other);
+        }
+    }
 
     /// Answers an [Append] of an earlier term than this one.
     record Outdated(int term) implements OfRaft {}
-
-    /// Precedes each answer to an [Append] while the sender cannot take entries, because it has no
-    /// room or copies the store.
-    ///
-    /// @param mayVote whether it has room at least for a vote
-    /// @param takesNotes whether it would take a note, if that were the next entry of its log
-    record Stalled(int term, boolean mayVote, boolean takesNotes) implements Message {}
 
     /// Asks the leader of a term for a part of an entry.
     record WantPart(int term, long index, int number) implements Message {}

@@ -144,7 +144,6 @@ final class Peer implements Closeable {
         switch (message) {
             case Message.Append append -> following.take(from, append);
             case Message.Appended answer -> raft.count(from, answer);
-            case Message.Stalled told -> raft.followers().note(from, told);
             case Message.Vote vote -> raft.count(from, vote);
             case Message.OfRaft other -> raft.handle(from, other);
             case Message.WantPart wanted -> leading.send(from, wanted);

@@ -61,6 +61,7 @@ final class Raft implements Transport {
 
     private @Nullable Followers followers;
     private boolean hasRetired;
+    private Ability ability = Ability.ENTRIES;
 
     /// The term in which this node sends no more appends; 0 if there is none.
     private int silentTerm;
@@ -154,6 +155,11 @@ final class Raft implements Transport {
             node.handle(Dialect.incoming(from, message));
             run();
         }
+    }
+
+    /// Sets what the next answers to a leader say of this node.
+    void declare(Ability now) {
+        ability = now;
     }
 
     /// Whether there is room to record a term, a vote or a note.
@@ -282,7 +288,7 @@ final class Raft implements Transport {
             patientUntil = post.millis() + CANDIDATE_MILLIS;
         }
         if (!(message instanceof Message.Canvass canvass) || mayCanvass(canvass)) {
-            post.send(to, message);
+            post.send(to, message instanceof Message.Appended answer ? answer.with(ability) : message);
         }
     }
 

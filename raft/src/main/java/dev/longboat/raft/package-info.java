@@ -7,9 +7,9 @@
 /// - Its [Log] is the journal of that store, in which a [Note] begins each term and says who the
 ///   members are. [Raft] is MicroRaft, with its [Agenda], [Storage] and [Dialect]; no other type
 ///   knows the library.
-/// - [Followers] says what each node is sent, and [Standstill] notices a large entry that too few
-///   of them take. A node that lags too far makes a [Copy] of an image from the leader's [Loans],
-///   after a [CopyDelay] if its disk has no room.
+/// - [Followers] says what each node is sent, and knows its [Ability]. [Standstill] notices a large
+///   entry that too few of them take. A node that lags too far makes a [Copy] of an image from the
+///   leader's [Loans], after a [CopyDelay] if its disk has no room.
 /// - Reads wait at [Barriers], for [Witnesses].
 /// - [Forwarding] brings what callers ask for to the [Lead], by a [Courier] to one of its [Desks],
 ///   and through the [LongAnswerGate] if the answer may be long. If the leader dies, the [Fates]

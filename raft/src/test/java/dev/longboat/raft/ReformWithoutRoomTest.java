@@ -143,7 +143,6 @@ final class ReformWithoutRoomTest {
         }
     }
 
-    /// The follower's last answer comes later than its last word about its room.
     @Test
     void pauseOfAFollowerThatCannotVote_doesNotMakeItCount() throws IOException {
         try (Trio trio = new Trio(OPTIONS)) {
@@ -154,9 +153,9 @@ final class ReformWithoutRoomTest {
             var _ = trio.store(leader).putAsync(Key.of("large"), Values.of("1x2000000"));
             trio.pass(Duration.ofSeconds(20));
 
-            trio.lose(letter -> letter.from().equals(full) && letter.message() instanceof Message.Stalled);
-            trio.pass(Duration.ofMillis(500));
             trio.cutOnly(full);
+            trio.pass(Duration.ofSeconds(2));
+            trio.cutOnly();
             trio.pass(Duration.ofSeconds(10));
 
             assertThat(trio.store(leader).get("first")).isPresent();

@@ -1,0 +1,18 @@
+package dev.longboat.raft;
+
+/// How much a follower can write now, from the least to the most. It says so in every answer, so
+/// that its leader does not count on it in vain.
+enum Ability {
+    /// It has no room even for a vote.
+    NOTHING,
+    /// It can vote, but takes no entries, because it has no room or must copy the store.
+    VOTES,
+    /// It could take short entries, but has no room for the one that it is offered.
+    NOTES,
+    /// It takes what it is offered.
+    ENTRIES;
+
+    boolean includes(Ability other) {
+        return compareTo(other) >= 0;
+    }
+}
