@@ -174,7 +174,7 @@ final class Dialect {
                         .setLastLogIndex(last.index())
                         .build();
             case Message.Append append -> request(sender, append);
-            case Message.Appended(var term, var echo, var index, _) ->
+            case Message.Appended(var term, var echo, var index, var _) ->
                 MODELS.createAppendEntriesSuccessResponseBuilder()
                         .setGroupId(GROUP)
                         .setSender(sender)
@@ -239,7 +239,8 @@ final class Dialect {
                 new Message.Appended(
                         term,
                         new Message.Echo(done.getQuerySequenceNumber(), done.getFlowControlSequenceNumber()),
-                        done.getLastLogIndex(), Ability.ENTRIES);
+                        done.getLastLogIndex(),
+                        Ability.ENTRIES);
             case AppendEntriesFailureResponse _ -> new Message.Outdated(term);
             default -> throw new IllegalStateException("MicroRaft has no reason to send " + message);
         };
