@@ -3,7 +3,7 @@ package dev.longboat.raft;
 /// How much a follower can write now, from the least to the most. It says so in every answer, so
 /// that its leader does not count on it in vain.
 enum Ability {
-    /// It has no room even for a vote.
+    /// It has too little room to be counted on for votes.
     NOTHING,
     /// It can vote, but takes no entries, because it has no room or must copy the store.
     VOTES,

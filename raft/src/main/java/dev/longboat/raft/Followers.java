@@ -168,8 +168,16 @@ final class Followers {
     ///
     /// @param hasRoomHere whether this node could
     boolean hasAbleMajority(Members members, boolean hasRoomHere) {
-        Predicate<NodeId> isAble = node -> node.equals(post.self()) ? hasRoomHere : hasCaughtUp(node);
+        Predicate<NodeId> isAble =
+                node -> node.equals(post.self()) ? hasRoomHere : hasCaughtUp(node) && !lacksParts(node);
         return members.voters().stream().filter(isAble).count() >= members.majority();
+    }
+
+    /// Whether a node has yet to fetch the parts of a committed entry, for which it may lack room.
+    private boolean lacksParts(NodeId node) {
+        long applied = log.applied().index();
+        return log.after(Objects.requireNonNull(known.get(node)).index()).stream()
+                .anyMatch(entry -> entry.index() <= applied && entry.partCount() > 0);
     }
 
     /// Whether all voters have answered in this term, or have had the time for it.

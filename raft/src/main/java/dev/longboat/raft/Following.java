@@ -117,7 +117,8 @@ final class Following implements Closeable {
         if (copy == null && !delay.isWaiting() && replica.hasRoomForSmallEntries()) {
             return hasShortage() ? Ability.NOTES : Ability.ENTRIES;
         }
-        return raft.mayPromise() ? Ability.VOTES : Ability.NOTHING;
+        // A first election may have no winner.
+        return raft.mayPromise() && directory.hasRoom(2) ? Ability.VOTES : Ability.NOTHING;
     }
 
     /// Whether a copy has been put off, and no later one has got under way.

@@ -87,9 +87,11 @@ final class NodeDirectory implements Closeable {
     }
 
     /// Whether there is room for a promise, and for the note with which a leader begins its term.
-    boolean hasRoom() {
+    ///
+    /// @param elections for how many of them
+    boolean hasRoom(int elections) {
         try {
-            return disk.usableBytes() >= ELECTION_BYTES;
+            return disk.usableBytes() >= elections * ELECTION_BYTES;
         } catch (IOException _) {
             return true; // The write will tell.
         }

@@ -48,7 +48,7 @@ final class Storage implements RaftStore, StateMachine, InternalCommitAware {
     /// Whether the disk has room to record a term and a vote. The ballast is given up if need be.
     boolean mayPromise() throws IOException {
         log.makeRoomForVote();
-        return directory.hasRoom();
+        return directory.hasRoom(1);
     }
 
     private void promise(RaftTermPersistentState state) throws IOException {

@@ -143,22 +143,48 @@ final class ReformWithoutRoomTest {
         }
     }
 
+    /// So no pause between two letters can make it look able. It has room for just one vote.
     @Test
-    void pauseOfAFollowerThatCannotVote_doesNotMakeItCount() throws IOException {
+    void everyAnswerOfAFullFollower_saysThatItCannotVote() throws IOException {
         try (Trio trio = new Trio(OPTIONS)) {
-            NodeId leader = trio.leader();
             NodeId full = trio.followers().getFirst();
             fill(trio, full);
-            leaveFree(trio.disk(trio.followers().getLast()), 300 << 10);
-            var _ = trio.store(leader).putAsync(Key.of("large"), Values.of("1x2000000"));
-            trio.pass(Duration.ofSeconds(20));
+            leaveFree(trio.disk(full), 32 << 10);
+            List<Ability> told = new ArrayList<>();
+            trio.lose(letter -> letter.from().equals(full)
+                    && letter.message() instanceof Message.Appended answer
+                    && !told.add(answer.ability()));
 
+            trio.pass(Duration.ofSeconds(2));
+
+            assertThat(told).containsOnly(Ability.NOTHING);
+        }
+    }
+
+    @Test
+    void fullFollowerThatIsGone_isNoLongerCalledFull() throws IOException {
+        try (Trio trio = new Trio(OPTIONS)) {
+            NodeId full = trio.followers().getFirst();
+            fill(trio, full);
             trio.cutOnly(full);
             trio.pass(Duration.ofSeconds(2));
-            trio.cutOnly();
-            trio.pass(Duration.ofSeconds(10));
 
-            assertThat(trio.store(leader).get("first")).isPresent();
+            assertThat(ask(trio, new Reform.HandOver(full)))
+                    .isEqualTo(new Reform.Outcome.Refused(full + " has not caught up"));
+        }
+    }
+
+    /// Nobody knows yet whether the value will fit there.
+    @Test
+    void removal_doesNotCountOnANodeThatStillFetchesALargeValue() throws IOException {
+        try (Trio trio = new Trio(OPTIONS)) {
+            NodeId slow = trio.followers().getFirst();
+            trio.catchUp(slow, trio.leader());
+            trio.lose(letter -> letter.from().equals(slow) && letter.message() instanceof Message.WantPart);
+            trio.store(trio.leader()).put(Key.of("large"), Values.of("1x100000"));
+
+            assertThat(ask(trio, new Reform.Remove(trio.followers().getLast())))
+                    .isInstanceOf(Reform.Outcome.Refused.class);
         }
     }
 
