@@ -168,16 +168,23 @@ final class Followers {
     ///
     /// @param hasRoomHere whether this node could
     boolean hasAbleMajority(Members members, boolean hasRoomHere) {
-        Predicate<NodeId> isAble =
-                node -> node.equals(post.self()) ? hasRoomHere : hasCaughtUp(node) && !lacksParts(node);
-        return members.voters().stream().filter(isAble).count() >= members.majority();
+        Predicate<NodeId> counts = node -> node.equals(post.self()) ? hasRoomHere : isAble(node);
+        return members.voters().stream().filter(counts).count() >= members.majority();
     }
 
-    /// Whether a node has yet to fetch the parts of a committed entry, for which it may lack room.
-    private boolean lacksParts(NodeId node) {
+    /// Whether a node has caught up, and the committed entries that it lacks weigh less than a
+    /// message. For more it may turn out to have no room.
+    boolean isAble(NodeId node) {
+        Progress progress = known.get(node);
+        if (progress == null || !hasCaughtUp(node)) {
+            return false;
+        }
         long applied = log.applied().index();
-        return log.after(Objects.requireNonNull(known.get(node)).index()).stream()
-                .anyMatch(entry -> entry.index() <= applied && entry.partCount() > 0);
+        long lacking = log.after(progress.index()).stream()
+                .filter(entry -> entry.index() <= applied)
+                .mapToLong(entry -> entry.partCount() > 0 ? messageBytes : entry.weight())
+                .sum();
+        return lacking < messageBytes;
     }
 
     /// Whether all voters have answered in this term, or have had the time for it.

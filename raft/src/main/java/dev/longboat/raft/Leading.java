@@ -188,7 +188,7 @@ final class Leading {
                     case Reform.Promote _, Reform.HandOver _
                     when followers.isStalled(node) -> node + " has no room on its disk, or copies the store";
                     case Reform.Promote _, Reform.HandOver _
-                    when !followers.hasCaughtUp(node) -> node + " has not caught up";
+                    when !followers.isAble(node) -> node + " has not caught up";
                     case Reform.Remove _ when !members.all().contains(node) -> node + " is no member";
                     case Reform.Remove _
                     when !followers.hasMajority(members.without(node)) ->

@@ -188,6 +188,21 @@ final class ReformWithoutRoomTest {
         }
     }
 
+    /// The learner lacks few entries, but they weigh more than a message.
+    @ParameterizedTest
+    @ValueSource(ints = {4000, 100_000})
+    void promotion_waitsForHeavyEntries(int valueBytes) throws IOException {
+        try (Trio trio = new Trio(new NodeOptions(OPTIONS.store(), 8 << 20, 16 << 10))) {
+            NodeId learner = trio.addLearner(false);
+            trio.lose(letter -> letter.to().equals(learner));
+            for (int i = 0; i < 5; i++) {
+                trio.store(trio.leader()).put(Key.of("key"), Values.of(i + "x" + valueBytes));
+            }
+
+            assertThat(ask(trio, new Reform.Promote(learner))).isInstanceOf(Reform.Outcome.Refused.class);
+        }
+    }
+
     /// With two nodes short of room and one away, nobody could take the value back. With three
     /// short, they can, if the follower that has the value leaves the election to them.
     @ParameterizedTest
