@@ -117,7 +117,7 @@ final class Following implements Closeable {
         if (copy == null && !delay.isWaiting() && replica.hasRoomForSmallEntries()) {
             return hasShortage() ? Ability.NOTES : Ability.ENTRIES;
         }
-        // A first election may have no winner.
+        // Room for two elections is needed, because the first may have no winner.
         return raft.mayPromise() && directory.hasRoom(2) ? Ability.VOTES : Ability.NOTHING;
     }
 

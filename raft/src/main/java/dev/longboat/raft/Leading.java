@@ -202,7 +202,7 @@ final class Leading {
                 });
     }
 
-    /// A leader without room needs such a voter, so that it can hand over.
+    /// Whether a node votes and has caught up. A leader without room must not remove such a node.
     private boolean isWorkingVoter(NodeId node, Members members) {
         return members.voters().contains(node) && raft.followers().hasCaughtUp(node);
     }

@@ -88,7 +88,7 @@ final class NodeDirectory implements Closeable {
 
     /// Whether there is room for a promise, and for the note with which a leader begins its term.
     ///
-    /// @param elections for how many of them
+    /// @param elections how many elections must fit
     boolean hasRoom(int elections) {
         try {
             return disk.usableBytes() >= elections * ELECTION_BYTES;

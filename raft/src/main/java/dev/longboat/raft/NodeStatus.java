@@ -9,8 +9,8 @@ import java.util.Optional;
 /// @param members the members after the applied entries
 /// @param appliedIndex the index of the last applied entry
 /// @param copiedBytes how much of a copy has arrived; 0 while it makes none
-/// @param lackingBytes how much more free space the copy needs for which it awaits room; 0 if that
-///     is not known
+/// @param lackingBytes how much more free space it needs for a copy; 0 if it does not wait for
+///     room, or does not know
 public record NodeStatus(
         Role role,
         long term,

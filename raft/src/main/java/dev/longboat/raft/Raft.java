@@ -167,7 +167,7 @@ final class Raft implements Transport {
         return storage.mayPromise();
     }
 
-    /// A node without room to record a term or a vote takes a message that needs this for lost.
+    /// A node that has no room to record a term or a vote ignores messages that would need it.
     private boolean mayHear(Message.OfRaft message) throws IOException {
         boolean mayNeedPromise =
                 message.term() > term() || message instanceof Message.Canvass || message instanceof Message.TakeOver;
@@ -297,8 +297,7 @@ final class Raft implements Transport {
     private boolean mayCanvass(Message.Canvass canvass) throws IOException {
         return !hasRetired
                 && log.lastNote().members().voters().contains(post.self())
-                && !(canvass.isTrial() && post.millis() < patientUntil)
-                && (!canvass.isTrial() || mayPromise());
+                && (!canvass.isTrial() || (post.millis() >= patientUntil && mayPromise()));
     }
 
     @Override
