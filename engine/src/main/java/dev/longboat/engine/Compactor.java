@@ -112,8 +112,11 @@ final class Compactor {
                 collector.findDroppedResults();
             }
             Set<Integer> victims = collector.victims(set, pressed, space.roomBytes());
-            boolean hasWorked = compact(set, reach, victims, pressed, pace)
-                    || (!victims.isEmpty() && compact(set, reach, Set.of(), pressed, pace))
+            boolean tight = !pressed && space.isTight();
+            boolean forRoom = pressed || (tight && hasRemovalsToCarryOut(set));
+            boolean hasWorked = compact(set, reach, victims, forRoom, pace)
+                    || (!victims.isEmpty() && compact(set, reach, Set.of(), forRoom, pace))
+                    || (tight && earlySeal.stepForRemovals(set, space.roomBytes()))
                     || (pressed && (earlySeal.step(set, space.roomBytes()) || shortenHistory(set, reach, pace)));
             if (!hasWorked && set.sealed().isEmpty()) {
                 space.noteRest();
@@ -125,14 +128,21 @@ final class Compactor {
         }
     }
 
+    private boolean hasRemovalsToCarryOut(TableSet set) {
+        return set.tables().stream()
+                .map(LiveTable::entry)
+                .anyMatch(table -> table.history().removals() > 0 && !settled.contains(table.id()));
+    }
+
     /// Does the most urgent merge for which there is room, and moves values out of the victims.
     ///
+    /// @param forRoom whether any merge is worthwhile that gives room back
     /// @return whether there was such a merge
-    private boolean compact(TableSet set, Reach reach, Set<Integer> victims, boolean pressed, Pace pace)
+    private boolean compact(TableSet set, Reach reach, Set<Integer> victims, boolean forRoom, Pace pace)
             throws IOException {
         Obstacles obstacles = passed.among(set.runs());
         Predicate<Compaction> fits = merge -> collector.bytesToWrite(merge, victims) <= space.roomBytes();
-        Optional<Compaction> picked = pressed
+        Optional<Compaction> picked = forRoom
                 ? picker.pickForRoom(
                         set.runs(),
                         obstacles,

@@ -22,6 +22,9 @@ final class EarlySeal {
     /// segments in the replay despite a seal.
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    /// The least time between two seals for removals alone.
+    private static final long REMOVALS_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
     private final AppliedState state;
     private final EntryLog log;
     private final Manifest manifest;
@@ -33,6 +36,7 @@ final class EarlySeal {
     private long liveBytesAtSeal = Long.MAX_VALUE;
 
     private long retryAtNanos;
+    private long removalsAtNanos;
 
     EarlySeal(AppliedState state, EntryLog log, Manifest manifest, Writer writer, Clock clock) {
         this.state = state;
@@ -41,6 +45,7 @@ final class EarlySeal {
         this.writer = writer;
         this.clock = clock;
         this.retryAtNanos = clock.monotonicNanos();
+        this.removalsAtNanos = retryAtNanos;
     }
 
     /// Seals if that may help, and if there is room for the flush.
@@ -64,6 +69,19 @@ final class EarlySeal {
             retryAtNanos = clock.monotonicNanos() + PAUSE_NANOS;
         }
         liveBytesAtSeal = liveBytes;
+        return true;
+    }
+
+    /// Seals if the memtable has removals, so that they free their room before it is needed. Writes
+    /// go on meanwhile, so this is done only now and then.
+    ///
+    /// @return whether it has sealed
+    boolean stepForRemovals(TableSet set, long roomBytes) throws IOException {
+        long now = clock.monotonicNanos();
+        if (!state.active().hasRemovals() || now - removalsAtNanos < 0 || !step(set, roomBytes)) {
+            return false;
+        }
+        removalsAtNanos = now + REMOVALS_PAUSE_NANOS;
         return true;
     }
 

@@ -48,6 +48,11 @@ final class Quota {
         return exceeded;
     }
 
+    /// Whether the files take more than they must go back to when the quota is exceeded.
+    boolean isNear() {
+        return bytes > 0 && usedBytes() > bytesToReturn();
+    }
+
     /// Returns the exception for new values while the quota is exceeded.
     StoreException refusal() {
         return ResourceExhaustedException.overQuota(usedBytes(), bytes, bytesToReturn());

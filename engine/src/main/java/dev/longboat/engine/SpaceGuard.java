@@ -47,6 +47,10 @@ import java.util.function.LongSupplier;
 /// garbage. If housekeeping comes to rest below the limit, waiting would not help. A few more
 /// removals are then taken after each rest, down to five eighths of the ballast.
 ///
+/// **Tight.** While there would be no room to make the ballast a second time, or the last twentieth
+/// of the quota is in use, space is *tight*. Nothing is refused then, but housekeeping carries out
+/// removals without waiting for further writes.
+///
 /// **Crowded.** While readers keep more bytes of old files than are left on the disk or of the
 /// quota, space is *crowded*. Nothing is refused then, but these readers are in the way, so that
 /// they can go before any writer notices.
@@ -56,12 +60,12 @@ import java.util.function.LongSupplier;
 final class SpaceGuard {
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long RETRY_NANOS_MAX = TimeUnit.MINUTES.toNanos(10);
-    private static final int EDITS_SHARE = 16;
     private static final System.Logger LOGGER = System.getLogger("dev.longboat.engine");
 
     private final Disk disk;
     private final Clock clock;
     private final Ballast ballast;
+    private final Shares shares;
     private final Quota quota;
     private final LongSupplier mergeBytes;
 
@@ -84,6 +88,39 @@ final class SpaceGuard {
 
     /// How much the journal had written at the last look for room. Only store-journal uses it.
     private long lookedAtBytes;
+
+    /// The amounts of free space that follow from the size of the ballast, in bytes.
+    private record Shares(long ballastBytes) {
+        /// What must be free to make the ballast.
+        long toMakeIt() {
+            return ballastBytes + ballastBytes / 2;
+        }
+
+        /// What is kept for edits of the manifest.
+        long edits() {
+            return ballastBytes / 16;
+        }
+
+        /// The least that is kept for merges.
+        long keptLeast() {
+            return ballastBytes / 4;
+        }
+
+        /// The most that is kept for merges.
+        long keptMost() {
+            return ballastBytes / 8 * 7;
+        }
+
+        /// What removals leave for merges when housekeeping has come to rest.
+        long keptAtRest() {
+            return ballastBytes / 8 * 5;
+        }
+
+        /// What a replica leaves free before it gives up the ballast.
+        long keptByReplicas() {
+            return ballastBytes / 2;
+        }
+    }
 
     /// The state of the ballast.
     private sealed interface Reserve {
@@ -110,6 +147,7 @@ final class SpaceGuard {
         this.disk = disk;
         this.clock = clock;
         this.ballast = ballast;
+        this.shares = new Shares(ballast.bytes());
         this.quota = quota;
         this.mergeBytes = mergeBytes;
         this.reserve = reserve;
@@ -123,7 +161,7 @@ final class SpaceGuard {
         Reserve reserve;
         if (ballast.isHeld() || ballast.bytes() == 0) {
             reserve = new Reserve.Held();
-        } else if (disk.usableBytes() >= freeBytesNeeded(ballast)) {
+        } else if (disk.usableBytes() >= new Shares(ballast.bytes()).toMakeIt()) {
             reserve = new Reserve.Owed(clock.monotonicNanos(), RETRY_NANOS);
         } else {
             reserve = new Reserve.Spent(
@@ -141,8 +179,7 @@ final class SpaceGuard {
     /// The reason why new values are refused now; empty when they are accepted.
     Optional<StoreException> refusal() {
         if (reserve instanceof Reserve.Spent spent) {
-            return Optional.of(
-                    ResourceExhaustedException.diskFull(spent.reason(), freeBytes(), freeBytesNeeded(ballast)));
+            return Optional.of(ResourceExhaustedException.diskFull(spent.reason(), freeBytes(), shares.toMakeIt()));
         }
         return quota.isExceeded() ? Optional.of(quota.refusal()) : Optional.empty();
     }
@@ -151,7 +188,7 @@ final class SpaceGuard {
     ///
     /// @param bytes how many are written for them
     Optional<StoreException> refusalOfDeletes(long bytes) {
-        return refusalBelow(bytesNeededFor(bytes, bytesKeptForMerges()) + ballast.bytes() / EDITS_SHARE);
+        return refusalBelow(bytesNeededFor(bytes, bytesKeptForMerges()) + shares.edits());
     }
 
     /// The reason why purges, trims and erases are refused now; empty when they are accepted. They
@@ -159,7 +196,7 @@ final class SpaceGuard {
     ///
     /// @param bytes how many are written for them
     Optional<StoreException> refusalOfRemovals(long bytes) {
-        long reachable = Math.max(freeBytesAtRest - ballast.bytes() / EDITS_SHARE, ballast.bytes() / 8 * 5);
+        long reachable = Math.max(freeBytesAtRest - shares.edits(), shares.keptAtRest());
         return refusalBelow(bytesNeededFor(bytes, Math.min(bytesKeptForMerges(), reachable)));
     }
 
@@ -204,13 +241,19 @@ final class SpaceGuard {
     }
 
     private long bytesKeptForMerges() {
-        long wanted = mergeBytes.getAsLong() + ballast.bytes() / EDITS_SHARE;
-        return Math.clamp(wanted, ballast.bytes() / 4, ballast.bytes() / 8 * 7);
+        long wanted = mergeBytes.getAsLong() + shares.edits();
+        return Math.clamp(wanted, shares.keptLeast(), shares.keptMost());
     }
 
     /// Whether new values are refused, so that housekeeping should free all the space it can.
     boolean isPressed() {
         return reserve instanceof Reserve.Spent || quota.isExceeded();
+    }
+
+    /// Whether so little is left that new values may soon be refused.
+    boolean isTight() {
+        long free = freeBytes();
+        return (free >= 0 && free < shares.toMakeIt()) || quota.isNear();
     }
 
     /// Notes that housekeeping can give nothing more back until something else is removed.
@@ -259,7 +302,7 @@ final class SpaceGuard {
     /// @param journalBytes how much the journal has written so far
     /// @param bytes how much it is about to write
     void makeRoomFor(long journalBytes, long bytes) throws IOException {
-        boolean hasGrown = journalBytes - lookedAtBytes > ballast.bytes() / EDITS_SHARE;
+        boolean hasGrown = journalBytes - lookedAtBytes > shares.edits();
         if (reserve instanceof Reserve.Spent || (bytes == 0 && !hasGrown)) {
             return;
         }
@@ -267,7 +310,7 @@ final class SpaceGuard {
         long coming = bytes + promisedBytes;
         long free = ballast.bytes() > 0 ? freeBytes() : -1;
         if (free >= 0
-                && free - coming < ballast.bytes() / 2
+                && free - coming < shares.keptByReplicas()
                 && full(new DiskFullException("the next write would have left too little room"))) {
             waitForMoreThan(freeBytes()); // The ballast must not take the space again meanwhile.
         }
@@ -278,7 +321,7 @@ final class SpaceGuard {
     long bytesToSpare() {
         long free = freeBytes();
         long held = reserve instanceof Reserve.Held ? ballast.bytes() : 0;
-        return free < 0 ? Long.MAX_VALUE : free + held - ballast.bytes() / 2;
+        return free < 0 ? Long.MAX_VALUE : free + held - shares.keptByReplicas();
     }
 
     /// One piece of housekeeping.
@@ -382,11 +425,13 @@ final class SpaceGuard {
         if (free < 0) {
             return Long.MAX_VALUE;
         }
-        return reserve instanceof Reserve.Spent ? Math.max(0, free - ballast.bytes() / EDITS_SHARE) : free;
+        return reserve instanceof Reserve.Spent ? Math.max(0, free - shares.edits()) : free;
     }
 
     SpaceStatistics statistics() {
-        nudge();
+        if (isPressed() || isRestorable() || isTight()) {
+            wake.run();
+        }
         SpaceAlarm alarm = reserve instanceof Reserve.Spent
                 ? SpaceAlarm.DISK_FULL
                 : quota.isExceeded() ? SpaceAlarm.OVER_QUOTA : SpaceAlarm.NONE;
@@ -400,14 +445,10 @@ final class SpaceGuard {
             case Reserve.Owed owed -> clock.monotonicNanos() - owed.retryNanos() >= 0;
             case Reserve.Spent spent -> {
                 long free = freeBytes();
-                yield free - promisedBytes >= freeBytesNeeded(ballast)
+                yield free - promisedBytes >= shares.toMakeIt()
                         && (free > spent.freeBytesThen() || clock.monotonicNanos() - spent.retryNanos() >= 0);
             }
         };
-    }
-
-    private static long freeBytesNeeded(Ballast ballast) {
-        return ballast.bytes() + ballast.bytes() / 2;
     }
 
     /// The free space in bytes; -1 when the disk cannot tell.

@@ -6,6 +6,7 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Retention;
+import dev.longboat.api.SpaceAlarm;
 import dev.longboat.api.Transaction;
 import dev.longboat.testkit.Samples;
 import dev.longboat.testkit.Seeds;
@@ -14,6 +15,8 @@ import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A store gives its space back. What is overwritten, purged or trimmed leaves the disk, and
 /// everything that can be seen stays (E9). The sizes are those of all files on a simulated disk.
@@ -91,6 +94,30 @@ final class StoreSpaceTest {
                 assertThat(store.put(key(4), new byte[1]).ordinal()).isEqualTo(5);
             }
         });
+    }
+
+    /// The purge is the last write, so no flush would come for it.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void purge_freesItsRoom_beforeAPutMustBeRefused(boolean byQuota) {
+        SimDisk disk = new SimDisk();
+        StoreOptions options = OPTIONS.toBuilder()
+                .memtableRowsMax(1000)
+                .ballastBytes(256 << 10)
+                .quotaBytes(byQuota ? 4 << 20 : 0)
+                .build();
+        try (Store store = open(disk, options)) {
+            for (int i = 0; store.statistics().space().usedBytes() < 3950 << 10; i++) {
+                store.put(key(i), new byte[30_000]);
+            }
+            long whole = bytes(disk);
+            disk.capacityBytes(byQuota ? 2 * whole : whole + (300 << 10));
+
+            store.commit(Transaction.of(new Operation.Purge(KeyRange.all())));
+
+            assertThat(store.statistics().space().alarm()).isEqualTo(SpaceAlarm.NONE);
+            assertThat(bytes(disk)).isLessThan(whole / 4);
+        }
     }
 
     /// Merges move values in frames. These values have pieces that are longer than a frame now.
