@@ -412,7 +412,7 @@ final class AccessTest extends AccessGround {
     }
 
     @Test
-    void changesThatCouldNotBeRead_areReadAgain() {
+    void changesThatCouldNotBeRead_areReadAgain_andNotToldAsRefused() {
         Principal root = root();
         user(root, "eva");
         AtomicInteger failures = new AtomicInteger();
@@ -422,8 +422,10 @@ final class AccessTest extends AccessGround {
             }
             return People.read(snapshot);
         })) {
-            failures.set(1);
+            failures.set(Integer.MAX_VALUE);
             access.deleteUser(root, "eva");
+            assertThatThrownBy(() -> register.await(store.revision())).isInstanceOf(IllegalStateException.class);
+            failures.set(0);
             await().until(() -> register.known().people().user("eva").isEmpty());
         }
     }

@@ -61,15 +61,15 @@ public final class Failures {
     }
 
     /// Returns the failure of a write, which also says whether the write may have been applied.
-    /// This is uncertain only if the store failed or the leader was lost during the write, the
-    /// server has an error, or a previous value cannot be answered (G4).
+    /// This is uncertain only if the store failed or the leader was lost during the write, or the
+    /// server has an error (G4). Whoever reads after a commit must mark that failure as applied.
     public static Failure ofWrite(Throwable thrown) {
         Failure failure = ofRead(thrown);
         if (failure.isApplied() || failure.isPerhapsApplied()) {
             return failure;
         }
         return switch (failure.reason()) {
-            case STORE_FAILED, INTERNAL_ERROR, CORRUPTION, COMPRESSION_MISSING -> failure.perhapsApplied();
+            case STORE_FAILED, INTERNAL_ERROR -> failure.perhapsApplied();
             default -> failure.notApplied();
         };
     }

@@ -62,6 +62,15 @@ final class DamagedValueTest {
         assertThat(door.get("new").hasVersion()).isTrue();
     }
 
+    /// G4. A condition must read the value before anything is written.
+    @Test
+    void writeThatIsRefusedForIt_isToldAsNotApplied() {
+        assertThat(refused("conditions{key:'k' comparison:EQUAL value:'%s'} then{set{key:'new'}}"
+                        .formatted("rotten".repeat(100))))
+                .startsWith("DATA_LOSS CORRUPTION {applied=no,");
+        assertThat(door.get("new").hasVersion()).isFalse();
+    }
+
     private String refused(String transaction) {
         return OpenDoor.refused(() -> door.stub().transact(parse(transaction, Transaction.class)));
     }
