@@ -54,8 +54,7 @@ public final class ResourceExhaustedException extends StoreException {
     public static ResourceExhaustedException diskFull(String met, long freeBytes, long freeBytesNeeded) {
         String message = freeBytes >= freeBytesNeeded
                 ? "the disk was full a moment ago (" + met + "): try again in a few seconds"
-                : "the disk is full (" + met + "): puts are refused until " + freeBytesNeeded + " bytes are free, "
-                        + (freeBytes < 0 ? "how many are is unknown" : freeBytes + " are")
+                : "the disk is full (" + met + "): puts are refused until " + lacking(freeBytes, freeBytesNeeded)
                         + "; reads, deletes, trims and purges go on: purge or trim, or make room on the disk";
         return new ResourceExhaustedException(Reason.DISK_FULL, message, freeBytes, freeBytesNeeded);
     }
@@ -65,9 +64,8 @@ public final class ResourceExhaustedException extends StoreException {
     public static ResourceExhaustedException diskFullForRemovals(String met, long freeBytes, long freeBytesNeeded) {
         return new ResourceExhaustedException(
                 Reason.DISK_FULL,
-                "the disk is full (" + met + "): this is refused until " + freeBytesNeeded
-                        + " bytes are free, so that room is given back, " + freeBytes
-                        + " are; try again a moment later, or make room on the disk",
+                "the disk is full (" + met + "): this is refused until " + lacking(freeBytes, freeBytesNeeded)
+                        + ", which merges need to give room back; try again a moment later, or make room on the disk",
                 freeBytes,
                 freeBytesNeeded);
     }
@@ -76,9 +74,9 @@ public final class ResourceExhaustedException extends StoreException {
     public static ResourceExhaustedException overQuota(long usedBytes, long quotaBytes, long quotaBytesToReturn) {
         return new ResourceExhaustedException(
                 Reason.QUOTA_REACHED,
-                "the store takes " + usedBytes + " bytes, its quota is " + quotaBytes + ": puts are refused until it "
-                        + "takes " + quotaBytesToReturn
-                        + "; reads, deletes, trims and purges go on: purge or trim, or raise the quota"
+                "the store has reached its quota of " + size(quotaBytes) + ": puts are refused until it takes "
+                        + size(usedBytes - quotaBytesToReturn)
+                        + " less; reads, deletes, trims and purges go on: purge or trim, or raise the quota"
                         + " (purged keys still take the room of their names)",
                 usedBytes,
                 quotaBytes);
@@ -92,6 +90,17 @@ public final class ResourceExhaustedException extends StoreException {
                         + "or allow more",
                 count,
                 countMax);
+    }
+
+    private static String lacking(long freeBytes, long freeBytesNeeded) {
+        return freeBytes < 0
+                ? size(freeBytesNeeded) + " are free"
+                : size(freeBytesNeeded - freeBytes) + " more are free";
+    }
+
+    /// Returns a size for people, rounded up.
+    private static String size(long bytes) {
+        return bytes < 1 << 20 ? Math.ceilDiv(bytes, 1 << 10) + " KiB" : Math.ceilDiv(bytes, 1 << 20) + " MiB";
     }
 
     public Reason reason() {

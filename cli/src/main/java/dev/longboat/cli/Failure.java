@@ -72,7 +72,10 @@ record Failure(ExitCode code, Phrase phrase) {
         }
         return switch (ExitCode.of(failure)) {
             case REFUSED -> Phrase.of("refused");
-            case EXHAUSTED -> Phrase.of("no room, or a conflict; nothing was changed");
+            case EXHAUSTED ->
+                failure instanceof LongboatException.Conflict
+                        ? Phrase.of("a conflict; nothing was changed")
+                        : Phrase.of("no room; nothing was changed");
             case UNAVAILABLE ->
                 failure.reason().equals(NO_LEADER)
                         ? Phrase.of("the cluster is not available; nothing was changed")

@@ -1,6 +1,7 @@
 package dev.longboat.cli;
 
 import dev.longboat.client.Key;
+import dev.longboat.client.KeyRange;
 import dev.longboat.client.LongboatException;
 import dev.longboat.client.Sweep;
 import dev.longboat.client.SweepQuery;
@@ -33,7 +34,15 @@ final class SweepKeys {
                 .facts(new Facts()
                         .number(sweep.dryRun() ? "keys_that_would_change" : "keys_changed", changed)
                         .number("revision", batch.revision()));
+        if (changed == 0 && isLikeAFolder(sweep.keys())) {
+            call.say("this was taken for one key; --prefix names all keys that begin with it");
+        }
         return ExitCode.OK;
+    }
+
+    private static boolean isLikeAFolder(KeyRange keys) {
+        return keys instanceof KeyRange.Between range
+                && range.single().filter(key -> key.text().endsWith("/")).isPresent();
     }
 
     private static SweepQuery.Batch next(Call call, SweepQuery sweep, SweepQuery.Batch before, long changed)

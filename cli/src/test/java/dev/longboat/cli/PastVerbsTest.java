@@ -297,6 +297,14 @@ final class PastVerbsTest {
     }
 
     @Test
+    void purgeOfAFolderAsOneKey_pointsToThePrefix() {
+        set("f/a", "stays");
+
+        assertThat(told("purge", "f/")).startsWith("keys_changed=0\n");
+        assertThat(served.err()).contains("--prefix names all keys that begin with it");
+    }
+
+    @Test
     void purgeUpToAnEmptyKey_isRefused_andRemovesNothing() {
         set("k", "stays");
 

@@ -3,6 +3,7 @@ package dev.longboat.engine;
 import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.Operation;
+import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.Transaction;
 import dev.longboat.disk.Packer;
@@ -150,6 +151,8 @@ public final class Errand {
                 it.done().complete(result);
             } else if (Failures.unwrapped(failure) instanceof NotLeadingException lost && !lost.perhapsDone()) {
                 putBack();
+            } else if (Failures.unwrapped(failure) instanceof ResourceExhaustedException full) {
+                fail(Failures.ofLeader(full));
             } else {
                 it.done().completeExceptionally(Failures.unwrapped(failure));
             }

@@ -83,6 +83,16 @@ final class Failures {
         };
     }
 
+    /// Says that it is the leader of a cluster that has no room, because the caller may have asked
+    /// another node, and a hand-over may help.
+    static StoreException ofLeader(ResourceExhaustedException e) {
+        String outlook = e.reason() == ResourceExhaustedException.Reason.DISK_FULL
+                ? "; if most other nodes have much more room, one of them takes the lead within half a minute"
+                : "";
+        return new ResourceExhaustedException(
+                e.reason(), "at the leader: " + e.getMessage() + outlook, e.actual(), e.limit());
+    }
+
     /// Translates a failed write. Unless disk space or open files ran out, it is unknown what is on
     /// the medium.
     static StoreException ofWrite(Throwable e) {

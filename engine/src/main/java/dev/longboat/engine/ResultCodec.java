@@ -174,11 +174,8 @@ final class ResultCodec {
                 new RevisionException(
                         source.oneOf(RevisionException.Reason.values()), source.u64(), source.u64(), message);
             case EXHAUSTED ->
-                new ResourceExhaustedException(
-                        source.oneOf(ResourceExhaustedException.Reason.values()),
-                        "at the leader: " + message,
-                        source.u64(),
-                        source.u64());
+                Failures.ofLeader(new ResourceExhaustedException(
+                        source.oneOf(ResourceExhaustedException.Reason.values()), message, source.u64(), source.u64()));
             case CORRUPTION -> new CorruptionException("at the leader: " + message, new IOException(message));
             case COMPRESSION -> new CompressionException("at the leader: " + message);
             case UNKNOWN -> NotLeadingException.meanwhile();

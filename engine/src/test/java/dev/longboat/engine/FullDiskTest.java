@@ -52,7 +52,9 @@ final class FullDiskTest {
             ResourceExhaustedException refusal = fill(store);
             assertThat(refusal.reason()).isEqualTo(ResourceExhaustedException.Reason.DISK_FULL);
             long needed = BALLAST_BYTES * 3 / 2;
-            assertThat(refusal).hasMessageContaining("until " + needed + " bytes are free");
+            assertThat(refusal)
+                    .hasMessageContaining(
+                            "until " + Math.ceilDiv(needed - refusal.actual(), 1024) + " KiB more are free");
             assertThat(store.statistics().space().alarm()).isEqualTo(SpaceAlarm.DISK_FULL);
             assertThat(store.statistics().space().ballastBytes()).isZero();
             assertThat(disk.atRest().files()).doesNotContain(Ballast.NAME);

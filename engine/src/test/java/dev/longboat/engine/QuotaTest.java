@@ -42,8 +42,9 @@ final class QuotaTest {
             assertThat(refusal.actual()).isEqualTo(used);
             assertThat(refusal.limit()).isEqualTo(QUOTA_BYTES);
             assertThat(refusal)
-                    .hasMessageContaining("takes " + used + " bytes, its quota is " + QUOTA_BYTES)
-                    .hasMessageContaining("until it takes " + QUOTA_BYTES * 95 / 100);
+                    .hasMessageContaining("has reached its quota of ")
+                    .hasMessageContaining(
+                            "until it takes " + Math.ceilDiv(used - QUOTA_BYTES * 95 / 100, 1024) + " KiB less");
             assertThat(space.alarm()).isEqualTo(SpaceAlarm.OVER_QUOTA);
 
             assertThat(store.get(Key.of("key1"))).isPresent();

@@ -194,6 +194,49 @@ final class BacklogTest {
         }
     }
 
+    /// The node that lags has no room for a copy, and the entries that it lacks are gone.
+    @Test
+    void refusedUpload_givesAllItsRoomBack_whenTheNodeThatLagsMustCopyAnyway() throws IOException {
+        StoreOptions limited =
+                OPTIONS.toBuilder().segmentBytes(1 << 20).quotaBytes(1 << 20).build();
+        try (Trio trio = new Trio(new NodeOptions(limited, 256 << 10, 1 << 20))) {
+            Store store = trio.store(trio.leader());
+            NodeId lagging = trio.followers().getFirst();
+            trio.cutOnly(lagging);
+            trio.pass(Duration.ofMillis(Post.PATIENCE_MILLIS));
+            for (int i = 0; i < 20; i++) {
+                store.put(Key.of("key"), Values.of(i + "x20000"));
+            }
+            store.sweep(KeyRange.all(), new Sweep.Purge());
+            trio.disk(lagging).capacityBytes(0);
+            trio.cutOnly();
+            trio.runUntil(() -> trio.node(lagging).status().role() == NodeStatus.Role.AWAITING_ROOM);
+            store.put("key", "value");
+            try (Upload upload = store.upload()) {
+                while (upload.refusal().isEmpty()) {
+                    trio.await(upload.append(ByteBuffer.allocate(64 << 10)));
+                }
+            }
+
+            trio.runUntil(() -> store.statistics().space().alarm() == SpaceAlarm.NONE);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void refusalOfAFullLeader_saysWhoseDiskItIs_atEveryNode(boolean asksTheLeader) throws IOException {
+        try (Trio trio = new Trio(NodeOptions.of(OPTIONS))) {
+            trio.disk(trio.leader()).capacityBytes(1 << 20);
+            Store store =
+                    trio.store(asksTheLeader ? trio.leader() : trio.followers().getFirst());
+
+            assertThatThrownBy(() -> IntStream.range(0, 1000)
+                            .forEach(i -> store.put(Key.of("key/" + i), Values.of(i + "x3000"))))
+                    .hasMessageMatching(
+                            "at the leader: the disk is full .* until \\d+ KiB more are free; .* takes the lead .*");
+        }
+    }
+
     /// A sixteenth of it is heap, and a follower whose disk is full stretches it eight times.
     @Test
     void backlog_shrinksWithTheHeap() {

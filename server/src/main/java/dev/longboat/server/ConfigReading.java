@@ -107,7 +107,7 @@ final class ConfigReading {
                 size(Setting.SCRUB_RATE, 8 * MIB, 1),
                 (int) number(Setting.SCRUB_HOURS, 0, 8760),
                 ballast(),
-                diskSize(Setting.QUOTA),
+                quota(),
                 leasesMax(),
                 machine.leasesHeldMax(),
                 (int) number(Setting.DRAIN_SECONDS, 0, 3600),
@@ -303,6 +303,14 @@ final class ConfigReading {
                     "is " + text(Setting.BALLAST) + ", at most " + ByteSize.format(BALLAST_BYTES_MAX) + " is kept");
         }
         return bytes & -BLOCK_BYTES;
+    }
+
+    private long quota() {
+        long bytes = diskSize(Setting.QUOTA);
+        if (bytes > 0 && bytes < MIB) {
+            fault(Setting.QUOTA, "is " + bytes + " bytes, at least 1MiB is needed; write a size such as 500MiB");
+        }
+        return bytes;
     }
 
     private long diskSize(Setting setting) {

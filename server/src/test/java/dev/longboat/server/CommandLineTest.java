@@ -232,6 +232,12 @@ final class CommandLineTest {
                         "Try: lbserver --help");
     }
 
+    @Test
+    void quotaWithoutAUnit_isRefused() {
+        assertThat(run(Map.of(), "config", "check", "--quota", "50")).isEqualTo(ExitCode.USAGE);
+        assertThat(told()).contains("--quota is 50 bytes, at least 1MiB is needed");
+    }
+
     /// Tests invariant V1.
     @Test
     void unknownNamesAndWrongValues_areToldTogether() throws IOException {
