@@ -4,20 +4,30 @@ import org.jspecify.annotations.Nullable;
 
 /// Puts off a [Copy] for which the disk has no room. The node tries again from time to time,
 /// because room may have been made or the leader's store may have shrunk. Each pause is as long as
-/// the wait has lasted so far, within limits. Confined to the store-journal thread.
+/// the wait has lasted so far, within limits. A user's quota shows only when it is reached, so a try
+/// can take long, and the pause is then longer still. Confined to the store-journal thread.
 final class CopyDelay {
     private static final System.Logger LOGGER = System.getLogger("dev.longboat.raft");
     private static final long PAUSE_MILLIS_MIN = 1000;
     private static final long PAUSE_MILLIS_MAX = 30_000;
 
+    /// A pause is at least this many times as long as the try before it, to spare the leader.
+    private static final long PAUSE_PER_TRY = 4;
+
     private final Post post;
     private EntryId last = EntryId.NONE;
+    private long triedMillis;
     private @Nullable Wait wait;
 
     private record Wait(long lackingBytes, long sinceMillis, long untilMillis) {}
 
     CopyDelay(Post post) {
         this.post = post;
+    }
+
+    /// Notes that a copy begins now.
+    void noteTry() {
+        triedMillis = post.millis();
     }
 
     /// Notes that a write for the copy has found the disk full.
@@ -34,7 +44,8 @@ final class CopyDelay {
                     "this node must copy the store of the leader, and waits until its disk has room for that");
         }
         long since = wait == null ? now : wait.sinceMillis();
-        wait = new Wait(lackingBytes, since, now + Math.clamp(now - since, PAUSE_MILLIS_MIN, PAUSE_MILLIS_MAX));
+        long usual = Math.clamp(now - since, PAUSE_MILLIS_MIN, PAUSE_MILLIS_MAX);
+        wait = new Wait(lackingBytes, since, now + Math.max(usual, PAUSE_PER_TRY * (now - triedMillis)));
     }
 
     /// Whether a copy may begin now.

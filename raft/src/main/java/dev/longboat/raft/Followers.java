@@ -164,14 +164,6 @@ final class Followers {
         return members.voters().stream().filter(this::answers).count() >= members.majority();
     }
 
-    /// Whether a majority of these voters could confirm the next entry soon.
-    ///
-    /// @param hasRoomHere whether this node could
-    boolean hasAbleMajority(Members members, boolean hasRoomHere) {
-        Predicate<NodeId> counts = node -> node.equals(post.self()) ? hasRoomHere : isAble(node);
-        return members.voters().stream().filter(counts).count() >= members.majority();
-    }
-
     /// Whether a node has caught up, and the committed entries that it lacks weigh less than a
     /// message. For more it may turn out to have no room.
     boolean isAble(NodeId node) {

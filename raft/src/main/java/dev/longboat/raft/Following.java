@@ -118,7 +118,7 @@ final class Following implements Closeable {
             return hasShortage() ? Ability.NOTES : Ability.ENTRIES;
         }
         // Room for two elections is needed, because the first may have no winner.
-        return raft.mayPromise() && directory.hasRoom(2) ? Ability.VOTES : Ability.NOTHING;
+        return raft.mayPromiseTwice() ? Ability.VOTES : Ability.NOTHING;
     }
 
     /// Whether a copy has been put off, and no later one has got under way.
@@ -180,6 +180,7 @@ final class Following implements Closeable {
         if (copy != null || !delay.isOver()) {
             return;
         }
+        delay.noteTry();
         try {
             replica.makeRoomFor(Disk.BLOCK_BYTES);
             Disk next = directory.beginNext(post.cluster(), post.ports().clock());

@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 final class Leading {
     private static final System.Logger LOGGER = System.getLogger("dev.longboat.raft");
 
+    /// The longest pause of the writes for a reform.
+    private static final long PAUSE_MILLIS = 2 * Post.BEAT_MILLIS;
+
     private final Post post;
     private final Replica replica;
     private final Log log;
@@ -28,6 +31,9 @@ final class Leading {
     private int term;
 
     private @Nullable UnderWay underWay;
+
+    /// When the present pause ends, or the last one has ended in vain.
+    private long pauseEndMillis = Long.MIN_VALUE;
 
     /// What MicroRaft works on, with what is to be done when it has succeeded or failed.
     private record UnderWay(CompletableFuture<?> future, Runnable succeeded, Runnable failed) {}
@@ -54,10 +60,9 @@ final class Leading {
     ///
     /// @return whether there is a voter that could take over
     boolean handOver() {
-        Members members = log.lastNote().members();
         Optional<NodeId> successor = raft.followers()
                 .successor()
-                .filter(node -> objection(new Reform.HandOver(node), members).isEmpty());
+                .filter(node -> objections().to(new Reform.HandOver(node)).isEmpty());
         if (successor.isPresent() && motions.isEmpty()) {
             add(new Call.Motion(new Reform.HandOver(successor.get()), new CompletableFuture<>()));
         }
@@ -121,6 +126,9 @@ final class Leading {
             return false;
         }
         if (!motions.isEmpty() && mayJudge(motions.getFirst().reform())) {
+            if (awaitsStragglers(motions.getFirst().reform())) {
+                return false;
+            }
             begin(motions.removeFirst());
             return true;
         }
@@ -131,6 +139,39 @@ final class Leading {
     /// Just after an election, a removal would be refused for answers that are on their way.
     private boolean mayJudge(Reform reform) {
         return !(reform instanceof Reform.Remove) || raft.followers().areKnown();
+    }
+
+    /// A node that is a little slower than the majority always lacks the newest entry. If a reform
+    /// depends on such a node, writes pause for a moment so that it can catch up. After a pause in
+    /// vain there is no other for a while.
+    private boolean awaitsStragglers(Reform reform) {
+        Objections objections = objections();
+        long now = post.millis();
+        if (objections.to(reform).isEmpty() && now < pauseEndMillis) {
+            pauseEndMillis = Long.MIN_VALUE;
+        }
+        if (!objections.isOnlyForLag(reform)) {
+            return false;
+        }
+        if (now - Post.PATIENCE_MILLIS >= pauseEndMillis) {
+            pauseEndMillis = now + PAUSE_MILLIS;
+        }
+        return now < pauseEndMillis;
+    }
+
+    private Objections objections() {
+        return new Objections(
+                post.self(), log.lastNote().members(), raft.followers(), replica.hasRoomForSmallEntries());
+    }
+
+    /// Whether there is room to record a reform. A removal is often followed by the notes that let
+    /// a replacement in, so it needs room for those too.
+    private boolean hasRoomFor(Reform reform) throws IOException {
+        return switch (reform) {
+            case Reform.HandOver _ -> true;
+            case Reform.Add _, Reform.Promote _ -> raft.mayPromise();
+            case Reform.Remove _ -> raft.mayPromiseTwice();
+        };
     }
 
     /// @return whether the batch is decided already
@@ -151,8 +192,8 @@ final class Leading {
         CompletableFuture<Reform.Outcome> outcome = motion.outcome();
         Runnable unknown = () -> outcome.complete(new Reform.Outcome.Unknown());
         underWay = new UnderWay(outcome, unknown, unknown); // This holds if the node fails now.
-        Optional<String> objection = motion.reform() instanceof Reform.HandOver || raft.mayPromise()
-                ? objection(motion.reform(), members)
+        Optional<String> objection = hasRoomFor(motion.reform())
+                ? objections().to(motion.reform())
                 : Optional.of(post.self() + " has no room on its disk");
         if (objection.isPresent()) {
             outcome.complete(new Reform.Outcome.Refused(objection.get()));
@@ -165,46 +206,6 @@ final class Leading {
             case Reform.HandOver(var node) -> raft.handOver(node);
         };
         underWay = new UnderWay(made, () -> outcome.complete(new Reform.Outcome.Done()), unknown);
-    }
-
-    private Optional<String> objection(Reform reform, Members members) {
-        NodeId node = reform.node();
-        Followers followers = raft.followers();
-        boolean hasRoom = replica.hasRoomForSmallEntries();
-        return Optional.ofNullable(
-                switch (reform) {
-                    case Reform _ when node.equals(post.self()) -> node + " leads";
-                    case Reform.Add _ when members.all().contains(node) -> node + " is a member already";
-                    case Reform.Add _
-                    when members.learners().size() == Members.LEARNERS_MAX -> "there can be no more learners";
-                    case Reform.Add _ // Places are kept for the successors of voters.
-                    when node.isFront() && members.learners().size() >= Members.LEARNERS_MAX - Members.VOTERS_MAX ->
-                        "there can be no more front servers";
-                    case Reform.Promote _ when !members.learners().contains(node) -> node + " is no learner";
-                    case Reform.Promote _ when node.isFront() -> node + " is a front server, and never gets a vote";
-                    case Reform.Promote _
-                    when members.voters().size() == Members.VOTERS_MAX -> "there can be no more voters";
-                    case Reform.HandOver _ when !members.voters().contains(node) -> node + " is no voter";
-                    case Reform.Promote _, Reform.HandOver _
-                    when followers.isStalled(node) -> node + " has no room on its disk, or copies the store";
-                    case Reform.Promote _, Reform.HandOver _
-                    when !followers.isAble(node) -> node + " has not caught up";
-                    case Reform.Remove _ when !members.all().contains(node) -> node + " is no member";
-                    case Reform.Remove _
-                    when !followers.hasMajority(members.without(node)) ->
-                        "without " + node + ", no majority would answer";
-                    case Reform.HandOver _ ->
-                        followers.hasAbleMajority(members, hasRoom) ? null : "no majority has caught up and has room";
-                    case Reform.Remove _
-                    when !followers.hasAbleMajority(members.without(node), hasRoom || !isWorkingVoter(node, members)) ->
-                        "without " + node + ", no majority would have caught up and have room";
-                    case Reform _ -> null;
-                });
-    }
-
-    /// Whether a node votes and has caught up. A leader without room must not remove such a node.
-    private boolean isWorkingVoter(NodeId node, Members members) {
-        return members.voters().contains(node) && raft.followers().hasCaughtUp(node);
     }
 
     private void finish(boolean hasSucceeded) {

@@ -164,7 +164,12 @@ final class Raft implements Transport {
 
     /// Whether there is room to record a term, a vote or a note.
     boolean mayPromise() throws IOException {
-        return storage.mayPromise();
+        return storage.mayPromise(1);
+    }
+
+    /// Whether there is still that room after it has been used once.
+    boolean mayPromiseTwice() throws IOException {
+        return storage.mayPromise(2);
     }
 
     /// A node that has no room to record a term or a vote ignores messages that would need it.

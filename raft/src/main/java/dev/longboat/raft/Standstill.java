@@ -10,20 +10,24 @@ final class Standstill {
     /// Followers give up their own large values well before this, which may make room.
     private static final long MILLIS_MAX = 3 * Post.PATIENCE_MILLIS;
 
+    private static final long SUSPECTED_MILLIS = MILLIS_MAX - Post.PATIENCE_MILLIS;
+
     private final Post post;
     private final Log log;
     private final Map<NodeId, Message.WantPart> lastWanted = new HashMap<>();
 
     /// The first entry with parts that is not applied.
-    private Optional<EntryId> entry = Optional.empty();
+    private Optional<EntryId> entry;
 
     private boolean hasLed;
     private long movedMillis;
 
+    /// An entry that waits already may have done so for long, so it is suspected at once.
     Standstill(Post post, Log log) {
         this.post = post;
         this.log = log;
-        this.movedMillis = post.millis();
+        this.entry = firstWaiting(log);
+        this.movedMillis = post.millis() - SUSPECTED_MILLIS;
     }
 
     /// Notes that a node has asked for a part. Asking for the same one again is no progress.
@@ -35,16 +39,20 @@ final class Standstill {
 
     /// Looks at the log. This must be called in every step.
     void step(boolean leads) {
-        Optional<EntryId> waiting = log.after(log.applied().index()).stream()
-                .filter(it -> it.partCount() > 0)
-                .map(EntryId::of)
-                .findFirst();
+        Optional<EntryId> waiting = firstWaiting(log);
         if (!waiting.equals(entry) || leads != hasLed) {
             entry = waiting;
             hasLed = leads;
             movedMillis = post.millis();
             lastWanted.clear();
         }
+    }
+
+    private static Optional<EntryId> firstWaiting(Log log) {
+        return log.after(log.applied().index()).stream()
+                .filter(it -> it.partCount() > 0)
+                .map(EntryId::of)
+                .findFirst();
     }
 
     /// The entry that has made no progress for too long under this node's lead.
@@ -54,7 +62,7 @@ final class Standstill {
 
     /// Whether this follower has held such an entry for so long that its leader may soon give up.
     boolean isSuspected() {
-        return entry.isPresent() && !hasLed && post.millis() - movedMillis >= MILLIS_MAX - Post.PATIENCE_MILLIS;
+        return entry.isPresent() && !hasLed && post.millis() - movedMillis >= SUSPECTED_MILLIS;
     }
 
     /// Begins to count the time again.

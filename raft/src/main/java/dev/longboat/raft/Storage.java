@@ -45,10 +45,10 @@ final class Storage implements RaftStore, StateMachine, InternalCommitAware {
         fuse.run(() -> promise(state));
     }
 
-    /// Whether the disk has room to record a term and a vote. The ballast is given up if need be.
-    boolean mayPromise() throws IOException {
+    /// Whether the disk has room for this many elections. The ballast is given up if need be.
+    boolean mayPromise(int elections) throws IOException {
         log.makeRoomForVote();
-        return directory.hasRoom(1);
+        return directory.hasRoom(elections);
     }
 
     private void promise(RaftTermPersistentState state) throws IOException {

@@ -71,6 +71,34 @@ final class CopyRoomTest {
         }
     }
 
+    /// The ranges are slow, so the try takes ten seconds before it meets the quota.
+    @Test
+    void longCopy_thatMeetsAUsersQuota_leavesTheLeaderAloneForLongerStill() throws IOException {
+        try (Trio trio = new Trio(OPTIONS)) {
+            NodeId lagging = leaveBehind(trio, 30);
+            trio.cutOnly();
+            for (int i = 0; i < 4; i++) {
+                long copied = trio.node(lagging).status().copiedBytes();
+                trio.lose(_ -> false);
+                trio.runUntil(() -> trio.node(lagging).status().copiedBytes() > copied);
+                trio.lose(letter -> letter.message() instanceof Message.Range);
+                trio.pass(Duration.ofMillis(2500));
+            }
+            trio.disk(lagging)
+                    .plan(Fault.nth(CallKind.WRITE, 1, new FaultEffect.NoSpace())
+                            .under("store-2")
+                            .forGood());
+            trio.lose(_ -> false);
+            trio.runUntil(() -> awaitsRoom(trio, lagging));
+
+            trio.disk(lagging).clearFaults();
+            trio.pass(Duration.ofSeconds(35));
+
+            assertThat(awaitsRoom(trio, lagging)).isTrue();
+            trio.catchUp(lagging, trio.leader());
+        }
+    }
+
     /// A longer backlog would only take the leader's room. Its length shows in whether a learner
     /// that has been away can do without a copy.
     @Test

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,6 +21,8 @@ final class ReformWithoutRoomTest {
             .zeroAheadBytes(0)
             .ballastBytes(256 << 10)
             .build());
+    private static final NodeOptions LARGE_BALLAST =
+            NodeOptions.of(OPTIONS.store().toBuilder().ballastBytes(4 << 20).build());
     private static final long PLENTY = 1 << 30;
 
     /// A node that has been offered nothing since its disk was filled lacks no entry.
@@ -115,16 +118,95 @@ final class ReformWithoutRoomTest {
         }
     }
 
-    @Test
-    void leaderWithRoomOnlyForNotes_removesAVoterThatIsGone() throws IOException {
-        try (Trio trio = new Trio(OPTIONS)) {
-            NodeId gone = trio.followers().getFirst();
-            fill(trio, trio.leader());
-            leaveFree(trio.disk(trio.leader()), 34 << 10);
-            trio.cutOnly(gone);
-            trio.pass(Duration.ofSeconds(2));
+    /// The ballast is large, so the leader has too little room for entries in all these cases.
+    @ParameterizedTest
+    @ValueSource(ints = {64, 68, 100})
+    void leaderWithRoomOnlyForNotes_replacesAVoterThatIsGone(int freeKib) throws IOException {
+        try (Trio trio = new Trio(LARGE_BALLAST)) {
+            NodeId gone = loseAVoter(trio, freeKib);
 
             assertThat(ask(trio, new Reform.Remove(gone))).isInstanceOf(Reform.Outcome.Done.class);
+            assertThat(ask(trio, new Reform.Promote(trio.addLearner(false)))).isInstanceOf(Reform.Outcome.Done.class);
+        }
+    }
+
+    @Test
+    void leaderWithRoomForOneNote_beginsNoReplacement() throws IOException {
+        try (Trio trio = new Trio(OPTIONS)) {
+            NodeId gone = loseAVoter(trio, 34);
+
+            assertThat(ask(trio, new Reform.Remove(gone)))
+                    .isEqualTo(new Reform.Outcome.Refused(trio.leader() + " has no room on its disk"));
+        }
+    }
+
+    /// Leaves the leader this much room, and cuts off a follower, which is returned.
+    private static NodeId loseAVoter(Trio trio, int freeKib) throws IOException {
+        NodeId gone = trio.followers().getFirst();
+        fill(trio, trio.leader());
+        leaveFree(trio.disk(trio.leader()), freeKib << 10);
+        trio.cutOnly(gone);
+        trio.pass(Duration.ofSeconds(2));
+        return gone;
+    }
+
+    @Test
+    void removal_waitsForANodeThatFetchesALargeValue() throws IOException {
+        try (Trio trio = new Trio(OPTIONS)) {
+            trio.lose(partsOf(trio.followers().getFirst()));
+            trio.store(trio.leader()).put(Key.of("large"), Values.of("1x20000"));
+
+            CompletableFuture<Reform.Outcome> outcome = trio.node(trio.leader())
+                    .reform(new Reform.Remove(trio.followers().getLast()));
+            trio.pass(Duration.ofMillis(50));
+            trio.lose(_ -> false);
+            trio.await(outcome);
+
+            assertThat(outcome.join()).isInstanceOf(Reform.Outcome.Done.class);
+        }
+    }
+
+    /// A steward asks again and again.
+    @Test
+    void reformThatHasWaitedInVain_doesNotHoldUpWritesAgainAtOnce() throws IOException {
+        try (Trio trio = new Trio(OPTIONS)) {
+            Reform removal = new Reform.Remove(trio.followers().getLast());
+            trio.lose(partsOf(trio.followers().getFirst()));
+            trio.store(trio.leader()).put(Key.of("large"), Values.of("1x20000"));
+            assertThat(ask(trio, removal)).isInstanceOf(Reform.Outcome.Refused.class);
+
+            CompletableFuture<Reform.Outcome> again = trio.node(trio.leader()).reform(removal);
+            trio.stepWithoutTime(1);
+
+            assertThat(again).isDone();
+        }
+    }
+
+    private static Predicate<Letter> partsOf(NodeId node) {
+        return letter -> letter.from().equals(node) && letter.message() instanceof Message.WantPart;
+    }
+
+    @Test
+    void nodeThatRestartsWithAStuckValue_leavesTheElectionToThoseThatLackIt() throws IOException {
+        try (Trio trio = new Trio(OPTIONS)) {
+            NodeId leader = trio.leader();
+            for (int i = 0; i < 2; i++) {
+                var _ = ask(trio, new Reform.Promote(trio.addLearner(false)));
+            }
+            NodeId holder = trio.followers().getLast();
+            for (NodeId node : trio.followers().subList(0, 3)) {
+                leaveFree(trio.disk(node), 300 << 10);
+            }
+            var _ = trio.store(leader).putAsync(Key.of("large"), Values.of("1x500000"));
+            trio.pass(Duration.ofSeconds(12));
+
+            trio.restart(holder);
+            trio.pass(Duration.ofMillis(500));
+            List<NodeId> candidates = new ArrayList<>();
+            trio.lose(letter -> letter.message() instanceof Message.Canvass && !candidates.add(letter.from()));
+            trio.runUntil(() -> !trio.leads(leader) && trio.followers().size() == 4);
+
+            assertThat(candidates).doesNotContain(holder);
         }
     }
 
@@ -180,7 +262,7 @@ final class ReformWithoutRoomTest {
         try (Trio trio = new Trio(OPTIONS)) {
             NodeId slow = trio.followers().getFirst();
             trio.catchUp(slow, trio.leader());
-            trio.lose(letter -> letter.from().equals(slow) && letter.message() instanceof Message.WantPart);
+            trio.lose(partsOf(slow));
             trio.store(trio.leader()).put(Key.of("large"), Values.of("1x100000"));
 
             assertThat(ask(trio, new Reform.Remove(trio.followers().getLast())))
@@ -236,9 +318,7 @@ final class ReformWithoutRoomTest {
     @ParameterizedTest
     @ValueSource(ints = {200, 512, 516, 520})
     void largeValue_leavesReadsAlone_ifTheOthersHaveRoomOnlyForVotes(int freeKib) throws IOException {
-        NodeOptions options =
-                NodeOptions.of(OPTIONS.store().toBuilder().ballastBytes(4 << 20).build());
-        try (Trio trio = new Trio(options)) {
+        try (Trio trio = new Trio(LARGE_BALLAST)) {
             NodeId leader = trio.leader();
             var _ = ask(trio, new Reform.Promote(trio.addLearner(false)));
             for (NodeId node : trio.followers()) {
