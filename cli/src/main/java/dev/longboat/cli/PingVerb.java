@@ -21,7 +21,7 @@ final class PingVerb implements Verb {
         }
         Runnable question = call.client()::stat;
         try {
-            facts.flag("takes_writes", call.client().stat().space().alarm().equals("none"));
+            facts.flag("takes_writes", takesWrites(call, node));
         } catch (LongboatException.NotPermitted _) {
             question = call.client().access()::whoAmI; // This needs no rights.
         }
@@ -29,5 +29,12 @@ final class PingVerb implements Verb {
         question.run();
         call.report().facts(facts.number("answer_microseconds", (System.nanoTime() - begun) / 1000));
         return ExitCode.OK;
+    }
+
+    /// In a cluster this depends on the leader and the voters, and not on the node that is asked.
+    private static boolean takesWrites(Call call, NodeState node) throws IOException {
+        return node.role() == NodeState.Role.ALONE
+                ? call.client().stat().space().alarm().equals("none")
+                : call.client().cluster().status().takesWrites();
     }
 }

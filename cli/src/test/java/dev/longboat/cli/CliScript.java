@@ -35,6 +35,7 @@ import java.util.stream.Stream;
 ///     fault NAME           makes the next call fail in this way
 ///     leading              makes the server say that it leads a cluster
 ///     lose COUNT           makes it say that so many of three nodes do not answer
+///     full                 makes it say that its cluster takes no writes
 ///     invited NAME…        makes it say that there are tickets for these names
 ///     site HEALTH          makes it say that it is a site with this health
 ///     freshness            shows how fresh the last call wanted its answer
@@ -84,6 +85,7 @@ final class CliScript implements ScriptInterpreter, AutoCloseable {
             case "leading" -> server.node().lead(4);
             case "invited" -> server.node().invite(words.subList(1, words.size()));
             case "site" -> server.sites().be(words.get(1));
+            case "full" -> server.node().fill();
             case "lose" -> lose(Integer.parseInt(words.get(1)));
             case "file" -> Files.write(directory.resolve(words.get(1)), new byte[Integer.parseInt(words.get(2))]);
             case "chmod" ->
@@ -152,7 +154,10 @@ final class CliScript implements ScriptInterpreter, AutoCloseable {
         if (code != 0) {
             shown.append("exit ").append(code).append('\n');
         }
-        return shown.toString().replace("" + server.port(), "$PORT").replace(directory + "/", "DIR/");
+        return shown.toString()
+                .replace("" + server.port(), "$PORT")
+                .replace(directory + "/", "DIR/")
+                .replaceAll("(microseconds +)\\d+", "$1TIME");
     }
 
     private static String shown(byte[] bytes) {

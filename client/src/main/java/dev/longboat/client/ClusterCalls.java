@@ -53,6 +53,7 @@ public final class ClusterCalls {
                 },
                 wire.getVerdict(),
                 wire.getFailuresTolerated(),
+                wire.getTakesWrites(),
                 wire.getLeader(),
                 wire.getTerm(),
                 wire.getNodesList().stream().map(ClusterCalls::node).toList(),

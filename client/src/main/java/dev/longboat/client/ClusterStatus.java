@@ -7,6 +7,7 @@ import java.util.List;
 /// @param health            whether the store works, and whether all members are ready
 /// @param verdict           the same for people, such as `Healthy. One more node may fail.`
 /// @param failuresTolerated how many more voters may fail without stopping the store
+/// @param takesWrites       whether the leader takes puts, and enough voters can confirm them
 /// @param leader            the name of the leader; empty if there is none
 /// @param term              the newest term
 /// @param nodes             all members, in the order of their names
@@ -15,6 +16,7 @@ public record ClusterStatus(
         Health health,
         String verdict,
         int failuresTolerated,
+        boolean takesWrites,
         String leader,
         long term,
         List<NodeState> nodes,

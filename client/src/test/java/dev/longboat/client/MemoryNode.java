@@ -20,6 +20,7 @@ public final class MemoryNode extends ClusterGrpc.ClusterImplBase {
     private volatile NodeState state =
             NodeState.newBuilder().setRole(NodeState.Role.ALONE).setReady(true).build();
     private volatile int nodesLost;
+    private volatile boolean isFull;
     private volatile List<NodeState> named = List.of();
     private volatile List<String> invited = List.of();
 
@@ -78,6 +79,11 @@ public final class MemoryNode extends ClusterGrpc.ClusterImplBase {
         invited = names;
     }
 
+    /// Makes the status say that the cluster takes no writes.
+    public void fill() {
+        isFull = true;
+    }
+
     /// Makes the status say that the first `count` nodes do not answer.
     public void lose(int count) {
         nodesLost = count;
@@ -97,6 +103,7 @@ public final class MemoryNode extends ClusterGrpc.ClusterImplBase {
                 .setTerm(4)
                 .setAnsweredBy("n3")
                 .setLeader(lost < 2 ? "n2" : "")
+                .setTakesWrites(lost < 2 && !isFull)
                 .setFailuresTolerated(lost == 0 ? 1 : 0);
         switch (lost) {
             case 0 -> status.setHealth(ClusterStatus.Health.HEALTHY).setVerdict("Healthy. One more node may fail.");

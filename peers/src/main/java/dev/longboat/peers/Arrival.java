@@ -40,7 +40,7 @@ final class Arrival {
     }
 
     private void check(Roster roster) throws IOException {
-        String directory = "the directory " + home.disk().root() + " belongs to ";
+        String directory = "the directory " + home.root() + " belongs to ";
         if (!roster.self().id().equals(home.id())) {
             throw new DamagedFileException(RosterFile.NAME, 0, "it is that of another node");
         }
@@ -84,8 +84,7 @@ final class Arrival {
                 .orElseThrow(() -> new DamagedFileException(DataDirectory.TLS, 0, "the cluster's authority is gone"));
         if (entrance instanceof Entrance.Invited invited
                 && !invited.ticket().fingerprint().equals(Optional.of(authority.fingerprint()))) {
-            throw new EntranceException(
-                    "the directory " + home.disk().root() + " belongs to another cluster than the ticket");
+            throw new EntranceException("the directory " + home.root() + " belongs to another cluster than the ticket");
         }
         return authority;
     }

@@ -3,6 +3,7 @@ package dev.longboat.peers;
 import dev.longboat.certs.Authority;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.DataDirectory;
+import dev.longboat.disk.Disk;
 import dev.longboat.disk.ForeignFormatException;
 import dev.longboat.disk.LinuxDisk;
 import dev.longboat.disk.Randomness;
@@ -13,17 +14,21 @@ import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /// The directory of a member, with the clock and the randomness of its machine. Immutable.
 ///
 /// Lifetime: holds a lock, and the file handles in reserve, until it is closed. The node's own lock
 /// is not enough, because it is taken only when there is a cluster.
-record Home(LinuxDisk disk, NodeId id, Closeable lock, Closeable spareHandles, Clock clock, Randomness randomness)
+record Home(Path root, Disk disk, NodeId id, Closeable lock, Closeable spareHandles, Clock clock, Randomness randomness)
         implements Closeable {
     private static final String LOCK = RosterFile.NAME + ".lock";
 
     /// Opens the directory of a node, or makes a new node in an empty one.
-    static Home open(Path root, Entrance entrance, Clock clock, Randomness randomness) throws IOException {
+    ///
+    /// @param shown makes the disk that the member uses from the real one
+    static Home open(Path root, Entrance entrance, Clock clock, Randomness randomness, UnaryOperator<Disk> shown)
+            throws IOException {
         LinuxDisk disk = LinuxDisk.at(root);
         try {
             disk.createRoot();
@@ -39,16 +44,17 @@ record Home(LinuxDisk disk, NodeId id, Closeable lock, Closeable spareHandles, C
                     "the directory " + root + " belongs to a node that is " + (id.isFront() ? "a" : "not a")
                             + " front server: start it as it was started at first, or use an empty directory");
         }
-        return new Home(disk, id, disk.lock(LOCK), disk.holdSpareHandles(), clock, randomness);
+        return new Home(
+                disk.root(), shown.apply(disk), id, disk.lock(LOCK), disk.holdSpareHandles(), clock, randomness);
     }
 
     /// Returns the authority of the cluster, if this node has it.
     Optional<Authority> authority() throws IOException {
-        return Authority.find(disk.root().resolve(DataDirectory.TLS));
+        return Authority.find(root.resolve(DataDirectory.TLS));
     }
 
     void keep(Authority authority) throws IOException {
-        authority.keep(disk.root().resolve(DataDirectory.TLS));
+        authority.keep(root.resolve(DataDirectory.TLS));
     }
 
     @Override

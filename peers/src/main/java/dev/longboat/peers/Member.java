@@ -2,6 +2,7 @@ package dev.longboat.peers;
 
 import dev.longboat.api.NotLeadingException;
 import dev.longboat.disk.Clock;
+import dev.longboat.disk.Disk;
 import dev.longboat.disk.Randomness;
 import dev.longboat.grpc.Membership;
 import dev.longboat.grpc.RefusedException;
@@ -23,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 
 /// A [Node] with a name and an address, which finds its cluster and stays in touch with it. Safe
 /// for concurrent use.
@@ -78,11 +80,13 @@ public final class Member implements Membership, Closeable {
     /// @throws java.net.BindException when the address cannot be listened on
     /// @throws IOException when the directory is in use, damaged, or not that of a node
     public static Member open(Path directory, MemberOptions options) throws IOException {
-        return open(directory, options, Clock.system());
+        return open(directory, options, Clock.system(), UnaryOperator.identity());
     }
 
-    static Member open(Path directory, MemberOptions options, Clock clock) throws IOException {
-        Home home = Home.open(directory, options.entrance(), clock, Randomness.system());
+    /// Lets tests give a member another clock, and another view of its disk.
+    static Member open(Path directory, MemberOptions options, Clock clock, UnaryOperator<Disk> shown)
+            throws IOException {
+        Home home = Home.open(directory, options.entrance(), clock, Randomness.system(), shown);
         PeersDriver driver = new PeersDriver();
         try {
             Arrival arrival = new Arrival(home, options);

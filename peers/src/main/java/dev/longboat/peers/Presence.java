@@ -158,6 +158,9 @@ final class Presence {
                 .flatMap(neighbours::find)
                 .map(leader -> leader.greeting().state().getAppliedIndex() - status.appliedIndex())
                 .orElse(0L);
+        if (lag > 0 && status.room() == NodeStatus.Room.NOT_FOR_ENTRIES) {
+            return Optional.of(shortage(0));
+        }
         return lag > LAG_MAX
                         || status.appliedIndex() == 0
                         || !status.members().all().contains(self)

@@ -8,6 +8,7 @@ import dev.longboat.proto.peers.Question;
 import dev.longboat.proto.v1.ClusterChange;
 import dev.longboat.proto.v1.ClusterChanged;
 import dev.longboat.proto.v1.ErrorReason;
+import dev.longboat.proto.v1.NodeState;
 import dev.longboat.raft.Node;
 import dev.longboat.raft.NodeId;
 import dev.longboat.raft.NodeStatus;
@@ -48,7 +49,7 @@ final class Reforms {
         for (int look = 1; ; look++) {
             try {
                 Node node = presence.node().orElseThrow(NotLeadingException::before);
-                NodeId leader = node.status().leader().orElseThrow(NotLeadingException::before);
+                NodeId leader = leader(node).orElseThrow(NotLeadingException::before);
                 return leader.equals(node.id()) ? make(change) : forward(change, leader);
             } catch (NotLeadingException e) {
                 if (e.perhapsDone() || look == LOOKS || !driver.pause(LOOK_MILLIS)) {
@@ -56,6 +57,17 @@ final class Reforms {
                 }
             }
         }
+    }
+
+    /// A node without room to record a new term learns of its leader only from the greetings.
+    private Optional<NodeId> leader(Node node) {
+        NodeStatus status = node.status();
+        return neighbours.greetings().stream()
+                .filter(other -> other.state().getRole() == NodeState.Role.LEADER)
+                .filter(other -> other.state().getTerm() > status.term())
+                .max(Comparator.comparingLong(other -> other.state().getTerm()))
+                .map(Greeting::id)
+                .or(status::leader);
     }
 
     private ClusterChanged forward(ClusterChange change, NodeId leader) {
@@ -87,7 +99,7 @@ final class Reforms {
         };
         return ClusterChanged.newBuilder()
                 .setMessage(message)
-                .setLeader(presence.state().getLeader())
+                .setLeader(leader(node).map(this::name).orElse(""))
                 .build();
     }
 
@@ -95,6 +107,7 @@ final class Reforms {
         if (node.status().members().voters().contains(learner)) {
             throw refusal(name(learner) + " has a vote already");
         }
+        requireAble(learner);
         reform(node, new Reform.Promote(learner));
         return name(learner) + " has a vote now.";
     }
@@ -129,12 +142,20 @@ final class Reforms {
         if (successor.equals(node.id())) {
             return name(successor) + " leads already.";
         }
-        if (!answers(node, successor)) {
-            throw refusal(name(successor) + " does not answer");
+        requireAble(successor);
+        try {
+            reform(node, new Reform.HandOver(successor));
+        } catch (NotLeadingException e) {
+            if (!e.perhapsDone()) {
+                throw e;
+            }
         }
-        reform(node, new Reform.HandOver(successor));
+        return awaitLeader(node, successor);
+    }
+
+    private String awaitLeader(Node node, NodeId successor) {
         for (int look = 0; look < LOOKS; look++) {
-            Optional<NodeId> leader = node.status().leader();
+            Optional<NodeId> leader = leader(node);
             if (leader.equals(Optional.of(successor))) {
                 return name(successor) + " leads now.";
             }
@@ -146,6 +167,18 @@ final class Reforms {
             }
         }
         throw NotLeadingException.meanwhile();
+    }
+
+    /// The leader's node hears nothing from one that has no room to record its term, and so could
+    /// not name the cause.
+    private void requireAble(NodeId member) {
+        Greeting greeting = neighbours
+                .find(member)
+                .orElseThrow(() -> refusal(name(member) + " does not answer"))
+                .greeting();
+        if (greeting.state().getStalled()) {
+            throw refusal(name(member) + " has no room on its disk");
+        }
     }
 
     private NodeId successor(Node node) {

@@ -82,12 +82,13 @@ final class Verdict {
                         full.stream().map(leader -> "the leader " + leader + " is full and refuses puts"))
                 .flatMap(Function.identity())
                 .toList();
+        boolean lacksVoters = spare < 0 && !(unready.isEmpty() && stalled.isEmpty());
+        status.setTakesWrites(full.isEmpty() && !lacksVoters);
         if (faults.isEmpty()) {
             return status.setHealth(ClusterStatus.Health.HEALTHY).setVerdict("Healthy. " + outlook(spare));
         }
-        String outlook = spare < 0 && !(unready.isEmpty() && stalled.isEmpty())
-                ? "Too few voters can confirm writes, so these may wait."
-                : outlook(Math.max(0, spare));
+        String outlook =
+                lacksVoters ? "Too few voters can confirm writes, so these may wait." : outlook(Math.max(0, spare));
         return status.setHealth(ClusterStatus.Health.DEGRADED)
                 .setVerdict("Degraded: " + String.join(", and ", faults) + ". " + outlook);
     }

@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.disk.Clock;
+import dev.longboat.disk.Disk;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.grpc.RefusedException;
 import dev.longboat.proto.v1.ClusterChange;
 import dev.longboat.proto.v1.ClusterChanged;
 import dev.longboat.raft.NodeOptions;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,6 +42,9 @@ abstract class MemberGround {
     /// The options of the stores that do not have the usual ones, by their directories.
     final Map<String, StoreOptions> stores = new ConcurrentHashMap<>();
 
+    /// The free space that disks tell in place of their own, by their directories.
+    final Map<String, Long> freeBytes = new ConcurrentHashMap<>();
+
     @TempDir
     Path folder;
 
@@ -56,7 +63,7 @@ abstract class MemberGround {
                 NodeOptions.of(stores.getOrDefault(directory, STORE)),
                 "test",
                 invited -> invited.issuer() + " " + invited.ticket().text());
-        opened.add(Member.open(folder.resolve(directory), options, new Clock() {
+        Clock clock = new Clock() {
             @Override
             public long wallMillis() {
                 return System.currentTimeMillis()
@@ -67,8 +74,24 @@ abstract class MemberGround {
             public long monotonicNanos() {
                 return System.nanoTime();
             }
-        }));
+        };
+        opened.add(Member.open(folder.resolve(directory), options, clock, disk -> shown(disk, directory)));
         return opened.getLast();
+    }
+
+    /// Returns the disk with the free space that the test has set. Its writes succeed all the same.
+    private Disk shown(Disk disk, String directory) {
+        InvocationHandler handler = (_, method, arguments) -> {
+            if (method.getName().equals("usableBytes") && freeBytes.containsKey(directory)) {
+                return freeBytes.get(directory);
+            }
+            try {
+                return method.invoke(disk, arguments);
+            } catch (InvocationTargetException e) {
+                throw e.getTargetException();
+            }
+        };
+        return (Disk) Proxy.newProxyInstance(Disk.class.getClassLoader(), new Class<?>[] {Disk.class}, handler);
     }
 
     Member listed(String directory, String name, boolean isSecure) throws IOException {
