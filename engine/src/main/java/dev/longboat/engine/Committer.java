@@ -101,10 +101,7 @@ final class Committer {
             makeRoom();
             switch (first.first()) {
                 case Proposal.Seal seal -> {
-                    if (seal.endsDraft()) {
-                        log.endDraft();
-                    }
-                    limit.seal();
+                    seal(seal.scope());
                     Position applied = log.applied();
                     waiting.remove(first);
                     first.answers().add(new Answer(() -> seal.done().complete(applied), seal));
@@ -139,6 +136,17 @@ final class Committer {
             throw e;
         }
         replicator.answer(lanes);
+    }
+
+    private void seal(Proposal.Seal.Scope scope) throws IOException {
+        switch (scope) {
+            case MEMTABLE -> limit.sealMemtable();
+            case SEGMENT -> limit.seal();
+            case DRAFT -> {
+                log.endDraft();
+                limit.seal();
+            }
+        }
     }
 
     /// Makes room for the next entry, in memory and on the disk.

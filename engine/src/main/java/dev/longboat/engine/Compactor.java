@@ -112,12 +112,10 @@ final class Compactor {
                 collector.findDroppedResults();
             }
             Set<Integer> victims = collector.victims(set, pressed, space.roomBytes());
-            boolean tight = !pressed && space.isTight();
-            boolean forRoom = pressed || (tight && hasRemovalsToCarryOut(set));
-            boolean hasWorked = compact(set, reach, victims, forRoom, pace)
-                    || (!victims.isEmpty() && compact(set, reach, Set.of(), forRoom, pace))
-                    || (tight && earlySeal.stepForRemovals(set, space.roomBytes()))
-                    || (pressed && (earlySeal.step(set, space.roomBytes()) || shortenHistory(set, reach, pace)));
+            boolean hasWorked = compact(set, reach, victims, pressed, space.roomBytes(), pace)
+                    || (!victims.isEmpty() && compact(set, reach, Set.of(), pressed, space.roomBytes(), pace))
+                    || (pressed && (earlySeal.step(set, space.roomBytes()) || shortenHistory(set, reach, pace)))
+                    || (!pressed && space.isTight() && carryOutRemovals(set, reach, pace));
             if (!hasWorked && set.sealed().isEmpty()) {
                 space.noteRest();
             }
@@ -128,20 +126,27 @@ final class Compactor {
         }
     }
 
-    private boolean hasRemovalsToCarryOut(TableSet set) {
-        return set.tables().stream()
+    /// Merges tables that have removals, or has the memtable flushed if it has some. This is done
+    /// before it is needed, so it takes only room that writers will not miss.
+    ///
+    /// @return whether there was something to do
+    private boolean carryOutRemovals(TableSet set, Reach reach, Pace pace) throws IOException {
+        long roomBytes = space.bytesForEarlyWork();
+        boolean tablesHaveRemovals = set.tables().stream()
                 .map(LiveTable::entry)
                 .anyMatch(table -> table.history().removals() > 0 && !settled.contains(table.id()));
+        return (tablesHaveRemovals && compact(set, reach, Set.of(), true, roomBytes, pace))
+                || earlySeal.stepForRemovals(set, roomBytes);
     }
 
     /// Does the most urgent merge for which there is room, and moves values out of the victims.
     ///
     /// @param forRoom whether any merge is worthwhile that gives room back
     /// @return whether there was such a merge
-    private boolean compact(TableSet set, Reach reach, Set<Integer> victims, boolean forRoom, Pace pace)
+    private boolean compact(TableSet set, Reach reach, Set<Integer> victims, boolean forRoom, long roomBytes, Pace pace)
             throws IOException {
         Obstacles obstacles = passed.among(set.runs());
-        Predicate<Compaction> fits = merge -> collector.bytesToWrite(merge, victims) <= space.roomBytes();
+        Predicate<Compaction> fits = merge -> collector.bytesToWrite(merge, victims) <= roomBytes;
         Optional<Compaction> picked = forRoom
                 ? picker.pickForRoom(
                         set.runs(),

@@ -53,7 +53,7 @@ final class EarlySeal {
     /// @return whether it has sealed
     boolean step(TableSet set, long roomBytes) throws IOException {
         Memtable active = state.active();
-        if (!set.sealed().isEmpty() || active.tableBytes() > roomBytes) {
+        if (!mayFlush(set, roomBytes)) {
             return false;
         }
         int lastSegment = log.lastSegmentWithNewData();
@@ -63,26 +63,36 @@ final class EarlySeal {
         if (active.isEmpty() && !replayHasNewData && !valuesHaveDied) {
             return false;
         }
-        CompletableFuture<Position> applied = new CompletableFuture<>();
-        writer.proposeOwn(new Proposal.Seal(applied));
-        if (writer.awaitOwn(applied).segment() <= lastSegment) {
+        if (seal(Proposal.Seal.Scope.SEGMENT).segment() <= lastSegment) {
             retryAtNanos = clock.monotonicNanos() + PAUSE_NANOS;
         }
         liveBytesAtSeal = liveBytes;
         return true;
     }
 
-    /// Seals if the memtable has removals, so that they free their room before it is needed. Writes
-    /// go on meanwhile, so this is done only now and then.
+    /// Seals the memtable if it has removals, so that they free their room before it is needed.
+    /// Writes go on meanwhile, so this is done only now and then. The segment stays open, because a
+    /// new one may take more room than the removals free.
     ///
     /// @return whether it has sealed
     boolean stepForRemovals(TableSet set, long roomBytes) throws IOException {
         long now = clock.monotonicNanos();
-        if (!state.active().hasRemovals() || now - removalsAtNanos < 0 || !step(set, roomBytes)) {
+        if (!state.active().hasRemovals() || now - removalsAtNanos < 0 || !mayFlush(set, roomBytes)) {
             return false;
         }
         removalsAtNanos = now + REMOVALS_PAUSE_NANOS;
+        var _ = seal(Proposal.Seal.Scope.MEMTABLE);
         return true;
+    }
+
+    private boolean mayFlush(TableSet set, long roomBytes) {
+        return set.sealed().isEmpty() && state.active().tableBytes() <= roomBytes;
+    }
+
+    private Position seal(Proposal.Seal.Scope scope) throws IOException {
+        CompletableFuture<Position> applied = new CompletableFuture<>();
+        writer.proposeOwn(new Proposal.Seal(scope, applied));
+        return writer.awaitOwn(applied);
     }
 
     /// Notes that a merge has failed, which makes the values that it has moved garbage.

@@ -87,7 +87,7 @@ final class Failures {
     /// another node, and a hand-over may help.
     static StoreException ofLeader(ResourceExhaustedException e) {
         String outlook = e.reason() == ResourceExhaustedException.Reason.DISK_FULL
-                ? "; if most other nodes have much more room, one of them takes the lead within half a minute"
+                ? "; the lead may soon pass to a node with more room"
                 : "";
         return new ResourceExhaustedException(
                 e.reason(), "at the leader: " + e.getMessage() + outlook, e.actual(), e.limit());

@@ -98,7 +98,10 @@ final class MemtableLimit {
         return active.count() >= rows || bytes >= replayBytes;
     }
 
-    private void sealMemtable() throws IOException {
+    /// Seals the memtable, however little it holds. To be called between steps.
+    ///
+    /// @throws DiskFullException when there is no room for it
+    void sealMemtable() throws IOException {
         awaitRoom();
         leaveBehind();
     }

@@ -85,19 +85,26 @@ sealed interface Proposal {
         }
     }
 
-    /// Begins a new segment of the journal and seals the memtable. Once this has been flushed,
-    /// older segments can be collected. The future completes with the position before which
-    /// everything has been applied.
-    ///
-    /// @param endsDraft whether an open draft is given up, because it holds that position back
-    record Seal(boolean endsDraft, Caller caller, CompletableFuture<Position> done) implements Proposal {
-        Seal(CompletableFuture<Position> done) {
-            this(false, new Caller(), done);
+    /// Seals the memtable. Once this has been flushed, older segments can be collected. The future
+    /// completes with the position before which everything has been applied.
+    record Seal(Scope scope, Caller caller, CompletableFuture<Position> done) implements Proposal {
+        /// What is ended.
+        enum Scope {
+            /// The memtable alone, which costs no room in the journal.
+            MEMTABLE,
+            /// The journal's segment too.
+            SEGMENT,
+            /// Both, and an open draft, which would hold the position back.
+            DRAFT
+        }
+
+        Seal(Scope scope, CompletableFuture<Position> done) {
+            this(scope, new Caller(), done);
         }
 
         /// Returns a seal that no draft holds back.
         static Seal endingDraft(CompletableFuture<Position> done) {
-            return new Seal(true, new Caller(), done);
+            return new Seal(Scope.DRAFT, done);
         }
 
         @Override

@@ -68,6 +68,7 @@ final class SpaceGuard {
     private final Shares shares;
     private final Quota quota;
     private final LongSupplier mergeBytes;
+    private final boolean isReplica;
 
     /// The number of bytes that the running merge may still write; 0 between merges. Written by the
     /// store-compaction thread.
@@ -143,20 +144,29 @@ final class SpaceGuard {
         record Spent(String reason, long freeBytesThen, long retryNanos) implements Reserve {}
     }
 
-    private SpaceGuard(Disk disk, Clock clock, Ballast ballast, Quota quota, LongSupplier mergeBytes, Reserve reserve) {
+    private SpaceGuard(
+            Disk disk,
+            Clock clock,
+            Ballast ballast,
+            Quota quota,
+            LongSupplier mergeBytes,
+            boolean isReplica,
+            Reserve reserve) {
         this.disk = disk;
         this.clock = clock;
         this.ballast = ballast;
         this.shares = new Shares(ballast.bytes());
         this.quota = quota;
         this.mergeBytes = mergeBytes;
+        this.isReplica = isReplica;
         this.reserve = reserve;
     }
 
     /// Finds out whether an earlier run has left a ballast.
     ///
     /// @param mergeBytes tells how many bytes a flush followed by a merge of all tables would write
-    static SpaceGuard open(Disk disk, Clock clock, Ballast ballast, Quota quota, LongSupplier mergeBytes)
+    static SpaceGuard open(
+            Disk disk, Clock clock, Ballast ballast, Quota quota, LongSupplier mergeBytes, boolean isReplica)
             throws IOException {
         Reserve reserve;
         if (ballast.isHeld() || ballast.bytes() == 0) {
@@ -167,7 +177,7 @@ final class SpaceGuard {
             reserve = new Reserve.Spent(
                     "there is no room for the ballast; a smaller one may fit", -1, clock.monotonicNanos());
         }
-        return new SpaceGuard(disk, clock, ballast, quota, mergeBytes, reserve);
+        return new SpaceGuard(disk, clock, ballast, quota, mergeBytes, isReplica, reserve);
     }
 
     /// Sets what is run when the ballast could be made, and while space is pressed. It must lead to
@@ -428,10 +438,14 @@ final class SpaceGuard {
         return reserve instanceof Reserve.Spent ? Math.max(0, free - shares.edits()) : free;
     }
 
+    /// The number of bytes that housekeeping may write while space is tight: half of what may be
+    /// written before the ballast is given up.
+    long bytesForEarlyWork() {
+        return Math.max(0, roomBytes() - (isReplica ? shares.keptByReplicas() : 0)) / 2;
+    }
+
     SpaceStatistics statistics() {
-        if (isPressed() || isRestorable() || isTight()) {
-            wake.run();
-        }
+        nudge();
         SpaceAlarm alarm = reserve instanceof Reserve.Spent
                 ? SpaceAlarm.DISK_FULL
                 : quota.isExceeded() ? SpaceAlarm.OVER_QUOTA : SpaceAlarm.NONE;

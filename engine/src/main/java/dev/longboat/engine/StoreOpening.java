@@ -283,7 +283,8 @@ final class StoreOpening implements FrameVisitor {
                 ports.clock(),
                 ballast,
                 new Quota(options.quotaBytes(), new LiveBytes(manifest, journal)),
-                () -> manifest.state().tableBytes() + 2 * state.active().tableBytes());
+                () -> manifest.state().tableBytes() + 2 * state.active().tableBytes(),
+                replicator instanceof ReplicaWriter);
         MemtableLimit limit = new MemtableLimit(log, state, manifest, options, budget, replayedBytes);
         CommitClock commits = new CommitClock(ports.clock());
         Committer committer =

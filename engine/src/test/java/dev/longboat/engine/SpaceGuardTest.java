@@ -18,6 +18,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests which changes are still accepted when the disk is full.
 final class SpaceGuardTest {
@@ -58,6 +59,22 @@ final class SpaceGuardTest {
                 assertThat(guard.refusalOfDeletes(0)).isEmpty();
             }
         }
+    }
+
+    /// Writers take a little room too while the merge runs.
+    @ParameterizedTest
+    @ValueSource(ints = {40, 64, 95})
+    void mergeForEarlyRemovals_costsAReplicaNoBallast(int freeKib) throws IOException {
+        SimDisk disk = new SimDisk();
+        SpaceGuard guard = withBallast(disk);
+        disk.capacityBytes(BALLAST_BYTES + (freeKib << 10));
+
+        try (SpaceGuard.Promise _ = guard.promise(guard.bytesForEarlyWork())) {
+            guard.makeRoomFor(0, 4096);
+        }
+
+        assertThat(guard.bytesForEarlyWork()).isPositive();
+        assertThat(guard.isPressed()).isFalse();
     }
 
     /// The journal has written too little to be a reason for a look at the disk.
@@ -112,6 +129,6 @@ final class SpaceGuardTest {
     private static SpaceGuard withBallast(SimDisk disk) throws IOException {
         Ballast ballast = new Ballast(disk, BALLAST_BYTES);
         ballast.hold();
-        return SpaceGuard.open(disk, new SimClock(), ballast, new Quota(0, () -> 0), () -> 0);
+        return SpaceGuard.open(disk, new SimClock(), ballast, new Quota(0, () -> 0), () -> 0, true);
     }
 }

@@ -1,6 +1,7 @@
 package dev.longboat.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
@@ -8,12 +9,16 @@ import dev.longboat.api.Operation;
 import dev.longboat.api.Retention;
 import dev.longboat.api.SpaceAlarm;
 import dev.longboat.api.Transaction;
+import dev.longboat.disk.Clock;
 import dev.longboat.testkit.Samples;
 import dev.longboat.testkit.Seeds;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -96,7 +101,8 @@ final class StoreSpaceTest {
         });
     }
 
-    /// The purge is the last write, so no flush would come for it.
+    /// The purge is the last write, so no flush would come for it. The thread that merges must
+    /// notice it by itself.
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void purge_freesItsRoom_beforeAPutMustBeRefused(boolean byQuota) {
@@ -106,17 +112,36 @@ final class StoreSpaceTest {
                 .ballastBytes(256 << 10)
                 .quotaBytes(byQuota ? 4 << 20 : 0)
                 .build();
-        try (Store store = open(disk, options)) {
+        try (Store store = Store.open(new StorePorts(disk, Clock.system(), new SimRandomness(7), true), options)) {
             for (int i = 0; store.statistics().space().usedBytes() < 3950 << 10; i++) {
                 store.put(key(i), new byte[30_000]);
             }
             long whole = bytes(disk);
             disk.capacityBytes(byQuota ? 2 * whole : whole + (300 << 10));
+            assertThat(store.statistics().space().alarm()).isEqualTo(SpaceAlarm.NONE);
 
             store.commit(Transaction.of(new Operation.Purge(KeyRange.all())));
 
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> store.statistics().space().usedBytes() < whole / 4);
+        }
+    }
+
+    /// A new segment has a zeroed part, and a replica would keep the old one for its backlog.
+    @Test
+    void tinyPurge_onANearlyFullDisk_beginsNoSegment() throws IOException {
+        SimDisk disk = new SimDisk();
+        StoreOptions options = OPTIONS.toBuilder().ballastBytes(256 << 10).build();
+        disk.capacityBytes(600 << 10);
+        try (Store store = Store.open(new StorePorts(disk, Clock.system(), new SimRandomness(7), true), options)) {
+            store.put("key", "value");
+            List<String> segments = disk.list("journal");
+
+            store.commit(Transaction.of(new Operation.Purge(KeyRange.all())));
+            await().atMost(Duration.ofMinutes(1)).until(() -> store.statistics().tables() > 0);
+
             assertThat(store.statistics().space().alarm()).isEqualTo(SpaceAlarm.NONE);
-            assertThat(bytes(disk)).isLessThan(whole / 4);
+            assertThat(disk.list("journal")).isEqualTo(segments);
         }
     }
 

@@ -233,7 +233,7 @@ final class BacklogTest {
             assertThatThrownBy(() -> IntStream.range(0, 1000)
                             .forEach(i -> store.put(Key.of("key/" + i), Values.of(i + "x3000"))))
                     .hasMessageMatching(
-                            "at the leader: the disk is full .* until \\d+ KiB more are free; .* takes the lead .*");
+                            "at the leader: the disk is full .* until \\d+ KiB more are free; .* the lead may soon pass .*");
         }
     }
 
