@@ -1,12 +1,11 @@
 package dev.longboat.access;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.longboat.api.CorruptionException;
 import dev.longboat.api.Key;
 import dev.longboat.api.NotLeadingException;
-import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.StoreClosedException;
+import dev.longboat.api.StoreException;
 import dev.longboat.api.View;
 import dev.longboat.api.WatchBatch;
 import dev.longboat.api.WatchEvent;
@@ -164,8 +163,7 @@ final class Register implements AutoCloseable {
     /// Waits until a commit is known. If this node does not get it, the commit is done all the
     /// same. So this does not fail then, but nobody is admitted until the commit is known (A4).
     ///
-    /// @throws IllegalStateException when the commit cannot be read. An exception of the store
-    ///     would tell the caller that nothing was done
+    /// @throws UnreadChangeException when the commit cannot be read
     void await(long committed) {
         try {
             if (store.revision() < committed) {
@@ -174,8 +172,8 @@ final class Register implements AutoCloseable {
             reach(committed);
         } catch (NotLeadingException | StoreClosedException _) {
             recency.owe(committed);
-        } catch (CorruptionException | ResourceExhaustedException e) {
-            throw new IllegalStateException("a change of users is committed, but cannot be read yet", e);
+        } catch (StoreException e) {
+            throw new UnreadChangeException(e);
         }
     }
 

@@ -87,7 +87,7 @@ final class Tokens {
             List<StoredToken> held = read(AccessKeys.tokens(name));
             List<StoredToken> leaving = leaving(held, login).stream().toList();
             if (!leaving.isEmpty()) {
-                remove(author, leaving);
+                makeRoom(author, leaving);
                 continue;
             }
             held.stream().map(StoredToken::key).forEach(unusable::add);
@@ -99,6 +99,15 @@ final class Tokens {
             if (owner(name).createRevision() != owner.createRevision()) {
                 throw noUser(name); // This one was deleted, and there is another of the same name.
             }
+        }
+    }
+
+    /// The new token is not made yet, so a failure must not say that the change is committed.
+    private void makeRoom(String author, List<StoredToken> leaving) {
+        try {
+            remove(author, leaving);
+        } catch (UnreadChangeException e) {
+            throw e.failure();
         }
     }
 

@@ -424,7 +424,7 @@ final class AccessTest extends AccessGround {
         })) {
             failures.set(Integer.MAX_VALUE);
             access.deleteUser(root, "eva");
-            assertThatThrownBy(() -> register.await(store.revision())).isInstanceOf(IllegalStateException.class);
+            assertThatThrownBy(() -> register.await(store.revision())).isInstanceOf(UnreadChangeException.class);
             failures.set(0);
             await().until(() -> register.known().people().user("eva").isEmpty());
         }

@@ -4,6 +4,7 @@ import dev.longboat.access.DeniedException;
 import dev.longboat.access.OutOfTouchException;
 import dev.longboat.access.RefusedChangeException;
 import dev.longboat.access.UnauthenticatedException;
+import dev.longboat.access.UnreadChangeException;
 import dev.longboat.api.BackupException;
 import dev.longboat.api.CompressionException;
 import dev.longboat.api.CorruptionException;
@@ -48,6 +49,7 @@ public final class Failures {
             case UnauthenticatedException unknown ->
                 Failure.of(ErrorReason.UNAUTHENTICATED, String.valueOf(unknown.getMessage()));
             case OutOfTouchException away -> Failure.of(ErrorReason.NO_LEADER, String.valueOf(away.getMessage()));
+            case UnreadChangeException unread -> ofStore(unread.failure()).applied();
             case RefusedChangeException refused ->
                 Failure.of(
                         switch (refused.reason()) {
