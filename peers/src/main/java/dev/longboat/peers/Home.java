@@ -26,8 +26,8 @@ record Home(Path root, Disk disk, NodeId id, Closeable lock, Closeable spareHand
 
     /// Opens the directory of a node, or makes a new node in an empty one.
     ///
-    /// @param shown makes the disk that the member uses from the real one
-    static Home open(Path root, Entrance entrance, Clock clock, Randomness randomness, UnaryOperator<Disk> shown)
+    /// @param diskView makes the disk that the member uses from the real one
+    static Home open(Path root, Entrance entrance, Clock clock, Randomness randomness, UnaryOperator<Disk> diskView)
             throws IOException {
         LinuxDisk disk = LinuxDisk.at(root);
         try {
@@ -45,7 +45,7 @@ record Home(Path root, Disk disk, NodeId id, Closeable lock, Closeable spareHand
                             + " front server: start it as it was started at first, or use an empty directory");
         }
         return new Home(
-                disk.root(), shown.apply(disk), id, disk.lock(LOCK), disk.holdSpareHandles(), clock, randomness);
+                disk.root(), diskView.apply(disk), id, disk.lock(LOCK), disk.holdSpareHandles(), clock, randomness);
     }
 
     /// Returns the authority of the cluster, if this node has it.

@@ -84,9 +84,9 @@ public final class Member implements Membership, Closeable {
     }
 
     /// Lets tests give a member another clock, and another view of its disk.
-    static Member open(Path directory, MemberOptions options, Clock clock, UnaryOperator<Disk> shown)
+    static Member open(Path directory, MemberOptions options, Clock clock, UnaryOperator<Disk> diskView)
             throws IOException {
-        Home home = Home.open(directory, options.entrance(), clock, Randomness.system(), shown);
+        Home home = Home.open(directory, options.entrance(), clock, Randomness.system(), diskView);
         PeersDriver driver = new PeersDriver();
         try {
             Arrival arrival = new Arrival(home, options);

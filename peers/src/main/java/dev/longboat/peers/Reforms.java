@@ -107,7 +107,7 @@ final class Reforms {
         if (node.status().members().voters().contains(learner)) {
             throw refusal(name(learner) + " has a vote already");
         }
-        requireAble(learner);
+        requireRoom(learner);
         reform(node, new Reform.Promote(learner));
         return name(learner) + " has a vote now.";
     }
@@ -131,7 +131,7 @@ final class Reforms {
             reform(node, new Reform.Remove(member));
             return name + " has been removed. Stop it if it still runs.";
         }
-        if (ableVoters(node).size() <= rest.size() / 2) {
+        if (readyVotersWithRoom(node).size() <= rest.size() / 2) {
             throw refusal("without " + name + ", no majority would be ready and have room");
         }
         var _ = transfer(node, successor(node));
@@ -142,7 +142,7 @@ final class Reforms {
         if (successor.equals(node.id())) {
             return name(successor) + " leads already.";
         }
-        requireAble(successor);
+        requireRoom(successor);
         try {
             reform(node, new Reform.HandOver(successor));
         } catch (NotLeadingException e) {
@@ -171,7 +171,7 @@ final class Reforms {
 
     /// The leader's node hears nothing from one that has no room to record its term, and so could
     /// not name the cause.
-    private void requireAble(NodeId member) {
+    private void requireRoom(NodeId member) {
         Greeting greeting = neighbours
                 .find(member)
                 .orElseThrow(() -> refusal(name(member) + " does not answer"))
@@ -182,14 +182,14 @@ final class Reforms {
     }
 
     private NodeId successor(Node node) {
-        return ableVoters(node).stream()
+        return readyVotersWithRoom(node).stream()
                 .max(Comparator.comparingLong(other -> other.state().getAppliedIndex()))
                 .orElseThrow(() -> refusal("no other voter is ready and has room"))
                 .id();
     }
 
-    /// The other voters that are ready and take entries.
-    private List<Greeting> ableVoters(Node node) {
+    /// This leaves out the node itself.
+    private List<Greeting> readyVotersWithRoom(Node node) {
         List<NodeId> voters = node.status().members().voters();
         return neighbours.greetings().stream()
                 .filter(other -> voters.contains(other.id()))

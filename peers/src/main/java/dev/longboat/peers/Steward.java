@@ -86,7 +86,7 @@ final class Steward {
 
     private void handOver(Node node, NodeId successor, String reason) {
         if (isMade(node, new Reform.HandOver(successor), book.roster().name(successor))) {
-            LOGGER.log(System.Logger.Level.WARNING, "the lead was handed over because " + reason);
+            LOGGER.log(System.Logger.Level.WARNING, "the lead is handed over because " + reason);
         }
     }
 
@@ -127,8 +127,15 @@ final class Steward {
         return ahead;
     }
 
+    /// A hand-over counts once it has begun, because a node without room to record the next term
+    /// never learns its outcome.
     private static boolean isMade(Node node, Reform reform, String name) {
-        if (!(node.reform(reform).join() instanceof Reform.Outcome.Done)) {
+        boolean isMade = switch (node.reform(reform).join()) {
+            case Reform.Outcome.Done _ -> true;
+            case Reform.Outcome.Refused _ -> false;
+            case Reform.Outcome.Unknown _ -> reform instanceof Reform.HandOver;
+        };
+        if (!isMade) {
             return false;
         }
         LOGGER.log(
@@ -140,7 +147,7 @@ final class Steward {
                     case Reform.Remove _ -> "the former " + name + " is removed, because a new node has its name";
                     case Reform.Add _ -> name + " has joined as a learner";
                     case Reform.Promote _ -> name + " has caught up, and has a vote now";
-                    case Reform.HandOver _ -> "handed over to " + name;
+                    case Reform.HandOver _ -> name + " has been asked to take the lead";
                 });
         return true;
     }

@@ -82,7 +82,7 @@ final class Verdict {
                         full.stream().map(leader -> "the leader " + leader + " is full and refuses puts"))
                 .flatMap(Function.identity())
                 .toList();
-        boolean lacksVoters = spare < 0 && !(unready.isEmpty() && stalled.isEmpty());
+        boolean lacksVoters = spare < 0 && nodes.stream().anyMatch(Verdict::isIdleVoter);
         status.setTakesWrites(full.isEmpty() && !lacksVoters);
         if (faults.isEmpty()) {
             return status.setHealth(ClusterStatus.Health.HEALTHY).setVerdict("Healthy. " + outlook(spare));
@@ -91,6 +91,12 @@ final class Verdict {
                 lacksVoters ? "Too few voters can confirm writes, so these may wait." : outlook(Math.max(0, spare));
         return status.setHealth(ClusterStatus.Health.DEGRADED)
                 .setVerdict("Degraded: " + String.join(", and ", faults) + ". " + outlook);
+    }
+
+    /// Whether a voter answers, but confirms no writes. One that does not answer here may still
+    /// answer the leader.
+    private static boolean isIdleVoter(NodeState node) {
+        return node.getVoter() && answers(node) && (!node.getReady() || node.getStalled());
     }
 
     private static String whyNoLeader(List<String> silent, List<String> stalled) {

@@ -8,6 +8,8 @@ import dev.longboat.proto.v1.ClusterChanged;
 import dev.longboat.proto.v1.NodeState;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -36,13 +38,18 @@ final class FullDisksTest extends MemberGround {
 
     @Test
     void leaderThatStaysFull_handsOver_toTheVoterWithTheMostRoom() {
+        List<String> logged = new CopyOnWriteArrayList<>();
+        Logger log = Logger.getLogger(Steward.class.getName());
+        log.setFilter(line -> logged.add(line.getMessage()));
         freeBytes.put(name(full), 10 * BALLAST_BYTES);
-        fill(leader, LITTLE_BYTES);
+        fill(leader, 0);
         await(() -> !other.status().join().getTakesWrites());
 
         await(() -> leads(other));
 
         store(other).put("key", "value");
+        await(() -> logged.stream().anyMatch(line -> line.endsWith("because this machine's disk is full")));
+        log.setFilter(null);
     }
 
     @Test

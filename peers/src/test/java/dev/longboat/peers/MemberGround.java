@@ -75,12 +75,12 @@ abstract class MemberGround {
                 return System.nanoTime();
             }
         };
-        opened.add(Member.open(folder.resolve(directory), options, clock, disk -> shown(disk, directory)));
+        opened.add(Member.open(folder.resolve(directory), options, clock, disk -> withFreeBytes(disk, directory)));
         return opened.getLast();
     }
 
     /// Returns the disk with the free space that the test has set. Its writes succeed all the same.
-    private Disk shown(Disk disk, String directory) {
+    private Disk withFreeBytes(Disk disk, String directory) {
         InvocationHandler handler = (_, method, arguments) -> {
             if (method.getName().equals("usableBytes") && freeBytes.containsKey(directory)) {
                 return freeBytes.get(directory);

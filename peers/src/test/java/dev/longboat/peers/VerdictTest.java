@@ -57,6 +57,17 @@ final class VerdictTest {
                 .isEqualTo("Degraded: n3 has no room on its disk. If one more voter fails, the store stops.");
     }
 
+    /// The leader has confirmed that it reaches the voter that does not answer here.
+    @Test
+    void learnerThatIsNotReady_doesNotStopWrites() {
+        Contact learner = Samples.contact(13, "n4", "db4:7001");
+        Roster roster = Samples.founded(N1).counting(Samples.census(5, List.of(N1, N2, N3), learner), List.of(learner));
+        NodeState own = ready(learner).setReady(false).build();
+
+        assertThat(Verdict.of(roster, own, List.of(ready(N2).build()), true).getTakesWrites())
+                .isTrue();
+    }
+
     @Test
     void clusterThatIsDown_namesTheNodesWithoutRoom() {
         NodeState own = ready(N1).setReady(false).build();

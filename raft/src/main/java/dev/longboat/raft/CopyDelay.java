@@ -4,15 +4,17 @@ import org.jspecify.annotations.Nullable;
 
 /// Puts off a [Copy] for which the disk has no room. The node tries again from time to time,
 /// because room may have been made or the leader's store may have shrunk. Each pause is as long as
-/// the wait has lasted so far, within limits. A user's quota shows only when it is reached, so a try
-/// can take long, and the pause is then longer still. Confined to the store-journal thread.
+/// the wait has lasted so far, within limits. Confined to the store-journal thread.
 final class CopyDelay {
     private static final System.Logger LOGGER = System.getLogger("dev.longboat.raft");
     private static final long PAUSE_MILLIS_MIN = 1000;
     private static final long PAUSE_MILLIS_MAX = 30_000;
 
-    /// A pause is at least this many times as long as the try before it, to spare the leader.
+    /// A limit that the free space does not show, such as a user's quota, is met anew by each try.
+    /// To spare the leader, the pause is then this many times as long as the try, up to a limit.
     private static final long PAUSE_PER_TRY = 4;
+
+    private static final long LONG_PAUSE_MILLIS_MAX = 600_000;
 
     private final Post post;
     private EntryId last = EntryId.NONE;
@@ -32,11 +34,15 @@ final class CopyDelay {
 
     /// Notes that a write for the copy has found the disk full.
     void putOff() {
-        putOff(0);
+        putOff(0, Math.min(PAUSE_PER_TRY * (post.millis() - triedMillis), LONG_PAUSE_MILLIS_MAX));
     }
 
     /// Notes that the copy needs this much more room than there is.
     void putOff(long lackingBytes) {
+        putOff(lackingBytes, 0);
+    }
+
+    private void putOff(long lackingBytes, long pauseMillisMin) {
         long now = post.millis();
         if (wait == null) {
             LOGGER.log(
@@ -45,7 +51,7 @@ final class CopyDelay {
         }
         long since = wait == null ? now : wait.sinceMillis();
         long usual = Math.clamp(now - since, PAUSE_MILLIS_MIN, PAUSE_MILLIS_MAX);
-        wait = new Wait(lackingBytes, since, now + Math.max(usual, PAUSE_PER_TRY * (now - triedMillis)));
+        wait = new Wait(lackingBytes, since, now + Math.max(usual, pauseMillisMin));
     }
 
     /// Whether a copy may begin now.

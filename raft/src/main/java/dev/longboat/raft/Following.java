@@ -270,7 +270,7 @@ final class Following implements Closeable {
     /// Asks again for what is overdue, and gives up what will not come.
     void step() throws IOException {
         delay.noteEndOfLog(log.last());
-        if (lacksRoom && raft.leader().isEmpty()) {
+        if (raft.leader().isEmpty()) {
             lacksRoom = !replica.hasRoomForSmallEntries();
         }
         if (arrival != null && arrival.append.term() < raft.term()) {

@@ -17,23 +17,18 @@ import org.jspecify.annotations.Nullable;
 final class Leading {
     private static final System.Logger LOGGER = System.getLogger("dev.longboat.raft");
 
-    /// The longest pause of the writes for a reform.
-    private static final long PAUSE_MILLIS = 2 * Post.BEAT_MILLIS;
-
     private final Post post;
     private final Replica replica;
     private final Log log;
     private final Raft raft;
     private final Standstill standstill;
+    private final WritePause pause;
     private final Deque<Call.Motion> motions = new ArrayDeque<>();
 
     /// The term in which the store takes changes; 0 while it takes none.
     private int term;
 
     private @Nullable UnderWay underWay;
-
-    /// When the present pause ends, or the last one has ended in vain.
-    private long pauseEndMillis = Long.MIN_VALUE;
 
     /// What MicroRaft works on, with what is to be done when it has succeeded or failed.
     private record UnderWay(CompletableFuture<?> future, Runnable succeeded, Runnable failed) {}
@@ -44,6 +39,7 @@ final class Leading {
         this.log = log;
         this.raft = raft;
         this.standstill = new Standstill(post, log);
+        this.pause = new WritePause(post);
     }
 
     /// Whether the store takes changes.
@@ -60,13 +56,17 @@ final class Leading {
     ///
     /// @return whether there is a voter that could take over
     boolean handOver() {
-        Optional<NodeId> successor = raft.followers()
-                .successor()
-                .filter(node -> objections().to(new Reform.HandOver(node)).isEmpty());
-        if (successor.isPresent() && motions.isEmpty()) {
-            add(new Call.Motion(new Reform.HandOver(successor.get()), new CompletableFuture<>()));
+        Optional<Reform.HandOver> reform =
+                raft.followers().successor().map(Reform.HandOver::new).filter(this::mayPass);
+        if (reform.isPresent() && motions.isEmpty()) {
+            add(new Call.Motion(reform.get(), new CompletableFuture<>()));
         }
-        return successor.isPresent();
+        return reform.isPresent();
+    }
+
+    private boolean mayPass(Reform reform) {
+        Objections objections = objections();
+        return objections.to(reform).isEmpty() || (objections.isOnlyForLag(reform) && pause.isPossible());
     }
 
     /// Hands over because this node cannot read what another one needs.
@@ -126,9 +126,10 @@ final class Leading {
             return false;
         }
         if (!motions.isEmpty() && mayJudge(motions.getFirst().reform())) {
-            if (awaitsStragglers(motions.getFirst().reform())) {
+            if (objections().isOnlyForLag(motions.getFirst().reform()) && pause.tryHold()) {
                 return false;
             }
+            pause.release();
             begin(motions.removeFirst());
             return true;
         }
@@ -139,24 +140,6 @@ final class Leading {
     /// Just after an election, a removal would be refused for answers that are on their way.
     private boolean mayJudge(Reform reform) {
         return !(reform instanceof Reform.Remove) || raft.followers().areKnown();
-    }
-
-    /// A node that is a little slower than the majority always lacks the newest entry. If a reform
-    /// depends on such a node, writes pause for a moment so that it can catch up. After a pause in
-    /// vain there is no other for a while.
-    private boolean awaitsStragglers(Reform reform) {
-        Objections objections = objections();
-        long now = post.millis();
-        if (objections.to(reform).isEmpty() && now < pauseEndMillis) {
-            pauseEndMillis = Long.MIN_VALUE;
-        }
-        if (!objections.isOnlyForLag(reform)) {
-            return false;
-        }
-        if (now - Post.PATIENCE_MILLIS >= pauseEndMillis) {
-            pauseEndMillis = now + PAUSE_MILLIS;
-        }
-        return now < pauseEndMillis;
     }
 
     private Objections objections() {

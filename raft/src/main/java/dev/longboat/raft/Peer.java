@@ -194,7 +194,7 @@ final class Peer implements Closeable {
                 log.appliedNote().members(),
                 replica.appliedIndex(),
                 following.copy().map(Copy::bytes).orElse(0L),
-                delay.lackingBytes(),
+                following.awaitsRoomToCopy() ? delay.lackingBytes() : 0,
                 room());
     }
 

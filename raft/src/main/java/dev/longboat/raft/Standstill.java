@@ -5,7 +5,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Notices that the parts of a leader's entry get no further, as when the other nodes have no room
-/// for them. Confined to the store-journal thread.
+/// for them. The leader may then give up, and a follower that has the entry should not succeed it.
+/// Confined to the store-journal thread.
 final class Standstill {
     /// Followers give up their own large values well before this, which may make room.
     private static final long MILLIS_MAX = 3 * Post.PATIENCE_MILLIS;

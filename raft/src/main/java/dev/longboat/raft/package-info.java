@@ -2,9 +2,9 @@
 ///
 /// **Nouns.**
 /// - A [Node] has a store, and reaches the other [Members] of its [Cluster] through a [Network], in
-///   [Letter]s. A [Reform] changes the members or the leader unless there are [Objections], and a
-///   [Retirement] prepares a planned end. While it has one store, a node is a [Peer], which is
-///   [Leading] or [Following].
+///   [Letter]s. A [Reform] changes the members or the leader unless there are [Objections], which
+///   a [WritePause] may remove. A [Retirement] prepares a planned end. While it has one store, a
+///   node is a [Peer], which is [Leading] or [Following].
 /// - Its [Log] is the journal of that store, in which a [Note] begins each term and says who the
 ///   members are. [Raft] is MicroRaft, with its [Agenda], [Storage] and [Dialect]; no other type
 ///   knows the library.

@@ -71,24 +71,14 @@ final class CopyRoomTest {
         }
     }
 
-    /// The ranges are slow, so the try takes ten seconds before it meets the quota.
     @Test
     void longCopy_thatMeetsAUsersQuota_leavesTheLeaderAloneForLongerStill() throws IOException {
         try (Trio trio = new Trio(OPTIONS)) {
-            NodeId lagging = leaveBehind(trio, 30);
-            trio.cutOnly();
-            for (int i = 0; i < 4; i++) {
-                long copied = trio.node(lagging).status().copiedBytes();
-                trio.lose(_ -> false);
-                trio.runUntil(() -> trio.node(lagging).status().copiedBytes() > copied);
-                trio.lose(letter -> letter.message() instanceof Message.Range);
-                trio.pass(Duration.ofMillis(2500));
-            }
+            NodeId lagging = copyForTenSeconds(trio);
             trio.disk(lagging)
                     .plan(Fault.nth(CallKind.WRITE, 1, new FaultEffect.NoSpace())
                             .under("store-2")
                             .forGood());
-            trio.lose(_ -> false);
             trio.runUntil(() -> awaitsRoom(trio, lagging));
 
             trio.disk(lagging).clearFaults();
@@ -97,6 +87,37 @@ final class CopyRoomTest {
             assertThat(awaitsRoom(trio, lagging)).isTrue();
             trio.catchUp(lagging, trio.leader());
         }
+    }
+
+    /// The next try can see at once whether there is room, so it costs little.
+    @Test
+    void longCopy_thatLosesItsRoom_beginsAgainSoon_andThenLacksNothing() throws IOException {
+        try (Trio trio = new Trio(OPTIONS)) {
+            NodeId lagging = copyForTenSeconds(trio);
+            leaveFree(trio.disk(lagging), 0);
+            trio.runUntil(() -> awaitsRoom(trio, lagging));
+
+            trio.disk(lagging).capacityBytes(PLENTY);
+            trio.lose(_ -> trio.node(lagging).status().copiedBytes() > 0);
+            trio.pass(Duration.ofSeconds(2));
+
+            assertThat(trio.node(lagging).status().role()).isEqualTo(NodeStatus.Role.COPYING);
+            assertThat(trio.node(lagging).status().lackingBytes()).isZero();
+        }
+    }
+
+    /// Makes a follower copy the store over a slow line, which is fast again afterwards.
+    private static NodeId copyForTenSeconds(Trio trio) {
+        NodeId lagging = leaveBehind(trio, 30);
+        trio.cutOnly();
+        for (int i = 0; i < 4; i++) {
+            long copied = trio.node(lagging).status().copiedBytes();
+            trio.runUntil(() -> trio.node(lagging).status().copiedBytes() > copied);
+            trio.lose(letter -> letter.message() instanceof Message.Range);
+            trio.pass(Duration.ofMillis(2500));
+            trio.lose(_ -> false);
+        }
+        return lagging;
     }
 
     /// A longer backlog would only take the leader's room. Its length shows in whether a learner

@@ -166,6 +166,40 @@ final class ReformWithoutRoomTest {
         }
     }
 
+    /// The leader could not follow, so its successor needs the slow node.
+    @Test
+    void plannedEndOfAFullLeader_waitsForANodeThatFetchesALargeValue() throws IOException {
+        try (Trio trio = new Trio(OPTIONS)) {
+            NodeId leader = trio.leader();
+            List<NodeId> others = trio.followers();
+            trio.lose(partsOf(others.getFirst()));
+            trio.store(leader).put(Key.of("large"), Values.of("1x20000"));
+            fill(trio, leader);
+
+            CompletableFuture<Void> retired = trio.node(leader).retire();
+            trio.pass(Duration.ofMillis(50));
+            trio.lose(_ -> false);
+            trio.await(retired);
+
+            assertThat(others).anyMatch(trio::leads);
+        }
+    }
+
+    @Test
+    void nodeThatRestartsOnAFullDisk_saysSo_althoughNobodyLeads() throws IOException {
+        try (Trio trio = new Trio(OPTIONS)) {
+            NodeId full = trio.followers().getFirst();
+            fill(trio, full);
+            trio.cutOnly(full);
+            leaveFree(trio.disk(full), 48 << 10);
+
+            trio.restart(full);
+            trio.pass(Duration.ofSeconds(1));
+
+            assertThat(trio.node(full).status().room()).isEqualTo(NodeStatus.Room.NOT_FOR_ENTRIES);
+        }
+    }
+
     /// A steward asks again and again.
     @Test
     void reformThatHasWaitedInVain_doesNotHoldUpWritesAgainAtOnce() throws IOException {

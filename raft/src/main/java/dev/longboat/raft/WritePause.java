@@ -1,0 +1,43 @@
+package dev.longboat.raft;
+
+/// A short time in which a leader begins no batch. A node that is a little slower than the majority
+/// always lacks the newest entry, and can catch up meanwhile if a [Reform] depends on it. After a
+/// pause in vain there is no other for a while. Confined to the store-journal thread.
+final class WritePause {
+    private static final long MILLIS_MAX = 2 * Post.BEAT_MILLIS;
+
+    private final Post post;
+
+    /// When the last pause has run out, or will.
+    private long endMillis = Long.MIN_VALUE;
+
+    WritePause(Post post) {
+        this.post = post;
+    }
+
+    /// Whether a pause is under way, or may begin.
+    boolean isPossible() {
+        return isUnderWay() || post.millis() - Post.PATIENCE_MILLIS >= endMillis;
+    }
+
+    /// Begins a pause or goes on with it, if that is possible.
+    ///
+    /// @return whether writes pause now
+    boolean tryHold() {
+        if (!isUnderWay() && isPossible()) {
+            endMillis = post.millis() + MILLIS_MAX;
+        }
+        return isUnderWay();
+    }
+
+    /// Ends a pause that is no longer needed. The next one may begin at once.
+    void release() {
+        if (isUnderWay()) {
+            endMillis = Long.MIN_VALUE;
+        }
+    }
+
+    private boolean isUnderWay() {
+        return post.millis() < endMillis;
+    }
+}
