@@ -45,7 +45,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "5:a conflict, or no room: too much in flight, the disk full",
             "6:the server was not reached, or the cluster has no leader; nothing was changed",
             "7:the time was up; nothing was changed",
-            "8:a write was sent and not answered: it may have been applied",
+            "8:a write was sent, and may have been applied",
             "9:not permitted",
             "10:a file or pipe of this machine failed, or its memory was too small",
             "11:a data directory, a backup or the server's store is damaged",
