@@ -112,10 +112,10 @@ final class Compactor {
                 collector.findDroppedResults();
             }
             Set<Integer> victims = collector.victims(set, pressed, space.roomBytes());
-            boolean hasWorked = compact(set, reach, victims, pressed, space.roomBytes(), pace)
-                    || (!victims.isEmpty() && compact(set, reach, Set.of(), pressed, space.roomBytes(), pace))
+            boolean hasWorked = compact(set, reach, victims, pressed, pace)
+                    || (!victims.isEmpty() && compact(set, reach, Set.of(), pressed, pace))
                     || (pressed && (earlySeal.step(set, space.roomBytes()) || shortenHistory(set, reach, pace)))
-                    || (!pressed && space.isTight() && carryOutRemovals(set, reach, pace));
+                    || (space.allowsEarlyRemovals() && carryOutRemovals(set, reach, pace));
             if (!hasWorked && set.sealed().isEmpty()) {
                 space.noteRest();
             }
@@ -126,27 +126,24 @@ final class Compactor {
         }
     }
 
-    /// Merges tables that have removals, or has the memtable flushed if it has some. This is done
-    /// before it is needed, so it takes only room that writers will not miss.
+    /// Merges tables that have removals, or has the memtable flushed if it has some.
     ///
     /// @return whether there was something to do
     private boolean carryOutRemovals(TableSet set, Reach reach, Pace pace) throws IOException {
-        long roomBytes = space.bytesForEarlyWork();
         boolean tablesHaveRemovals = set.tables().stream()
                 .map(LiveTable::entry)
                 .anyMatch(table -> table.history().removals() > 0 && !settled.contains(table.id()));
-        return (tablesHaveRemovals && compact(set, reach, Set.of(), true, roomBytes, pace))
-                || earlySeal.stepForRemovals(set, roomBytes);
+        return (tablesHaveRemovals && compact(set, reach, Set.of(), true, pace)) || earlySeal.stepForRemovals(set);
     }
 
     /// Does the most urgent merge for which there is room, and moves values out of the victims.
     ///
     /// @param forRoom whether any merge is worthwhile that gives room back
     /// @return whether there was such a merge
-    private boolean compact(TableSet set, Reach reach, Set<Integer> victims, boolean forRoom, long roomBytes, Pace pace)
+    private boolean compact(TableSet set, Reach reach, Set<Integer> victims, boolean forRoom, Pace pace)
             throws IOException {
         Obstacles obstacles = passed.among(set.runs());
-        Predicate<Compaction> fits = merge -> collector.bytesToWrite(merge, victims) <= roomBytes;
+        Predicate<Compaction> fits = merge -> collector.bytesToWrite(merge, victims) <= space.roomBytes();
         Optional<Compaction> picked = forRoom
                 ? picker.pickForRoom(
                         set.runs(),

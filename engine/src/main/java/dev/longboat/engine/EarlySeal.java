@@ -53,7 +53,7 @@ final class EarlySeal {
     /// @return whether it has sealed
     boolean step(TableSet set, long roomBytes) throws IOException {
         Memtable active = state.active();
-        if (!mayFlush(set, roomBytes)) {
+        if (!set.sealed().isEmpty() || active.tableBytes() > roomBytes) {
             return false;
         }
         int lastSegment = log.lastSegmentWithNewData();
@@ -75,18 +75,16 @@ final class EarlySeal {
     /// new one may take more room than the removals free.
     ///
     /// @return whether it has sealed
-    boolean stepForRemovals(TableSet set, long roomBytes) throws IOException {
+    boolean stepForRemovals(TableSet set) throws IOException {
         long now = clock.monotonicNanos();
-        if (!state.active().hasRemovals() || now - removalsAtNanos < 0 || !mayFlush(set, roomBytes)) {
+        if (!state.active().hasRemovals()
+                || now - removalsAtNanos < 0
+                || !set.sealed().isEmpty()) {
             return false;
         }
         removalsAtNanos = now + REMOVALS_PAUSE_NANOS;
         var _ = seal(Proposal.Seal.Scope.MEMTABLE);
         return true;
-    }
-
-    private boolean mayFlush(TableSet set, long roomBytes) {
-        return set.sealed().isEmpty() && state.active().tableBytes() <= roomBytes;
     }
 
     private Position seal(Proposal.Seal.Scope scope) throws IOException {

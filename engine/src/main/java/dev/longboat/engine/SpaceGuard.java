@@ -48,8 +48,8 @@ import java.util.function.LongSupplier;
 /// removals are then taken after each rest, down to five eighths of the ballast.
 ///
 /// **Tight.** While there would be no room to make the ballast a second time, or the last twentieth
-/// of the quota is in use, space is *tight*. Nothing is refused then, but housekeeping carries out
-/// removals without waiting for further writes.
+/// of the quota is in use, space is *tight*. Nothing is refused then. If the tables are small, as
+/// in a store of large values, housekeeping carries out removals without waiting for a flush.
 ///
 /// **Crowded.** While readers keep more bytes of old files than are left on the disk or of the
 /// quota, space is *crowded*. Nothing is refused then, but these readers are in the way, so that
@@ -60,6 +60,10 @@ import java.util.function.LongSupplier;
 final class SpaceGuard {
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long RETRY_NANOS_MAX = TimeUnit.MINUTES.toNanos(10);
+
+    /// Early removals may take one part in this many of the room that is left.
+    private static final int EARLY_SHARE = 16;
+
     private static final System.Logger LOGGER = System.getLogger("dev.longboat.engine");
 
     private final Disk disk;
@@ -79,6 +83,9 @@ final class SpaceGuard {
 
     /// Written by the store-compaction thread.
     private volatile boolean isCrowded;
+
+    /// Only store-compaction uses it.
+    private long keptByReadersBytes;
 
     /// The free space when housekeeping last found nothing to do while it was pressed. Written by
     /// the store-compaction thread.
@@ -260,10 +267,13 @@ final class SpaceGuard {
         return reserve instanceof Reserve.Spent || quota.isExceeded();
     }
 
-    /// Whether so little is left that new values may soon be refused.
-    boolean isTight() {
-        long free = freeBytes();
-        return (free >= 0 && free < shares.toMakeIt()) || quota.isNear();
+    /// Whether space is tight, and removals can be carried out at a cost that writers will not
+    /// notice. Nobody knows beforehand how much they free, and readers would keep the old tables.
+    boolean allowsEarlyRemovals() {
+        long free = roomBytes();
+        boolean isTight = free < shares.toMakeIt() || quota.isNear();
+        long spare = Math.min(free - (isReplica ? shares.keptByReplicas() : 0), quota.bytesLeft());
+        return isTight && !isPressed() && keptByReadersBytes == 0 && mergeBytes.getAsLong() <= spare / EARLY_SHARE;
     }
 
     /// Notes that housekeeping can give nothing more back until something else is removed.
@@ -273,6 +283,7 @@ final class SpaceGuard {
 
     /// Notes how many bytes would be freed if all readers let go of their files.
     void noteKeptByReaders(long bytes) {
+        keptByReadersBytes = bytes;
         isCrowded = bytes > 0 && bytes > Math.min(quota.bytesLeft(), roomBytes());
     }
 
@@ -436,12 +447,6 @@ final class SpaceGuard {
             return Long.MAX_VALUE;
         }
         return reserve instanceof Reserve.Spent ? Math.max(0, free - shares.edits()) : free;
-    }
-
-    /// The number of bytes that housekeeping may write while space is tight: half of what may be
-    /// written before the ballast is given up.
-    long bytesForEarlyWork() {
-        return Math.max(0, roomBytes() - (isReplica ? shares.keptByReplicas() : 0)) / 2;
     }
 
     SpaceStatistics statistics() {

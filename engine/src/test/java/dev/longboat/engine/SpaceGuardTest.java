@@ -18,11 +18,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests which changes are still accepted when the disk is full.
 final class SpaceGuardTest {
     private static final long BALLAST_BYTES = 64 << 10;
+
+    private long mergeBytes;
 
     /// When the ballast has been given up, 64 KiB are free. Deletes leave a quarter and a sixteenth
     /// of this.
@@ -61,20 +62,24 @@ final class SpaceGuardTest {
         }
     }
 
-    /// Writers take a little room too while the merge runs.
+    /// A replica gives up its ballast when less than 32 KiB are free.
     @ParameterizedTest
-    @ValueSource(ints = {40, 64, 95})
-    void mergeForEarlyRemovals_costsAReplicaNoBallast(int freeKib) throws IOException {
+    @CsvSource({
+        "64, 2, 0, true",
+        "64, 3, 0, false",
+        "33, 1, 0, false",
+        "64, 2, 1, false",
+        "96, 2, 0, false",
+    })
+    void earlyRemovals_needTightSpace_smallTables_andNoReaderThatKeepsOldOnes(
+            int freeKib, int tablesKib, int keptKib, boolean areAllowed) throws IOException {
         SimDisk disk = new SimDisk();
         SpaceGuard guard = withBallast(disk);
         disk.capacityBytes(BALLAST_BYTES + (freeKib << 10));
+        mergeBytes = tablesKib << 10;
+        guard.noteKeptByReaders(keptKib << 10);
 
-        try (SpaceGuard.Promise _ = guard.promise(guard.bytesForEarlyWork())) {
-            guard.makeRoomFor(0, 4096);
-        }
-
-        assertThat(guard.bytesForEarlyWork()).isPositive();
-        assertThat(guard.isPressed()).isFalse();
+        assertThat(guard.allowsEarlyRemovals()).isEqualTo(areAllowed);
     }
 
     /// The journal has written too little to be a reason for a look at the disk.
@@ -119,16 +124,16 @@ final class SpaceGuardTest {
     }
 
     /// Returns the guard of a full disk that has just given up its ballast.
-    private static SpaceGuard fullDisk(SimDisk disk) throws IOException {
+    private SpaceGuard fullDisk(SimDisk disk) throws IOException {
         SpaceGuard guard = withBallast(disk);
         disk.capacityBytes(BALLAST_BYTES);
         assertThat(guard.full(new DiskFullException("no room"))).isTrue();
         return guard;
     }
 
-    private static SpaceGuard withBallast(SimDisk disk) throws IOException {
+    private SpaceGuard withBallast(SimDisk disk) throws IOException {
         Ballast ballast = new Ballast(disk, BALLAST_BYTES);
         ballast.hold();
-        return SpaceGuard.open(disk, new SimClock(), ballast, new Quota(0, () -> 0), () -> 0, true);
+        return SpaceGuard.open(disk, new SimClock(), ballast, new Quota(0, () -> 0), () -> mergeBytes, true);
     }
 }

@@ -105,23 +105,23 @@ final class StoreSpaceTest {
     /// notice it by itself.
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void purge_freesItsRoom_beforeAPutMustBeRefused(boolean byQuota) {
+    void purge_freesItsRoom_beforeAPutMustBeRefused(boolean byQuota) throws IOException {
         SimDisk disk = new SimDisk();
-        StoreOptions options = OPTIONS.toBuilder()
-                .memtableRowsMax(1000)
-                .ballastBytes(256 << 10)
-                .quotaBytes(byQuota ? 4 << 20 : 0)
-                .build();
-        try (Store store = Store.open(new StorePorts(disk, Clock.system(), new SimRandomness(7), true), options)) {
-            for (int i = 0; store.statistics().space().usedBytes() < 3950 << 10; i++) {
-                store.put(key(i), new byte[30_000]);
+        StoreOptions.Builder options = OPTIONS.toBuilder().ballastBytes(1 << 20);
+        long whole;
+        try (Store store = open(disk, options.build())) {
+            for (int i = 0; i < 30; i++) {
+                store.put(key(i), new byte[400_000]);
             }
-            long whole = bytes(disk);
-            disk.capacityBytes(byQuota ? 2 * whole : whole + (300 << 10));
-            assertThat(store.statistics().space().alarm()).isEqualTo(SpaceAlarm.NONE);
+            whole = store.statistics().space().usedBytes();
+        }
+        options.quotaBytes(byQuota ? whole + whole / 25 : 0);
+        leaveFree(disk, byQuota ? whole : 1 << 20);
 
+        try (Store store = openWithThreads(disk, options.build())) {
             store.commit(Transaction.of(new Operation.Purge(KeyRange.all())));
 
+            assertThat(store.statistics().space().alarm()).isEqualTo(SpaceAlarm.NONE);
             await().atMost(Duration.ofMinutes(1))
                     .until(() -> store.statistics().space().usedBytes() < whole / 4);
         }
@@ -133,7 +133,7 @@ final class StoreSpaceTest {
         SimDisk disk = new SimDisk();
         StoreOptions options = OPTIONS.toBuilder().ballastBytes(256 << 10).build();
         disk.capacityBytes(600 << 10);
-        try (Store store = Store.open(new StorePorts(disk, Clock.system(), new SimRandomness(7), true), options)) {
+        try (Store store = openWithThreads(disk, options)) {
             store.put("key", "value");
             List<String> segments = disk.list("journal");
 
@@ -142,6 +142,30 @@ final class StoreSpaceTest {
 
             assertThat(store.statistics().space().alarm()).isEqualTo(SpaceAlarm.NONE);
             assertThat(disk.list("journal")).isEqualTo(segments);
+        }
+    }
+
+    /// The flush was due anyway. A merge of all rows would fit, but a backup would keep its inputs.
+    @Test
+    void tinyPurge_inATightStoreOfSmallValues_rewritesNothing() throws IOException {
+        SimDisk disk = new SimDisk();
+        StoreOptions options = OPTIONS.toBuilder()
+                .memtableRowsMax(100)
+                .mergeFanIn(64)
+                .ballastBytes(1 << 20)
+                .build();
+        try (Store store = open(disk, options)) {
+            for (int i = 0; i < 500; i++) {
+                store.put(key(i), new byte[60]);
+            }
+            store.commit(Transaction.of(new Operation.Purge(KeyRange.only(key(0)))));
+            List<String> tables = disk.list("tables");
+            for (int i = 500; i < 650; i++) {
+                leaveFree(disk, 300 << 10);
+                store.put(key(i), new byte[60]);
+            }
+
+            assertThat(disk.list("tables")).containsAll(tables).hasSizeGreaterThan(tables.size());
         }
     }
 
@@ -184,6 +208,15 @@ final class StoreSpaceTest {
     private static Store open(SimDisk disk, StoreOptions options) {
         return Store.open(
                 new StorePorts(disk, new SimClock(ModelledStore.EPOCH_MILLIS), new SimRandomness(7), false), options);
+    }
+
+    private static Store openWithThreads(SimDisk disk, StoreOptions options) {
+        return Store.open(new StorePorts(disk, Clock.system(), new SimRandomness(7), true), options);
+    }
+
+    private static void leaveFree(SimDisk disk, long bytes) throws IOException {
+        disk.capacityBytes(1 << 30);
+        disk.capacityBytes((1 << 30) - disk.usableBytes() + bytes);
     }
 
     private static long bytes(SimDisk disk) {
