@@ -193,7 +193,8 @@ public final class Access implements Reception, AutoCloseable {
             throw new UnauthenticatedException("the name or the password is wrong");
         }
         if (!found.equals(known)) {
-            change(user, people -> PeopleChange.rehash(people, known.orElseThrow(), found.get()));
+            UnreadChangeException.asRefusal(
+                    () -> change(user, people -> PeopleChange.rehash(people, known.orElseThrow(), found.get())));
         }
         CreatedToken created = tokens.create(user, found.get(), "login from " + from.address(), expires, true);
         Principal who =

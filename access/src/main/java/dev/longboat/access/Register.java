@@ -1,6 +1,7 @@
 package dev.longboat.access;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.longboat.api.Commit;
 import dev.longboat.api.Key;
 import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.RevisionException;
@@ -174,6 +175,15 @@ final class Register implements AutoCloseable {
             recency.owe(committed);
         } catch (StoreException e) {
             throw new UnreadChangeException(e);
+        }
+    }
+
+    /// Like [#await(long)], for a commit that may have changed nothing.
+    void await(Commit commit) {
+        if (commit.changed()) {
+            await(commit.revision());
+        } else {
+            UnreadChangeException.asRefusal(() -> await(commit.revision()));
         }
     }
 

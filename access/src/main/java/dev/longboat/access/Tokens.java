@@ -87,7 +87,7 @@ final class Tokens {
             List<StoredToken> held = read(AccessKeys.tokens(name));
             List<StoredToken> leaving = leaving(held, login).stream().toList();
             if (!leaving.isEmpty()) {
-                makeRoom(author, leaving);
+                UnreadChangeException.asRefusal(() -> remove(author, leaving));
                 continue;
             }
             held.stream().map(StoredToken::key).forEach(unusable::add);
@@ -102,15 +102,6 @@ final class Tokens {
         }
     }
 
-    /// The new token is not made yet, so a failure must not say that the change is committed.
-    private void makeRoom(String author, List<StoredToken> leaving) {
-        try {
-            remove(author, leaving);
-        } catch (UnreadChangeException e) {
-            throw e.failure();
-        }
-    }
-
     /// Puts a token into a slot if that is free and its user still exists.
     private boolean put(String author, StoredUser owner, Key slot, byte[] token) {
         try {
@@ -120,7 +111,7 @@ final class Tokens {
                             Condition.on(slot).isAbsent())
                     .then(new Operation.Put(slot, NewValue.of(token)))
                     .by(author));
-            register.await(commit.revision());
+            register.await(commit);
             return commit.succeeded();
         } catch (CorruptionException e) {
             if (slot.equals(AccessKeys.token(owner.name(), 2 * OF_A_USER_MAX))) {
@@ -159,7 +150,7 @@ final class Tokens {
                                 .toList(),
                         List.of())
                 .by(author));
-        register.await(commit.revision());
+        register.await(commit);
         return commit.succeeded();
     }
 

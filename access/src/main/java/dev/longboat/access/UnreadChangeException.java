@@ -14,6 +14,15 @@ public final class UnreadChangeException extends RuntimeException {
         this.failure = failure;
     }
 
+    /// Runs a step that is not what the caller has asked for, and so must not be told as done.
+    static void asRefusal(Runnable step) {
+        try {
+            step.run();
+        } catch (UnreadChangeException e) {
+            throw e.failure;
+        }
+    }
+
     /// Why the change could not be read.
     public StoreException failure() {
         return failure;

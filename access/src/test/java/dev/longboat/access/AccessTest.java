@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
+import dev.longboat.api.Commit;
 import dev.longboat.api.CorruptionException;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
@@ -425,6 +426,8 @@ final class AccessTest extends AccessGround {
             failures.set(Integer.MAX_VALUE);
             access.deleteUser(root, "eva");
             assertThatThrownBy(() -> register.await(store.revision())).isInstanceOf(UnreadChangeException.class);
+            Commit nothing = store.commit(Transaction.of(Operation.get(Key.of("key"))));
+            assertThatThrownBy(() -> register.await(nothing)).isInstanceOf(CorruptionException.class);
             failures.set(0);
             await().until(() -> register.known().people().user("eva").isEmpty());
         }
