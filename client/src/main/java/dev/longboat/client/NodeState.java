@@ -12,7 +12,8 @@ import java.util.List;
 /// @param role          what it does
 /// @param voter         whether it counts for the majority
 /// @param ready         whether it can serve clients now
-/// @param trouble       why it is not ready, in a sentence; empty if it is
+/// @param trouble       why it is not ready, in a sentence; empty if it is. [ClusterCalls#status]
+///     also says here that a node which is ready has no room for writes
 /// @param term          the newest term of which it has heard
 /// @param leader        the name of the node that it takes for the leader; empty if it knows none
 /// @param appliedIndex  the index of the last entry that it has applied

@@ -8,8 +8,9 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/// Keeps the [Roster] of a node in its directory. Nobody sees a change before it is durable. Safe
-/// for concurrent use; only those who change something wait for the disk.
+/// Keeps the [Roster] of a node in its directory. Nobody sees a change before it is durable,
+/// except that this node has been removed. Safe for concurrent use; only those who change something
+/// wait for the disk.
 final class AddressBook implements Closeable {
     private static final int BYTES_MAX = 16 << 20;
 
@@ -62,6 +63,12 @@ final class AddressBook implements Closeable {
             roster = next;
             return next;
         }
+    }
+
+    /// Notes that this node has been removed, without writing it. The others tell it again after a
+    /// restart.
+    synchronized void noteDismissal() {
+        roster = roster.dismissing(roster.self().id());
     }
 
     private void write(Roster next) throws IOException {

@@ -104,6 +104,9 @@ final class Greeter {
                     ? known.hearing(greeting).dismissing(known.self().id())
                     : known.hearing(greeting));
         } catch (IOException e) {
+            if (isDismissed) {
+                book.noteDismissal();
+            }
             Roster known = book.roster();
             if (known.census().isEmpty()) {
                 throw e;

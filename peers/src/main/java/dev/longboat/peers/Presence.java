@@ -149,7 +149,7 @@ final class Presence {
                     "knows of no leader" + (lacksRoom ? ", and has no room on its disk" : "") + silence(roster));
         }
         if (hasMissedElection(status)) {
-            return Optional.of("has missed an election; its disk may hang");
+            return Optional.of("has missed an election; its disk may hang or be full");
         }
         if (leads) {
             return Optional.empty();

@@ -94,7 +94,8 @@ final class Reforms {
             case PROMOTE -> promote(node, member(change.getPromote()));
             case REMOVE -> remove(node, member(change.getRemove()));
             case TRANSFER ->
-                transfer(node, change.getTransfer().isEmpty() ? successor(node) : member(change.getTransfer()));
+                transferUnlessFull(
+                        node, change.getTransfer().isEmpty() ? successor(node) : member(change.getTransfer()));
             case ADD, CHANGE_NOT_SET -> throw refusal("the request names no change that a leader makes");
         };
         return ClusterChanged.newBuilder()
@@ -136,6 +137,18 @@ final class Reforms {
         }
         var _ = transfer(node, successor(node));
         throw NotLeadingException.before(); // This makes ask() repeat the removal at the new leader.
+    }
+
+    /// A leader that takes puts does not give way to one that would refuse them.
+    private String transferUnlessFull(Node node, NodeId successor) {
+        boolean isFull = neighbours
+                .find(successor)
+                .filter(other -> other.greeting().state().getFull())
+                .isPresent();
+        if (isFull && node.status().room() == NodeStatus.Room.ENOUGH) {
+            throw refusal(name(successor) + " has no room on its disk or in its quota, and would refuse puts");
+        }
+        return transfer(node, successor);
     }
 
     private String transfer(Node node, NodeId successor) {
@@ -183,7 +196,8 @@ final class Reforms {
 
     private NodeId successor(Node node) {
         return readyVotersWithRoom(node).stream()
-                .max(Comparator.comparingLong(other -> other.state().getAppliedIndex()))
+                .max(Comparator.comparing((Greeting other) -> !other.state().getFull())
+                        .thenComparingLong(other -> other.state().getAppliedIndex()))
                 .orElseThrow(() -> refusal("no other voter is ready and has room"))
                 .id();
     }

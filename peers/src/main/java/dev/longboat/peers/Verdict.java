@@ -49,9 +49,15 @@ final class Verdict {
                 .findFirst()
                 .map(state -> state.toBuilder()
                         .setVoter(known.getVoter())
+                        .setTrouble(troubleOf(state))
                         .setLag(Math.max(0, applied - state.getAppliedIndex())))
                 .orElseGet(() -> known.setTrouble(known.getName() + " does not answer."))
                 .build();
+    }
+
+    /// A stalled node is ready while it lacks no committed entry, but writes cannot count on it.
+    private static String troubleOf(NodeState node) {
+        return node.getReady() && node.getStalled() ? node.getName() + " has no room on its disk." : node.getTrouble();
     }
 
     private static ClusterStatus.Builder judged(

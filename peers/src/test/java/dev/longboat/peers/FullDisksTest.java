@@ -92,6 +92,16 @@ final class FullDisksTest extends MemberGround {
 
         assertThat(changed.getMessage()).contains("has been removed");
         assertThat(changed.getLeader()).isIn(name(full), name(other));
+        await(() -> leader.here().getTrouble().contains("has been removed"));
+    }
+
+    @Test
+    void followerThatWouldRefusePuts_isNotGivenTheLead() {
+        fill(full, BALLAST_BYTES / 4);
+        var _ = leader.status().join();
+
+        assertRefused(leader, asking().setTransfer(name(full)), "would refuse puts");
+        assertThat(change(leader, asking().setTransfer("")).getLeader()).isEqualTo(name(other));
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.Disk;
+import dev.longboat.disk.DiskFullException;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.grpc.RefusedException;
 import dev.longboat.proto.v1.ClusterChange;
@@ -79,11 +80,14 @@ abstract class MemberGround {
         return opened.getLast();
     }
 
-    /// Returns the disk with the free space that the test has set. Its writes succeed all the same.
+    /// Returns the disk with the free space of the test. Without any, it creates no files.
     private Disk withFreeBytes(Disk disk, String directory) {
         InvocationHandler handler = (_, method, arguments) -> {
             if (method.getName().equals("usableBytes") && freeBytes.containsKey(directory)) {
                 return freeBytes.get(directory);
+            }
+            if (method.getName().equals("create") && freeBytes.getOrDefault(directory, 1L) == 0) {
+                throw new DiskFullException("the test has left no room");
             }
             try {
                 return method.invoke(disk, arguments);

@@ -52,9 +52,11 @@ final class VerdictTest {
         List<NodeState> others =
                 List.of(ready(N2).build(), ready(N3).setStalled(true).build());
 
-        assertThat(Verdict.of(Samples.founded(N1), ready(N1).build(), others, true)
-                        .getVerdict())
+        ClusterStatus status = Verdict.of(Samples.founded(N1), ready(N1).build(), others, true);
+
+        assertThat(status.getVerdict())
                 .isEqualTo("Degraded: n3 has no room on its disk. If one more voter fails, the store stops.");
+        assertThat(status.getNodes(2).getTrouble()).isEqualTo("n3 has no room on its disk.");
     }
 
     /// The leader has confirmed that it reaches the voter that does not answer here.

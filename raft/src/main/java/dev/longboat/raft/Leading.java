@@ -122,7 +122,11 @@ final class Leading {
     ///
     /// @return whether another step may have something to do at once
     boolean proceed() throws IOException {
-        if (!isOn() || underWay != null) {
+        if (!isOn()) {
+            return false;
+        }
+        if (underWay != null) {
+            motions.removeIf(this::refuseIfHopeless);
             return false;
         }
         if (!motions.isEmpty() && mayJudge(motions.getFirst().reform())) {
@@ -135,6 +139,17 @@ final class Leading {
         }
         Optional<Replica.Batch> batch = replica.propose();
         return batch.isPresent() && begin(batch.get());
+    }
+
+    /// What is under way may wait for long, as on full disks. A reform that would be refused anyway
+    /// does not wait behind it.
+    ///
+    /// @return whether it has been refused
+    private boolean refuseIfHopeless(Call.Motion motion) {
+        Reform reform = motion.reform();
+        Optional<String> objection = mayJudge(reform) ? objections().despiteLag(reform) : Optional.empty();
+        objection.ifPresent(reason -> motion.outcome().complete(new Reform.Outcome.Refused(reason)));
+        return objection.isPresent();
     }
 
     /// Just after an election, a removal would be refused for answers that are on their way.

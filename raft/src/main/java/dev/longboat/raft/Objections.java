@@ -3,8 +3,8 @@ package dev.longboat.raft;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// Says why a leader must not make a [Reform] now. Above all, the voters on which the store would then
-/// depend must be able to confirm the next entry. Confined to the store-journal thread.
+/// Says why a leader must not make a [Reform] now. Above all, the voters on which the store would
+/// then depend must be able to confirm the next entry. Confined to the store-journal thread.
 ///
 /// @param hasRoom whether the leader itself has room for entries
 record Objections(NodeId leader, Members members, Followers followers, boolean hasRoom) {
@@ -15,7 +15,12 @@ record Objections(NodeId leader, Members members, Followers followers, boolean h
 
     /// Whether the only reason against a reform is that nodes still fetch the newest entries.
     boolean isOnlyForLag(Reform reform) {
-        return to(reform).isPresent() && to(reform, followers::hasCaughtUp).isEmpty();
+        return to(reform).isPresent() && despiteLag(reform).isEmpty();
+    }
+
+    /// Returns the reason that would remain if the nodes had fetched the newest entries.
+    Optional<String> despiteLag(Reform reform) {
+        return to(reform, followers::hasCaughtUp);
     }
 
     private Optional<String> to(Reform reform, Predicate<NodeId> isAble) {

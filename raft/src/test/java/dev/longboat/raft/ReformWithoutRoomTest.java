@@ -46,6 +46,20 @@ final class ReformWithoutRoomTest {
     }
 
     @Test
+    void removal_isRefusedAtOnce_whileAWriteWaitsForRoom() throws IOException {
+        try (Trio trio = new Trio(OPTIONS)) {
+            List<NodeId> others = trio.followers();
+            leaveFree(trio.disk(others.getFirst()), 0);
+            fill(trio, others.getLast());
+            leaveFree(trio.disk(others.getFirst()), 0);
+            var _ = trio.store(trio.leader()).putAsync(Key.of("key"), Values.of("1x100"));
+            trio.pass(Duration.ofSeconds(1));
+
+            assertThat(ask(trio, new Reform.Remove(others.getFirst()))).isInstanceOf(Reform.Outcome.Refused.class);
+        }
+    }
+
+    @Test
     void promotion_isRefused() throws IOException {
         try (Trio trio = new Trio(OPTIONS)) {
             NodeId learner = trio.addLearner(false);
