@@ -38,7 +38,7 @@ enum ExitCode implements ExitStatus {
             case LongboatException.DeadlineExceeded _ -> DEADLINE;
             case LongboatException.OutcomeUnknown _, LongboatException.AnswerLost _ -> UNKNOWN_OUTCOME;
             case LongboatException.NotPermitted _ -> NOT_PERMITTED;
-            case LongboatException.ServerFault _ -> FAULT;
+            case LongboatException.ServerFault fault -> fault.reason().equals("CORRUPTION") ? DAMAGED : FAULT;
         };
     }
 }

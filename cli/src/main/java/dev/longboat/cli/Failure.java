@@ -84,7 +84,8 @@ record Failure(ExitCode code, Phrase phrase) {
             case UNKNOWN_OUTCOME -> Phrase.of("the write was sent, and may have been applied");
             case NOT_PERMITTED ->
                 failure.reason().equals(UNAUTHENTICATED) ? target.unknownUser() : Phrase.of("not permitted");
-            case OK, FAULT, USAGE, NOT_FOUND, LOCAL_FILE, DAMAGED, DEGRADED, DOWN -> Phrase.of("the server failed");
+            case DAMAGED -> Phrase.of("the server has met damage; nothing was changed");
+            case OK, FAULT, USAGE, NOT_FOUND, LOCAL_FILE, DEGRADED, DOWN -> Phrase.of("the server failed");
         };
     }
 

@@ -120,6 +120,7 @@ final class CliScript implements ScriptInterpreter, AutoCloseable {
         return switch (name) {
             case "disk-full" -> new Fault.Refuse(Faults.diskFull());
             case "denied" -> new Fault.Refuse(Faults.denied());
+            case "incident" -> new Fault.Refuse(Faults.incident());
             case "damaged" -> new Fault.Refuse(Faults.damaged());
             case "store-failed" -> new Fault.Refuse(Faults.storeFailed());
             case "lose-answer" -> new Fault.LoseAnswer(Faults.lost());

@@ -67,6 +67,10 @@ public final class Faults {
                 .asRuntimeException();
     }
 
+    public static StatusRuntimeException incident() {
+        return Refusal.of(Code.INTERNAL, ErrorReason.INTERNAL_ERROR, "incident 1 in its log", Map.of("incident", "1"));
+    }
+
     public static StatusRuntimeException damaged() {
         return Refusal.of(
                 Code.DATA_LOSS,
