@@ -72,7 +72,7 @@ final class SpaceGuardTest {
         "96, 2, 0, false",
     })
     void earlyRemovals_needTightSpace_smallTables_andNoReaderThatKeepsOldOnes(
-            int freeKib, int tablesKib, int keptKib, boolean areAllowed) throws IOException {
+            long freeKib, long tablesKib, long keptKib, boolean areAllowed) throws IOException {
         SimDisk disk = new SimDisk();
         SpaceGuard guard = withBallast(disk);
         disk.capacityBytes(BALLAST_BYTES + (freeKib << 10));
