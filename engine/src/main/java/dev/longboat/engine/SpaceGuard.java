@@ -270,10 +270,16 @@ final class SpaceGuard {
     /// Whether space is tight, and removals can be carried out at a cost that writers will not
     /// notice. Nobody knows beforehand how much they free, and readers would keep the old tables.
     boolean allowsEarlyRemovals() {
-        long free = roomBytes();
-        boolean isTight = free < shares.toMakeIt() || quota.isNear();
-        long spare = Math.min(free - (isReplica ? shares.keptByReplicas() : 0), quota.bytesLeft());
-        return isTight && !isPressed() && keptByReadersBytes == 0 && mergeBytes.getAsLong() <= spare / EARLY_SHARE;
+        boolean isTight = roomBytes() < shares.toMakeIt() || quota.isNear();
+        return isTight
+                && !isPressed()
+                && keptByReadersBytes == 0
+                && mergeBytes.getAsLong() <= bytesBeforeRefusals() / EARLY_SHARE;
+    }
+
+    /// How many bytes may be written before new values are refused, for the disk or the quota.
+    long bytesBeforeRefusals() {
+        return Math.clamp(roomBytes() - (isReplica ? shares.keptByReplicas() : 0), 0, quota.bytesLeft());
     }
 
     /// Notes that housekeeping can give nothing more back until something else is removed.

@@ -169,6 +169,31 @@ final class StoreSpaceTest {
         }
     }
 
+    /// The purge leaves one segment sparse. To move its values would exceed the quota, and the store
+    /// would then stay full, because less than a twentieth is freed.
+    @Test
+    void movesOfValues_doNotTakeAStoreOverItsQuota() {
+        SimDisk disk = new SimDisk();
+        StoreOptions.Builder options = OPTIONS.toBuilder().segmentBytes(1 << 20);
+        long whole;
+        try (Store store = open(disk, options.build())) {
+            for (int i = 0; i < 250; i++) {
+                store.put(Key.of((i < 6 ? "gone/" : "kept/") + i), new byte[100_000]);
+            }
+            whole = store.statistics().space().usedBytes();
+        }
+        options.quotaBytes(whole + (250 << 10)).memtableRowsMax(1).mergeFanIn(2);
+
+        try (Store store = open(disk, options.build())) {
+            store.commit(Transaction.of(new Operation.Purge(KeyRange.prefix("gone/"))));
+            for (int i = 0; i < 4; i++) {
+                store.put("key", "value");
+            }
+
+            assertThat(store.statistics().space().alarm()).isEqualTo(SpaceAlarm.NONE);
+        }
+    }
+
     /// Merges move values in frames. These values have pieces that are longer than a frame now.
     @Test
     void largeValues_stayWhereTheyAre_whenFramesHaveBecomeShorter() {
