@@ -9,8 +9,10 @@ enum Ability {
     VOTES,
     /// It could take short entries, but has no room for the one that it is offered.
     NOTES,
-    /// It takes what it is offered.
-    ENTRIES;
+    /// It takes what it is offered, but is full, and would refuse puts if it led.
+    ENTRIES,
+    /// It could also take puts as the leader.
+    PUTS;
 
     boolean includes(Ability other) {
         return compareTo(other) >= 0;

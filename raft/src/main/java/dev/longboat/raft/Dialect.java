@@ -240,7 +240,7 @@ final class Dialect {
                         term,
                         new Message.Echo(done.getQuerySequenceNumber(), done.getFlowControlSequenceNumber()),
                         done.getLastLogIndex(),
-                        Ability.ENTRIES);
+                        Ability.PUTS);
             case AppendEntriesFailureResponse _ -> new Message.Outdated(term);
             default -> throw new IllegalStateException("MicroRaft has no reason to send " + message);
         };

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /// What the leader of one term knows of the other nodes, and what it sends them. Confined to the
 /// store-journal thread.
@@ -144,7 +145,7 @@ final class Followers {
     /// Whether a node answers, and says that it cannot take its next entry.
     boolean isStalled(NodeId node) {
         Progress progress = known.get(node);
-        return progress != null && answers(node) && progress.ability() != Ability.ENTRIES;
+        return progress != null && answers(node) && !progress.ability().includes(Ability.ENTRIES);
     }
 
     /// Returns the highest number that enough voters have reached to be a majority with this node.
@@ -240,13 +241,15 @@ final class Followers {
         return progress != null && progress.index() < log.base().index();
     }
 
-    /// The voter that would take over the lead soonest; empty when none has caught up.
-    Optional<NodeId> successor() {
+    /// The voters that have caught up, with the best successor first: one that is not full, and
+    /// then the one that would take over soonest.
+    Stream<NodeId> successors() {
+        Comparator<Progress> byFitness = Comparator.comparing(Progress::ability)
+                .thenComparingLong(Progress::index)
+                .thenComparingLong(Progress::heardMillis);
         return log.lastNote().members().voters().stream()
                 .filter(this::hasCaughtUp)
-                .max(Comparator.comparing(
-                        node -> Objects.requireNonNull(known.get(node)),
-                        Comparator.comparingLong(Progress::index).thenComparingLong(Progress::heardMillis)));
+                .sorted(Comparator.comparing(node -> Objects.requireNonNull(known.get(node)), byFitness.reversed()));
     }
 
     /// The lowest index of the nodes that have answered lately and have a use for the backlog. One

@@ -115,7 +115,10 @@ final class Following implements Closeable {
 
     private Ability ability() throws IOException {
         if (copy == null && !delay.isWaiting() && replica.hasRoomForSmallEntries()) {
-            return hasShortage() ? Ability.NOTES : Ability.ENTRIES;
+            if (hasShortage()) {
+                return Ability.NOTES;
+            }
+            return replica.isPressed() ? Ability.ENTRIES : Ability.PUTS;
         }
         // Room for two elections is needed, because the first may have no winner.
         return raft.mayPromiseTwice() ? Ability.VOTES : Ability.NOTHING;

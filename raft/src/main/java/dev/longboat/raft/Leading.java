@@ -9,6 +9,7 @@ import java.util.Deque;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// What a node does while it leads. It has one thing under way at a time: a batch of its store, or
@@ -52,12 +53,16 @@ final class Leading {
         return term == wanted && raft.leadsIn(term);
     }
 
-    /// Hands over to the voter that is furthest, unless something else waits to be decided.
+    /// Hands over to the best voter, unless something else waits to be decided.
     ///
     /// @return whether there is a voter that could take over
     boolean handOver() {
+        return handOverToOneOf(raft.followers().successors());
+    }
+
+    private boolean handOverToOneOf(Stream<NodeId> voters) {
         Optional<Reform.HandOver> reform =
-                raft.followers().successor().map(Reform.HandOver::new).filter(this::mayPass);
+                voters.map(Reform.HandOver::new).filter(this::mayPass).findFirst();
         if (reform.isPresent() && motions.isEmpty()) {
             add(new Call.Motion(reform.get(), new CompletableFuture<>()));
         }
@@ -74,7 +79,7 @@ final class Leading {
     /// @return whether this node leads, and there is a voter that has those bytes too
     boolean giveWay() {
         Followers followers = raft.followers();
-        return isOn() && followers.successor().filter(followers::hasAllApplied).isPresent() && handOver();
+        return isOn() && handOverToOneOf(followers.successors().filter(followers::hasAllApplied));
     }
 
     void add(Call.Motion motion) {
@@ -142,12 +147,14 @@ final class Leading {
     }
 
     /// What is under way may wait for long, as on full disks. A reform that would be refused anyway
-    /// does not wait behind it.
+    /// does not wait behind it, unless that is a change of the members, which may still fail.
     ///
     /// @return whether it has been refused
     private boolean refuseIfHopeless(Call.Motion motion) {
         Reform reform = motion.reform();
-        Optional<String> objection = mayJudge(reform) ? objections().despiteLag(reform) : Optional.empty();
+        boolean areMembersSettled = log.lastNote().since() <= log.applied().index();
+        Optional<String> objection =
+                areMembersSettled && mayJudge(reform) ? objections().despiteLag(reform) : Optional.empty();
         objection.ifPresent(reason -> motion.outcome().complete(new Reform.Outcome.Refused(reason)));
         return objection.isPresent();
     }

@@ -164,7 +164,7 @@ final class LetterCodec {
     /// The usual ability is left out.
     private static Packer packAppended(Message.Appended answer, Packer target) {
         pack(answer.echo(), target.put(answer.term())).put(answer.index());
-        return answer.ability() == Ability.ENTRIES ? target : target.put(answer.ability());
+        return answer.ability() == Ability.PUTS ? target : target.put(answer.ability());
     }
 
     private static Message.Appended appended(Unpacker source) {
@@ -172,7 +172,7 @@ final class LetterCodec {
                 source.u32(),
                 echo(source),
                 source.u64(),
-                source.isAtEnd() ? Ability.ENTRIES : source.oneOf(Ability.values()));
+                source.isAtEnd() ? Ability.PUTS : source.oneOf(Ability.values()));
     }
 
     private static Packer packRange(Message.Range range, Packer target) {

@@ -61,7 +61,7 @@ final class Raft implements Transport {
 
     private @Nullable Followers followers;
     private boolean hasRetired;
-    private Ability ability = Ability.ENTRIES;
+    private Ability ability = Ability.PUTS;
 
     /// The term in which this node sends no more appends; 0 if there is none.
     private int silentTerm;

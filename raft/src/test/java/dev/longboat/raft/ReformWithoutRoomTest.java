@@ -60,6 +60,35 @@ final class ReformWithoutRoomTest {
     }
 
     @Test
+    void removalThatIsAskedForTwice_isNotToldAsPast_whileTheFirstMayFail() throws IOException {
+        try (Trio trio = new Trio(OPTIONS)) {
+            NodeId leader = trio.leader();
+            Reform removal = new Reform.Remove(trio.followers().getFirst());
+            trio.pass(Duration.ofSeconds(2));
+            trio.cutOnly(leader);
+            var _ = trio.node(leader).reform(removal);
+
+            assertThat(ask(trio, removal)).isNotEqualTo(new Reform.Outcome.Refused(removal.node() + " is no member"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void plannedEnd_leavesTheLeadToANodeThatTakesPuts(int placeOfFull) throws IOException {
+        try (Trio trio = new Trio(OPTIONS)) {
+            NodeId leader = trio.leader();
+            List<NodeId> others = trio.followers();
+            leaveFree(trio.disk(others.get(placeOfFull)), 0);
+            trio.store(leader).put("key", "value");
+            trio.pass(Duration.ofSeconds(1));
+
+            trio.await(trio.node(leader).retire());
+
+            assertThat(trio.leader()).isEqualTo(others.get(1 - placeOfFull));
+        }
+    }
+
+    @Test
     void promotion_isRefused() throws IOException {
         try (Trio trio = new Trio(OPTIONS)) {
             NodeId learner = trio.addLearner(false);
