@@ -169,8 +169,8 @@ final class StoreSpaceTest {
         }
     }
 
-    /// The purge leaves one segment sparse. To move its values would exceed the quota, and the store
-    /// would then stay full, because less than a twentieth is freed.
+    /// The purge leaves one segment sparse. To move its values would exceed the quota, and the
+    /// store would then stay full, because less than a twentieth is freed.
     @Test
     void movesOfValues_doNotTakeAStoreOverItsQuota() {
         SimDisk disk = new SimDisk();
