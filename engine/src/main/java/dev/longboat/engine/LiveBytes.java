@@ -2,6 +2,7 @@ package dev.longboat.engine;
 
 import dev.longboat.journal.ChainedSegment;
 import dev.longboat.journal.Journal;
+import dev.longboat.journal.Position;
 import dev.longboat.manifest.Manifest;
 import dev.longboat.manifest.ManifestState;
 import java.util.function.LongSupplier;
@@ -26,13 +27,17 @@ final class LiveBytes implements LongSupplier {
     @Override
     @SuppressWarnings("ReferenceEquality") // A state is immutable: the same one has the same sum.
     public long getAsLong() {
+        Position durable = journal.durable();
         ManifestState state = manifest.state();
         Sum sum = listed;
         if (sum.of() != state) {
             sum = new Sum(state, sum(state));
             listed = sum;
         }
-        return sum.bytes() + journal.durable().offset();
+        // The manifest seals a segment just before the journal leaves it.
+        boolean isOpen =
+                !state.segments().isEmpty() && state.segments().getLast().id() == durable.segment();
+        return sum.bytes() + (isOpen ? durable.offset() : 0);
     }
 
     private static long sum(ManifestState state) {

@@ -5,8 +5,8 @@ import dev.longboat.api.StoreException;
 import java.util.function.LongSupplier;
 
 /// Limits how many bytes a store's live files may take. The quota is exceeded from when they take
-/// more until they take 5 % less than it allows. What was admitted before may exceed it by one step
-/// of the journal. Safe for concurrent use.
+/// more until they take 5 % less than it allows, or until housekeeping comes to rest below it. What
+/// was admitted before may exceed it by one step of the journal. Safe for concurrent use.
 final class Quota {
     private static final int HYSTERESIS = 20;
 
@@ -46,6 +46,14 @@ final class Quota {
             exceeded = false;
         }
         return exceeded;
+    }
+
+    /// Notes that no more space will be freed. The files may have exceeded the quota only for a
+    /// while, as during a move of values, and waiting for less would then be in vain.
+    void noteRest() {
+        if (usedBytes() < bytes) {
+            exceeded = false;
+        }
     }
 
     /// Whether the files take more than they must go back to when the quota is exceeded.

@@ -167,7 +167,7 @@ final class SegmentCollector {
             Move move = new Move(
                     segment.id(), live.getOrDefault(segment.id(), 0L), referring.getOrDefault(segment.id(), List.of()));
             if (move.liveBytes() > 0
-                    && (pressed ? isWorthMoving(segment, move) : isSparse(segment, move.liveBytes()))
+                    && (pressed ? isWorthMoving(segment, move) : isSparseAndFree(segment, move.liveBytes()))
                     && !stubborn.containsKey(segment.id())
                     && !pins.isPinned(segment.id())) {
                 moves.add(move);
@@ -210,8 +210,9 @@ final class SegmentCollector {
         return referring;
     }
 
-    private boolean isSparse(ChainedSegment segment, long liveBytes) {
-        return liveBytes * 100 < (long) segment.end() * belowPercent;
+    /// While a replica's entries keep a segment, moving its values would only take room.
+    private boolean isSparseAndFree(ChainedSegment segment, long liveBytes) {
+        return liveBytes * 100 < (long) segment.end() * belowPercent && !pins.hasEntries(segment.id());
     }
 
     /// Whether moving the live values frees more space than it takes, by a margin worth the work.

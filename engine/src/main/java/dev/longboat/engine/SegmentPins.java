@@ -211,6 +211,11 @@ final class SegmentPins {
         return entries.keySet().stream().reduce(Integer.MAX_VALUE, Math::min);
     }
 
+    /// Whether entries lie in the segment that are still open.
+    synchronized boolean hasEntries(int segment) {
+        return entries.containsKey(segment);
+    }
+
     /// Whether entries keep the segment, although no table or range needs it.
     synchronized boolean isKeptByEntries(int segment) {
         return entries.containsKey(segment) && !tables.containsKey(segment) && !isPinned(segment);

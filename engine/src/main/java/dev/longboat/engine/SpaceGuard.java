@@ -284,6 +284,7 @@ final class SpaceGuard {
 
     /// Notes that housekeeping can give nothing more back until something else is removed.
     void noteRest() {
+        quota.noteRest();
         freeBytesAtRest = isPressed() ? freeBytes() : Long.MAX_VALUE;
     }
 

@@ -16,9 +16,12 @@ import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -191,6 +194,57 @@ final class StoreSpaceTest {
             }
 
             assertThat(store.statistics().space().alarm()).isEqualTo(SpaceAlarm.NONE);
+        }
+    }
+
+    /// The upload stands for whatever takes room for a while, such as the old files of a reader.
+    @Test
+    void storeThatHasExceededItsQuotaForAWhile_takesPutsAgain_whenItIsBackBelow() {
+        SimDisk disk = new SimDisk();
+        long whole;
+        try (Store store = open(disk, OPTIONS)) {
+            for (int i = 0; i < 100; i++) {
+                store.put(key(i), new byte[200_000]);
+            }
+            whole = store.statistics().space().usedBytes();
+        }
+        StoreOptions options =
+                OPTIONS.toBuilder().quotaBytes(whole + whole / 100).build();
+
+        try (Store store = openWithThreads(disk, options)) {
+            try (Upload upload = store.upload()) {
+                while (upload.refusal().isEmpty()) {
+                    var _ = upload.append(ByteBuffer.allocate(32 << 10))
+                            .exceptionally(_ -> null)
+                            .join();
+                }
+            }
+
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> store.statistics().space().alarm() == SpaceAlarm.NONE);
+            store.put("key", "value");
+        }
+    }
+
+    @Test
+    void segmentThatIsBeingSealed_countsOnce() {
+        SimDisk disk = new SimDisk();
+        StoreOptions options = OPTIONS.toBuilder()
+                .replayBytesMax(1 << 30)
+                .memtableRowsMax(1 << 20)
+                .build();
+        try (Store store = openWithThreads(disk, options)) {
+            CompletableFuture<Void> writing = CompletableFuture.runAsync(
+                    () -> IntStream.range(0, 1000).forEach(i -> store.put(key(i), new byte[30_000])));
+            LiveBytes live = new LiveBytes(store.parts.manifest(), store.parts.journal());
+            long most = 0;
+            long surplus = 0;
+            while (!writing.isDone()) {
+                most = Math.max(most, live.getAsLong());
+                surplus = Math.max(surplus, most - live.getAsLong());
+            }
+
+            assertThat(surplus).isLessThan(options.segmentBytes() / 2);
         }
     }
 

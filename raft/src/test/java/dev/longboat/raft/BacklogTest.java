@@ -96,8 +96,8 @@ final class BacklogTest {
             NodeId third = trio.followers().getLast();
             Store store = trio.store(leader);
             for (int i = 0; store.statistics().space().alarm() == SpaceAlarm.NONE; i++) {
-                var _ = store.putAsync(Key.of("key/" + i), Values.of(i + "x20000")); // It may be refused.
-                trio.pass(Duration.ofSeconds(2));
+                var _ = store.putAsync(Key.of("key/" + i), Values.of(i + "x3000")); // It may be refused.
+                trio.pass(Duration.ofMillis(200));
             }
             trio.catchUp(away, leader);
             CompletableFuture<Void> exchanged = trio.node(away).exchanged();
@@ -234,6 +234,22 @@ final class BacklogTest {
                             .forEach(i -> store.put(Key.of("key/" + i), Values.of(i + "x3000"))))
                     .hasMessageMatching(
                             "at the leader: the disk is full .* until \\d+ KiB more are free; .* the lead may soon pass .*");
+        }
+    }
+
+    /// In these small extents, a value takes a little more than twice its length.
+    @Test
+    void valuesInASegmentOfTheBacklog_areNotMoved_becauseItWouldStay() throws IOException {
+        try (Trio trio = new Trio(new NodeOptions(OPTIONS, 8 << 20, 1 << 20))) {
+            Store store = trio.store(trio.leader());
+            for (int i = 0; i < 40; i++) {
+                store.put(Key.of((i % 4 == 0 ? "kept/" : "gone/") + i), Values.of(i + "x20000"));
+            }
+
+            store.sweep(KeyRange.prefix("gone/"), new Sweep.Purge());
+            store.put("key", "value");
+
+            assertThat(store.statistics().space().usedBytes()).isLessThan(3 * 40 * 20_000);
         }
     }
 
