@@ -111,8 +111,7 @@ final class Compactor {
             if (pressed) {
                 collector.findDroppedResults();
             }
-            Set<Integer> victims =
-                    collector.victims(set, pressed, pressed ? space.roomBytes() : space.bytesBeforeRefusals());
+            Set<Integer> victims = collector.victims(set, pressed, space.bytesForMoves());
             boolean hasWorked = compact(set, reach, victims, pressed, pace)
                     || (!victims.isEmpty() && compact(set, reach, Set.of(), pressed, pace))
                     || (pressed && (earlySeal.step(set, space.roomBytes()) || shortenHistory(set, reach, pace)))

@@ -1,24 +1,37 @@
 package dev.longboat.engine;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.api.StoreException;
+import dev.longboat.disk.Clock;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /// Limits how many bytes a store's live files may take. The quota is exceeded from when they take
-/// more until they take 5 % less than it allows, or until housekeeping comes to rest below it. What
-/// was admitted before may exceed it by one step of the journal. Safe for concurrent use.
+/// more until they take 5 % less than it allows, or have fitted again for a moment. What was
+/// admitted before may exceed it by one step of the journal. Safe for concurrent use.
 final class Quota {
     private static final int HYSTERESIS = 20;
 
+    /// How long the files must fit again. They may have exceeded the quota only for a while, as
+    /// during a move of values, and waiting for 5 % less would then be in vain.
+    private static final long CALM_NANOS = TimeUnit.SECONDS.toNanos(2);
+
     private final long bytes;
     private final LongSupplier usedBytes;
+    private final Clock clock;
     private volatile boolean exceeded;
+
+    @GuardedBy("this")
+    private OptionalLong fitsSinceNanos = OptionalLong.empty();
 
     /// @param bytes the quota; 0 for none
     /// @param usedBytes counts the bytes of live files; called often
-    Quota(long bytes, LongSupplier usedBytes) {
+    Quota(long bytes, LongSupplier usedBytes, Clock clock) {
         this.bytes = bytes;
         this.usedBytes = usedBytes;
+        this.clock = clock;
     }
 
     /// The quota in bytes; 0 for none.
@@ -39,20 +52,22 @@ final class Quota {
         if (bytes == 0) {
             return false;
         }
-        long used = usedBytes();
-        if (used > bytes) {
-            exceeded = true;
-        } else if (used <= bytesToReturn()) {
-            exceeded = false;
+        if (exceeded || usedBytes() > bytes) {
+            look();
         }
         return exceeded;
     }
 
-    /// Notes that no more space will be freed. The files may have exceeded the quota only for a
-    /// while, as during a move of values, and waiting for less would then be in vain.
-    void noteRest() {
-        if (usedBytes() < bytes) {
-            exceeded = false;
+    private synchronized void look() {
+        long used = usedBytes();
+        long now = clock.monotonicNanos();
+        if (used > bytes) {
+            exceeded = true;
+            fitsSinceNanos = OptionalLong.empty();
+        } else {
+            long since = fitsSinceNanos.orElse(now);
+            fitsSinceNanos = OptionalLong.of(since);
+            exceeded &= used > bytesToReturn() && now - since < CALM_NANOS;
         }
     }
 

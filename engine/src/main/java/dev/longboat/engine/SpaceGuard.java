@@ -270,21 +270,32 @@ final class SpaceGuard {
     /// Whether space is tight, and removals can be carried out at a cost that writers will not
     /// notice. Nobody knows beforehand how much they free, and readers would keep the old tables.
     boolean allowsEarlyRemovals() {
-        boolean isTight = roomBytes() < shares.toMakeIt() || quota.isNear();
-        return isTight
+        return isTight()
                 && !isPressed()
                 && keptByReadersBytes == 0
                 && mergeBytes.getAsLong() <= bytesBeforeRefusals() / EARLY_SHARE;
     }
 
+    /// How many bytes moves of values may take before any are freed. While space is tight and
+    /// readers keep old files, a move might free nothing, and only take the room of writers.
+    long bytesForMoves() {
+        if (isPressed()) {
+            return roomBytes();
+        }
+        return keptByReadersBytes > 0 && isTight() ? 0 : bytesBeforeRefusals();
+    }
+
+    private boolean isTight() {
+        return roomBytes() < shares.toMakeIt() || quota.isNear();
+    }
+
     /// How many bytes may be written before new values are refused, for the disk or the quota.
-    long bytesBeforeRefusals() {
+    private long bytesBeforeRefusals() {
         return Math.clamp(roomBytes() - (isReplica ? shares.keptByReplicas() : 0), 0, quota.bytesLeft());
     }
 
     /// Notes that housekeeping can give nothing more back until something else is removed.
     void noteRest() {
-        quota.noteRest();
         freeBytesAtRest = isPressed() ? freeBytes() : Long.MAX_VALUE;
     }
 

@@ -282,7 +282,7 @@ final class StoreOpening implements FrameVisitor {
                 directory.disk(),
                 ports.clock(),
                 ballast,
-                new Quota(options.quotaBytes(), new LiveBytes(manifest, journal)),
+                new Quota(options.quotaBytes(), new LiveBytes(manifest, journal), ports.clock()),
                 () -> manifest.state().tableBytes() + 2 * state.active().tableBytes(),
                 replicator instanceof ReplicaWriter);
         MemtableLimit limit = new MemtableLimit(log, state, manifest, options, budget, replayedBytes);

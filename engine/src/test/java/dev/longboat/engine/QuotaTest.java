@@ -13,6 +13,7 @@ import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -61,8 +62,8 @@ final class QuotaTest {
     @Test
     void alarm_endsBelowTheQuotaByATwentieth_notBefore() throws IOException {
         AtomicLong used = new AtomicLong();
-        SpaceGuard guard =
-                SpaceGuard.open(disk, new SimClock(), new Ballast(disk, 0), new Quota(1000, used::get), () -> 0, false);
+        SpaceGuard guard = SpaceGuard.open(
+                disk, new SimClock(), new Ballast(disk, 0), new Quota(1000, used::get, new SimClock()), () -> 0, false);
         assertRefused(guard, used, 1000, false);
         assertRefused(guard, used, 1001, true);
         assertRefused(guard, used, 1000, true);
@@ -70,6 +71,26 @@ final class QuotaTest {
         assertRefused(guard, used, 950, false);
         assertRefused(guard, used, 1000, false);
         assertRefused(guard, used, 5000, true);
+    }
+
+    /// Nothing tells the quota that housekeeping has ended: beside steady purges it never does.
+    @Test
+    void quota_isNoLongerExceeded_whenTheFilesHaveFittedForTwoSeconds() throws IOException {
+        AtomicLong used = new AtomicLong();
+        SimClock clock = new SimClock();
+        SimDisk disk = new SimDisk();
+        SpaceGuard guard =
+                SpaceGuard.open(disk, clock, new Ballast(disk, 0), new Quota(1000, used::get, clock), () -> 0, false);
+        assertRefused(guard, used, 1001, true);
+        assertRefused(guard, used, 990, true);
+        clock.advance(Duration.ofSeconds(1));
+        assertRefused(guard, used, 1001, true);
+        assertRefused(guard, used, 990, true);
+
+        clock.advance(Duration.ofSeconds(1));
+        assertRefused(guard, used, 990, true);
+        clock.advance(Duration.ofSeconds(1));
+        assertRefused(guard, used, 990, false);
     }
 
     private static void assertRefused(SpaceGuard guard, AtomicLong used, long bytes, boolean refused) {

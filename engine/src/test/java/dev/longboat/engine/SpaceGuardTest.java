@@ -134,6 +134,7 @@ final class SpaceGuardTest {
     private SpaceGuard withBallast(SimDisk disk) throws IOException {
         Ballast ballast = new Ballast(disk, BALLAST_BYTES);
         ballast.hold();
-        return SpaceGuard.open(disk, new SimClock(), ballast, new Quota(0, () -> 0), () -> mergeBytes, true);
+        return SpaceGuard.open(
+                disk, new SimClock(), ballast, new Quota(0, () -> 0, new SimClock()), () -> mergeBytes, true);
     }
 }

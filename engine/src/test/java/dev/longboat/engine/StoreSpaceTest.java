@@ -248,6 +248,30 @@ final class StoreSpaceTest {
         }
     }
 
+    @Test
+    void valuesThatAReaderWouldKeep_areNotMoved_whileSpaceIsTight() {
+        SimDisk disk = new SimDisk();
+        StoreOptions.Builder options = OPTIONS.toBuilder().segmentBytes(1 << 20);
+        long whole;
+        try (Store store = open(disk, options.build())) {
+            for (int i = 0; i < 250; i++) {
+                store.put(Key.of((i < 6 ? "gone/" : "kept/") + i), new byte[100_000]);
+            }
+            whole = store.statistics().space().usedBytes();
+        }
+        options.quotaBytes(whole + whole / 25).memtableRowsMax(1).mergeFanIn(2);
+
+        try (Store store = open(disk, options.build());
+                Snapshot _ = store.snapshot()) {
+            store.commit(Transaction.of(new Operation.Purge(KeyRange.prefix("gone/"))));
+            for (int i = 0; i < 4; i++) {
+                store.put("key", "value");
+            }
+
+            assertThat(store.statistics().space().usedBytes()).isLessThan(whole + 200_000);
+        }
+    }
+
     /// Merges move values in frames. These values have pieces that are longer than a frame now.
     @Test
     void largeValues_stayWhereTheyAre_whenFramesHaveBecomeShorter() {
