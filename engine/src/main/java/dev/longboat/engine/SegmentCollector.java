@@ -132,17 +132,22 @@ final class SegmentCollector {
     /// segments to which only these refer.
     long bytesKeptByReaders(TableSet set) {
         retired.removeIf(table -> !table.isHeld());
-        long bytes = 0;
-        Set<Integer> segments = new HashSet<>();
-        for (LiveTable table : retired) {
-            bytes += table.entry().fileBytes();
-            segments.addAll(table.bytesPerSegment().keySet());
-        }
+        long bytes =
+                retired.stream().mapToLong(table -> table.entry().fileBytes()).sum();
+        Set<Integer> segments = segmentsOfReaders();
         segments.removeAll(live(set).keySet());
         for (ChainedSegment segment : applied()) {
             bytes += segments.contains(segment.id()) ? segment.end() : 0;
         }
         return bytes;
+    }
+
+    /// Returns the segments to which the retired tables of readers refer.
+    Set<Integer> segmentsOfReaders() {
+        return retired.stream()
+                .filter(LiveTable::isHeld)
+                .flatMap(table -> table.bytesPerSegment().keySet().stream())
+                .collect(Collectors.toCollection(HashSet::new));
     }
 
     /// Pins the segments that will receive the values moved from now on.
@@ -155,9 +160,10 @@ final class SegmentCollector {
     /// have been written anew, so there must be room for the largest of them too.
     ///
     /// @param pressed whether space is so scarce that even a small gain is worth a move
+    /// @param spared segments that are no victims now
     /// @param roomBytes how many bytes may be written before any are freed. Moved values get three
     ///     quarters at most, because they take several merges, and others write meanwhile
-    Set<Integer> victims(TableSet set, boolean pressed, long roomBytes) {
+    Set<Integer> victims(TableSet set, boolean pressed, Set<Integer> spared, long roomBytes) {
         Set<Long> tables = ids(set.tables());
         stubborn.values().removeIf(left -> Collections.disjoint(left, tables));
         Map<Integer, Long> live = live(set);
@@ -168,6 +174,7 @@ final class SegmentCollector {
                     segment.id(), live.getOrDefault(segment.id(), 0L), referring.getOrDefault(segment.id(), List.of()));
             if (move.liveBytes() > 0
                     && (pressed ? isWorthMoving(segment, move) : isSparseAndFree(segment, move.liveBytes()))
+                    && !spared.contains(segment.id())
                     && !stubborn.containsKey(segment.id())
                     && !pins.isPinned(segment.id())) {
                 moves.add(move);

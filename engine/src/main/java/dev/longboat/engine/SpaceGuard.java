@@ -276,16 +276,13 @@ final class SpaceGuard {
                 && mergeBytes.getAsLong() <= bytesBeforeRefusals() / EARLY_SHARE;
     }
 
-    /// How many bytes moves of values may take before any are freed. While space is tight and
-    /// readers keep old files, a move might free nothing, and only take the room of writers.
+    /// How many bytes moves of values may take before any are freed.
     long bytesForMoves() {
-        if (isPressed()) {
-            return roomBytes();
-        }
-        return keptByReadersBytes > 0 && isTight() ? 0 : bytesBeforeRefusals();
+        return isPressed() ? roomBytes() : bytesBeforeRefusals();
     }
 
-    private boolean isTight() {
+    /// Whether so little is left that new values may soon be refused.
+    boolean isTight() {
         return roomBytes() < shares.toMakeIt() || quota.isNear();
     }
 

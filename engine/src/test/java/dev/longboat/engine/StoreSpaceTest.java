@@ -272,6 +272,25 @@ final class StoreSpaceTest {
         }
     }
 
+    /// Each segment keeps a value that lives, so only moves give its room back.
+    @Test
+    void segmentsThatAreNewerThanAReader_areCollected_whileSpaceIsTight() throws IOException {
+        SimDisk disk = new SimDisk();
+        try (Store store = open(disk, OPTIONS.toBuilder().ballastBytes(8 << 20).build())) {
+            for (int i = 0; i < 50; i++) {
+                store.put(Key.of("old/" + i), new byte[10]);
+            }
+            leaveFree(disk, 10 << 20);
+
+            try (Snapshot _ = store.snapshot()) {
+                for (int i = 0; i < 600; i++) {
+                    store.put(key(i % 8 == 0 ? i : 1), new byte[20_000]);
+                    assertThat(store.statistics().space().freeBytes()).isGreaterThan(3 << 20);
+                }
+            }
+        }
+    }
+
     /// Merges move values in frames. These values have pieces that are longer than a frame now.
     @Test
     void largeValues_stayWhereTheyAre_whenFramesHaveBecomeShorter() {
