@@ -111,9 +111,8 @@ final class Compactor {
             if (pressed) {
                 collector.findDroppedResults();
             }
-            // Moves out of a segment that a reader keeps would only take the room of writers.
-            Set<Integer> spared = !pressed && space.isTight() ? collector.segmentsOfReaders() : Set.of();
-            Set<Integer> victims = collector.victims(set, pressed, spared, space.bytesForMoves());
+            Set<Integer> kept = !pressed && space.isTight() ? collector.segmentsOfReaders() : Set.of();
+            Set<Integer> victims = collector.victims(set, pressed, kept, space.bytesForMoves());
             boolean hasWorked = compact(set, reach, victims, pressed, pace)
                     || (!victims.isEmpty() && compact(set, reach, Set.of(), pressed, pace))
                     || (pressed && (earlySeal.step(set, space.roomBytes()) || shortenHistory(set, reach, pace)))

@@ -33,6 +33,9 @@ final class SegmentCollector {
     /// While space is scarce, every segment of which less than this share is live may be a victim.
     private static final int PRESSED_BELOW_PERCENT = 95;
 
+    /// A move that may free nothing takes at most one part in this many of the room.
+    private static final int KEPT_SHARE = 8;
+
     /// Segments are made so small that the live values fill at least this many. Garbage is only
     /// given back in whole segments, and those that are being filled or cleared take space as well.
     private static final int SEGMENTS_LEAST = 8;
@@ -160,10 +163,10 @@ final class SegmentCollector {
     /// have been written anew, so there must be room for the largest of them too.
     ///
     /// @param pressed whether space is so scarce that even a small gain is worth a move
-    /// @param spared segments that are no victims now
+    /// @param kept segments whose room may not come back soon, so that only a small move is made
     /// @param roomBytes how many bytes may be written before any are freed. Moved values get three
     ///     quarters at most, because they take several merges, and others write meanwhile
-    Set<Integer> victims(TableSet set, boolean pressed, Set<Integer> spared, long roomBytes) {
+    Set<Integer> victims(TableSet set, boolean pressed, Set<Integer> kept, long roomBytes) {
         Set<Long> tables = ids(set.tables());
         stubborn.values().removeIf(left -> Collections.disjoint(left, tables));
         Map<Integer, Long> live = live(set);
@@ -174,7 +177,7 @@ final class SegmentCollector {
                     segment.id(), live.getOrDefault(segment.id(), 0L), referring.getOrDefault(segment.id(), List.of()));
             if (move.liveBytes() > 0
                     && (pressed ? isWorthMoving(segment, move) : isSparseAndFree(segment, move.liveBytes()))
-                    && !spared.contains(segment.id())
+                    && (!kept.contains(segment.id()) || move.liveBytes() <= roomBytes / KEPT_SHARE)
                     && !stubborn.containsKey(segment.id())
                     && !pins.isPinned(segment.id())) {
                 moves.add(move);

@@ -19,6 +19,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -288,6 +290,25 @@ final class StoreSpaceTest {
                     assertThat(store.statistics().space().freeBytes()).isGreaterThan(3 << 20);
                 }
             }
+        }
+    }
+
+    /// Some reader always has old tables that refer to the sparse segments.
+    @Test
+    void readersThatTakeTurns_doNotStarveTheMoves_whileSpaceIsTight() throws IOException {
+        SimDisk disk = new SimDisk();
+        Deque<Snapshot> readers = new ArrayDeque<>();
+        try (Store store = open(disk, OPTIONS.toBuilder().ballastBytes(8 << 20).build())) {
+            leaveFree(disk, 10 << 20);
+            for (int i = 0; i < 600; i++) {
+                store.put(key(i % 8 == 0 ? i : 1), new byte[20_000]);
+                readers.addLast(store.snapshot());
+                if (readers.size() > 30) {
+                    readers.removeFirst().close();
+                }
+                assertThat(store.statistics().space().freeBytes()).isGreaterThan(3 << 20);
+            }
+            readers.forEach(Snapshot::close);
         }
     }
 
