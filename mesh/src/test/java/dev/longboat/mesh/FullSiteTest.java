@@ -230,7 +230,7 @@ final class FullSiteTest implements Post {
             Store bergen = wire.open(StoreOptions.tiny());
             Store ship = wire.open(
                     StoreOptions.tiny().toBuilder().quotaBytes(6 << 20).build());
-            IntStream.range(100, 165).forEach(i -> bergen.put(Key.of("k" + i), new byte[40_000]));
+            IntStream.range(100, 165).forEach(i -> bergen.put(Key.of("k" + i), new byte[30_000]));
             ship.put(Key.of("small"), new byte[700_000]);
             ship.put(Key.of("large"), new byte[1_600_000]);
             var _ = wire.start("bergen", bergen);
