@@ -33,7 +33,7 @@ final class SegmentCollector {
     /// While space is scarce, every segment of which less than this share is live may be a victim.
     private static final int PRESSED_BELOW_PERCENT = 95;
 
-    /// A move that may free nothing takes at most one part in this many of the room.
+    /// Moves that free nothing yet take at most one part in this many of the room, all together.
     private static final int KEPT_SHARE = 8;
 
     /// Segments are made so small that the live values fill at least this many. Garbage is only
@@ -70,6 +70,9 @@ final class SegmentCollector {
 
     /// Tables that merges have retired, and that readers may still hold.
     private final List<LiveTable> retired = new ArrayList<>();
+
+    /// The bytes that are moved out of each segment that readers still keep.
+    private final Map<Integer, Long> advanced = new HashMap<>();
 
     /// When the garbage collector was last called, and how long after that it is not called again.
     private long collectedNanos;
@@ -163,7 +166,7 @@ final class SegmentCollector {
     /// have been written anew, so there must be room for the largest of them too.
     ///
     /// @param pressed whether space is so scarce that even a small gain is worth a move
-    /// @param kept segments whose room may not come back soon, so that only a small move is made
+    /// @param kept segments whose room may not come back soon, so that little is moved out of them
     /// @param roomBytes how many bytes may be written before any are freed. Moved values get three
     ///     quarters at most, because they take several merges, and others write meanwhile
     Set<Integer> victims(TableSet set, boolean pressed, Set<Integer> kept, long roomBytes) {
@@ -177,26 +180,36 @@ final class SegmentCollector {
                     segment.id(), live.getOrDefault(segment.id(), 0L), referring.getOrDefault(segment.id(), List.of()));
             if (move.liveBytes() > 0
                     && (pressed ? isWorthMoving(segment, move) : isSparseAndFree(segment, move.liveBytes()))
-                    && (!kept.contains(segment.id()) || move.liveBytes() <= roomBytes / KEPT_SHARE)
                     && !stubborn.containsKey(segment.id())
                     && !pins.isPinned(segment.id())) {
                 moves.add(move);
             }
         }
         moves.sort(Comparator.comparingLong(Move::liveBytes));
+        advanced.keySet().retainAll(kept);
         Set<Integer> victims = new HashSet<>();
         long moving = 0;
         int merges = 0;
         for (Move move : moves) {
             int allMerges = Math.min(tables.size(), merges + move.tables().size());
             long bytes = bytesToMove(moving + move.liveBytes(), allMerges);
-            if (bytes <= roomBytes / 4 * 3 && bytes + move.largestTableBytes() <= roomBytes) {
+            if (bytes <= roomBytes / 4 * 3
+                    && bytes + move.largestTableBytes() <= roomBytes
+                    && (!kept.contains(move.segment()) || tryAdvance(move, roomBytes))) {
                 victims.add(move.segment());
                 moving += move.liveBytes();
                 merges = allMerges;
             }
         }
         return victims;
+    }
+
+    /// Allows a move out of a segment that readers keep, if all such moves together stay small.
+    private boolean tryAdvance(Move move, long roomBytes) {
+        if (sum(advanced) + move.liveBytes() <= roomBytes / KEPT_SHARE) {
+            advanced.putIfAbsent(move.segment(), move.liveBytes());
+        }
+        return advanced.containsKey(move.segment());
     }
 
     /// What must be moved out of a segment, and the tables that must be written anew for it.

@@ -8,6 +8,7 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Retention;
 import dev.longboat.api.SpaceAlarm;
+import dev.longboat.api.Sweep;
 import dev.longboat.api.Transaction;
 import dev.longboat.disk.Clock;
 import dev.longboat.testkit.Samples;
@@ -309,6 +310,31 @@ final class StoreSpaceTest {
                 assertThat(store.statistics().space().freeBytes()).isGreaterThan(3 << 20);
             }
             readers.forEach(Snapshot::close);
+        }
+    }
+
+    /// Each of these moves is small, but together they would take half of the room.
+    @Test
+    void manySmallMoves_outOfSegmentsThatAReaderKeeps_takeLittleRoom() {
+        SimDisk disk = new SimDisk();
+        StoreOptions.Builder options = OPTIONS.toBuilder().segmentBytes(1 << 20);
+        long whole;
+        try (Store store = open(disk, options.build())) {
+            for (int i = 0; i < 600; i++) {
+                store.put(Key.of((i < 300 && i % 20 != 0 ? "gone/" : "kept/") + i), new byte[50_000]);
+            }
+            whole = store.statistics().space().usedBytes();
+        }
+        options.quotaBytes(whole + whole / 25).memtableRowsMax(1).mergeFanIn(2);
+
+        try (Store store = open(disk, options.build());
+                Snapshot _ = store.snapshot()) {
+            store.sweep(KeyRange.prefix("gone/"), new Sweep.Purge());
+            for (int i = 0; i < 4; i++) {
+                store.put("key", "value");
+            }
+
+            assertThat(store.statistics().space().usedBytes()).isLessThan(whole + 400_000);
         }
     }
 
