@@ -63,7 +63,7 @@ final class BackupDownload {
                 take(part);
             }
         } catch (IOException | RuntimeException e) {
-            call.cancel("given up", e);
+            DrainDriver.abandon(call, "given up", e);
             throw e;
         }
         if (!ended) {

@@ -126,12 +126,12 @@ public final class RangeCursor implements Iterator<KeyValue>, AutoCloseable {
         } catch (StatusException e) {
             throw calls.failure(e, Effect.READ, true);
         } catch (TimeoutException e) {
-            call.cancel("silent for too long", e);
+            DrainDriver.abandon(call, "silent for too long", e);
             throw Failures.local(
                     Code.DEADLINE_EXCEEDED, "the range stood still for " + calls.idleMs() + " ms", Effect.READ, true);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            call.cancel("interrupted", null);
+            DrainDriver.abandon(call, "interrupted", null);
             throw Failures.local(Code.CANCELLED, "interrupted while reading a range", Effect.READ, true);
         }
     }
@@ -168,7 +168,7 @@ public final class RangeCursor implements Iterator<KeyValue>, AutoCloseable {
     }
 
     private RangeEnd endAfterLimit(RangeChunk probe) {
-        call.cancel("one was enough", null);
+        DrainDriver.abandon(call, "one was enough", null);
         return RangeEnd.newBuilder()
                 .setRevision(revision)
                 .setCount(delivered)
@@ -203,7 +203,7 @@ public final class RangeCursor implements Iterator<KeyValue>, AutoCloseable {
     @Override
     public void close() {
         if (!closed && end == null) {
-            call.cancel("closed by its reader", null);
+            DrainDriver.abandon(call, "closed by its reader", null);
         }
         closed = true;
         next = null;

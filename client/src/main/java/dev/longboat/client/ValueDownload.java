@@ -86,7 +86,7 @@ final class ValueDownload {
             copyChunks(call, found);
             return Optional.of(found);
         } catch (IOException | RuntimeException e) {
-            call.cancel("given up", e);
+            DrainDriver.abandon(call, "given up", e);
             throw e;
         }
     }

@@ -129,7 +129,7 @@ public final class Watch implements Iterator<WatchBatch>, AutoCloseable {
 
     private void accept(WatchResponse response) {
         if (response.getRevision() < heard) {
-            call.cancel("the store was replaced", null);
+            DrainDriver.abandon(call, "the store was replaced", null);
             throw Failures.replaced(heard, response.getRevision());
         }
         heard = response.getRevision();
@@ -174,12 +174,12 @@ public final class Watch implements Iterator<WatchBatch>, AutoCloseable {
         } catch (StatusException e) {
             throw calls.failure(e, Effect.READ, true);
         } catch (TimeoutException e) {
-            call.cancel("silent for too long", e);
+            DrainDriver.abandon(call, "silent for too long", e);
             throw Failures.local(
                     Code.UNAVAILABLE, "the watch said nothing for " + calls.idleMs() + " ms", Effect.READ, true);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            call.cancel("interrupted", null);
+            DrainDriver.abandon(call, "interrupted", null);
             throw Failures.local(Code.CANCELLED, "interrupted while watching", Effect.READ, true);
         }
     }
@@ -201,7 +201,7 @@ public final class Watch implements Iterator<WatchBatch>, AutoCloseable {
         BlockingClientCall<?, WatchResponse> again = open();
         call = again;
         if (closed) {
-            again.cancel("closed by its reader", null);
+            DrainDriver.abandon(again, "closed by its reader", null);
         }
     }
 
@@ -210,6 +210,6 @@ public final class Watch implements Iterator<WatchBatch>, AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        call.cancel("closed by its reader", null);
+        DrainDriver.abandon(call, "closed by its reader", null);
     }
 }

@@ -15,6 +15,7 @@
 ///
 /// **Threads.** A blocking call needs no threads except the caller's and those of the network.
 /// Futures are completed on a network thread, so actions that depend on them must not block it.
+/// A stream that is ended early gets a virtual thread for a moment, which discards its answers.
 /// Each kept lease has a thread of its own, and so has a client of several nodes: the scout, which
 /// asks them how they are. Only classes named `…Driver` read a clock, pause between attempts or
 /// draw random numbers.
@@ -53,7 +54,7 @@
 ///   Channels, Encryption, FileDriver.
 /// - Several nodes: Nodes, NodeLink, Standing, RoutedCall, ScoutDriver.
 /// - Reads in a cluster: Freshness, Bookmark, Spreading, Spread, SpreadRead, Load, Acquaintances.
-/// - One call: UnaryCall, UnaryAnswer, CallDriver, Delivery, WireEncoder, WireDecoder.
+/// - One call: UnaryCall, UnaryAnswer, CallDriver, DrainDriver, Delivery, WireEncoder, WireDecoder.
 /// - Errors and retries: LongboatException, Outcome, Failures, RetryPolicy, Effect, SentWitness.
 /// - Keys and values: Key, Value, KeyVersion, KeyValue, Escapes.
 /// - Long values: LargeGet, LargeSet, ValueDownload, ValueUpload, Progress.

@@ -1,0 +1,27 @@
+package dev.longboat.client;
+
+import io.grpc.StatusException;
+import io.grpc.stub.BlockingClientCall;
+import org.jspecify.annotations.Nullable;
+
+/// Ends streams whose answers are no longer wanted. Holds no state.
+final class DrainDriver {
+    private DrainDriver() {}
+
+    /// Cancels a call, and never waits. gRPC frees the buffers of answers that have arrived only
+    /// when somebody reads on, so a virtual thread does that until the call has ended.
+    static void abandon(BlockingClientCall<?, ?> call, String why, @Nullable Throwable cause) {
+        call.cancel(why, cause);
+        Thread.ofVirtual().name("longboat-drain").start(() -> discardAnswers(call));
+    }
+
+    private static void discardAnswers(BlockingClientCall<?, ?> call) {
+        try {
+            while (call.read() != null) {
+                // Nobody wants this answer.
+            }
+        } catch (StatusException | InterruptedException _) {
+            // The call has ended.
+        }
+    }
+}
