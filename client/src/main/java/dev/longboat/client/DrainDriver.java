@@ -2,6 +2,8 @@ package dev.longboat.client;
 
 import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /// Ends streams whose answers are no longer wanted. Holds no state.
@@ -15,10 +17,20 @@ final class DrainDriver {
         Thread.ofVirtual().name("longboat-drain").start(() -> discardAnswers(call));
     }
 
+    /// Reads from a call that another thread may abandon. gRPC allows one reader at a time.
+    static <A> @Nullable A read(BlockingClientCall<?, A> call, long millis)
+            throws StatusException, InterruptedException, TimeoutException {
+        synchronized (call) {
+            return call.read(millis, TimeUnit.MILLISECONDS);
+        }
+    }
+
     private static void discardAnswers(BlockingClientCall<?, ?> call) {
         try {
-            while (call.read() != null) {
-                // Nobody wants this answer.
+            synchronized (call) {
+                while (call.read() != null) {
+                    // Nobody wants this answer.
+                }
             }
         } catch (StatusException | InterruptedException _) {
             // The call has ended.

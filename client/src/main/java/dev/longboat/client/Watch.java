@@ -12,7 +12,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
@@ -166,7 +165,7 @@ public final class Watch implements Iterator<WatchBatch>, AutoCloseable {
 
     private WatchResponse read() {
         try {
-            WatchResponse response = call.read(calls.idleMs(), TimeUnit.MILLISECONDS);
+            WatchResponse response = DrainDriver.read(call, calls.idleMs());
             if (response == null) {
                 throw Failures.local(Code.UNAVAILABLE, "the watch was ended by the server", Effect.READ, true);
             }

@@ -11,6 +11,7 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.stub.ClientCalls;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -22,7 +23,7 @@ final class DrainDriverTest {
     private final AtomicBoolean isFreed = new AtomicBoolean();
 
     @Test
-    void answerThatWaitsInAnAbandonedCall_isFreed() {
+    void answerThatWaitsInAnAbandonedCall_isFreed_onceNobodyElseReads() {
         Channel channel = new Channel() {
             @Override
             public <Q, A> ClientCall<Q, A> newCall(MethodDescriptor<Q, A> method, CallOptions options) {
@@ -37,7 +38,10 @@ final class DrainDriverTest {
         var call = ClientCalls.blockingV2ServerStreamingCall(
                 channel, LongboatGrpc.getRangeMethod(), CallOptions.DEFAULT, RangeRequest.getDefaultInstance());
 
-        DrainDriver.abandon(call, "for this test", null);
+        synchronized (call) { // So does a watch while it reads.
+            DrainDriver.abandon(call, "for this test", null);
+            await().during(Duration.ofMillis(200)).untilFalse(isFreed);
+        }
 
         await().untilTrue(isFreed);
     }
