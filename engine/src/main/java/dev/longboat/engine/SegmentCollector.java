@@ -71,8 +71,8 @@ final class SegmentCollector {
     /// Tables that merges have retired, and that readers may still hold.
     private final List<LiveTable> retired = new ArrayList<>();
 
-    /// The bytes that are moved out of each segment that readers still keep.
-    private final Map<Integer, Long> advanced = new HashMap<>();
+    /// The bytes that have been chosen to move out of each segment that readers still keep.
+    private final Map<Integer, Long> movedFromKept = new HashMap<>();
 
     /// When the garbage collector was last called, and how long after that it is not called again.
     private long collectedNanos;
@@ -186,7 +186,7 @@ final class SegmentCollector {
             }
         }
         moves.sort(Comparator.comparingLong(Move::liveBytes));
-        advanced.keySet().retainAll(kept);
+        movedFromKept.keySet().retainAll(kept);
         Set<Integer> victims = new HashSet<>();
         long moving = 0;
         int merges = 0;
@@ -195,7 +195,7 @@ final class SegmentCollector {
             long bytes = bytesToMove(moving + move.liveBytes(), allMerges);
             if (bytes <= roomBytes / 4 * 3
                     && bytes + move.largestTableBytes() <= roomBytes
-                    && (!kept.contains(move.segment()) || tryAdvance(move, roomBytes))) {
+                    && (!kept.contains(move.segment()) || tryMoveFromKept(move, roomBytes))) {
                 victims.add(move.segment());
                 moving += move.liveBytes();
                 merges = allMerges;
@@ -205,11 +205,11 @@ final class SegmentCollector {
     }
 
     /// Allows a move out of a segment that readers keep, if all such moves together stay small.
-    private boolean tryAdvance(Move move, long roomBytes) {
-        if (sum(advanced) + move.liveBytes() <= roomBytes / KEPT_SHARE) {
-            advanced.putIfAbsent(move.segment(), move.liveBytes());
+    private boolean tryMoveFromKept(Move move, long roomBytes) {
+        if (sum(movedFromKept) + move.liveBytes() <= roomBytes / KEPT_SHARE) {
+            movedFromKept.putIfAbsent(move.segment(), move.liveBytes());
         }
-        return advanced.containsKey(move.segment());
+        return movedFromKept.containsKey(move.segment());
     }
 
     /// What must be moved out of a segment, and the tables that must be written anew for it.

@@ -24,6 +24,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -175,19 +176,12 @@ final class StoreSpaceTest {
         }
     }
 
-    /// The purge leaves one segment sparse. To move its values would exceed the quota, and the
-    /// store would then stay full, because less than a twentieth is freed.
+    /// The purge leaves one segment sparse. Moving its values would exceed the quota.
     @Test
     void movesOfValues_doNotTakeAStoreOverItsQuota() {
         SimDisk disk = new SimDisk();
         StoreOptions.Builder options = OPTIONS.toBuilder().segmentBytes(1 << 20);
-        long whole;
-        try (Store store = open(disk, options.build())) {
-            for (int i = 0; i < 250; i++) {
-                store.put(Key.of((i < 6 ? "gone/" : "kept/") + i), new byte[100_000]);
-            }
-            whole = store.statistics().space().usedBytes();
-        }
+        long whole = fill(disk, options.build(), 250, 100_000, i -> i < 6);
         options.quotaBytes(whole + (250 << 10)).memtableRowsMax(1).mergeFanIn(2);
 
         try (Store store = open(disk, options.build())) {
@@ -255,13 +249,7 @@ final class StoreSpaceTest {
     void valuesThatAReaderWouldKeep_areNotMoved_whileSpaceIsTight() {
         SimDisk disk = new SimDisk();
         StoreOptions.Builder options = OPTIONS.toBuilder().segmentBytes(1 << 20);
-        long whole;
-        try (Store store = open(disk, options.build())) {
-            for (int i = 0; i < 250; i++) {
-                store.put(Key.of((i < 6 ? "gone/" : "kept/") + i), new byte[100_000]);
-            }
-            whole = store.statistics().space().usedBytes();
-        }
+        long whole = fill(disk, options.build(), 250, 100_000, i -> i < 6);
         options.quotaBytes(whole + whole / 25).memtableRowsMax(1).mergeFanIn(2);
 
         try (Store store = open(disk, options.build());
@@ -318,13 +306,7 @@ final class StoreSpaceTest {
     void manySmallMoves_outOfSegmentsThatAReaderKeeps_takeLittleRoom() {
         SimDisk disk = new SimDisk();
         StoreOptions.Builder options = OPTIONS.toBuilder().segmentBytes(1 << 20);
-        long whole;
-        try (Store store = open(disk, options.build())) {
-            for (int i = 0; i < 600; i++) {
-                store.put(Key.of((i < 300 && i % 20 != 0 ? "gone/" : "kept/") + i), new byte[50_000]);
-            }
-            whole = store.statistics().space().usedBytes();
-        }
+        long whole = fill(disk, options.build(), 600, 50_000, i -> i < 300 && i % 20 != 0);
         options.quotaBytes(whole + whole / 25).memtableRowsMax(1).mergeFanIn(2);
 
         try (Store store = open(disk, options.build());
@@ -360,6 +342,16 @@ final class StoreSpaceTest {
                 assertThat(store.get(Key.of("stays" + i)).orElseThrow().value().bytes())
                         .isEqualTo(value);
             }
+        }
+    }
+
+    /// Makes a store with keys below `gone/` and `kept/`, and returns how many bytes it takes.
+    private static long fill(SimDisk disk, StoreOptions options, int count, int valueBytes, IntPredicate goes) {
+        try (Store store = open(disk, options)) {
+            for (int i = 0; i < count; i++) {
+                store.put(Key.of((goes.test(i) ? "gone/" : "kept/") + i), new byte[valueBytes]);
+            }
+            return store.statistics().space().usedBytes();
         }
     }
 
