@@ -102,10 +102,11 @@ final class CallerTest {
             CountDownLatch isWriting = new CountDownLatch(1);
             CountDownLatch allAsked = new CountDownLatch(1);
             disk.onEveryCall(_ -> {
-                if (Thread.currentThread().getName().equals("store-journal")) { // Another one makes the ballast.
+                // The thread that makes the ballast must not wait here: it would keep the disk locked.
+                if (Thread.currentThread().getName().equals("store-journal")) {
                     isWriting.countDown();
+                    allAsked.await();
                 }
-                allAsked.await();
             });
             CompletableFuture<Commit> first = store.commitAsync(put("first"), one);
             isWriting.await();

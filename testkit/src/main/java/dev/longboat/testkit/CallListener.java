@@ -5,7 +5,8 @@ package dev.longboat.testkit;
 /// before the next call can leave the same disks.
 @FunctionalInterface
 public interface CallListener {
-    /// Called by the thread that made the call. An exception thrown here ends that call with an
-    /// error, and is kept for [SimDisk#rethrowListenerFailure].
+    /// Called by the thread that made the call, while all other calls to the disk wait. An
+    /// exception thrown here ends that call with an error, and is kept for
+    /// [SimDisk#rethrowListenerFailure].
     void reached(CrashPoint point) throws Exception;
 }
