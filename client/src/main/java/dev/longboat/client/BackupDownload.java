@@ -7,8 +7,6 @@ import dev.longboat.proto.v1.HeldFile;
 import io.grpc.Deadline;
 import io.grpc.Status.Code;
 import io.grpc.StatusException;
-import io.grpc.stub.BlockingClientCall;
-import io.grpc.stub.ClientCalls;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -55,15 +53,14 @@ final class BackupDownload {
     }
 
     private void once(BackupRequest request) throws IOException {
-        BlockingClientCall<?, BackupResponse> call = ClientCalls.blockingV2ServerStreamingCall(
-                calls.channel(), AdminGrpc.getBackupMethod(), CallDriver.readerOptions(), request);
+        StreamDriver<BackupResponse> call = StreamDriver.open(calls.channel(), AdminGrpc.getBackupMethod(), request);
         try {
             for (BackupResponse part = read(call); part != null; part = read(call)) {
                 begun = true;
                 take(part);
             }
         } catch (IOException | RuntimeException e) {
-            DrainDriver.abandon(call, "given up", e);
+            call.abandon("given up", e);
             throw e;
         }
         if (!ended) {
@@ -105,10 +102,10 @@ final class BackupDownload {
         }
     }
 
-    private @Nullable BackupResponse read(BlockingClientCall<?, BackupResponse> call) {
+    private @Nullable BackupResponse read(StreamDriver<BackupResponse> call) {
         long standstillMs = Math.max(calls.idleMs(), STANDSTILL_MS_MIN);
         try {
-            return call.read(standstillMs, TimeUnit.MILLISECONDS);
+            return call.read(standstillMs);
         } catch (StatusException e) {
             throw calls.failure(e, Effect.READ, true);
         } catch (TimeoutException _) {

@@ -332,12 +332,6 @@ final class CallDriver {
         return CallOptions.DEFAULT.withDeadline(deadline).withStreamTracerFactory(witness);
     }
 
-    /// Returns the options for a stream of answers that the caller's thread waits for.
-    static CallOptions readerOptions() {
-        Delivery.refuseToWait();
-        return CallOptions.DEFAULT;
-    }
-
     static CallOptions streamOptions(SentWitness witness) {
         return CallOptions.DEFAULT.withStreamTracerFactory(witness);
     }

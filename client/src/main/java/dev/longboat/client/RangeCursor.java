@@ -6,13 +6,10 @@ import dev.longboat.proto.v1.RangeEnd;
 import io.grpc.Deadline;
 import io.grpc.Status.Code;
 import io.grpc.StatusException;
-import io.grpc.stub.BlockingClientCall;
-import io.grpc.stub.ClientCalls;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 import java.util.Spliterator;
 import java.util.Spliterators;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -31,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class RangeCursor implements Iterator<KeyValue>, AutoCloseable {
     private final CallDriver calls;
     private final RangeQuery query;
-    private BlockingClientCall<?, RangeChunk> call;
+    private StreamDriver<RangeChunk> call;
     private RangeAssembler assembler;
     private @Nullable KeyValue next;
     private @Nullable KeyValue last;
@@ -57,9 +54,8 @@ public final class RangeCursor implements Iterator<KeyValue>, AutoCloseable {
         this.patience = calls.deadline();
     }
 
-    private BlockingClientCall<?, RangeChunk> open(RangeQuery part) {
-        return ClientCalls.blockingV2ServerStreamingCall(
-                calls.channel(), LongboatGrpc.getRangeMethod(), CallDriver.readerOptions(), WireEncoder.range(part));
+    private StreamDriver<RangeChunk> open(RangeQuery part) {
+        return StreamDriver.open(calls.channel(), LongboatGrpc.getRangeMethod(), WireEncoder.range(part));
     }
 
     /// Returns whether there is another pair. Waits until this is known.
@@ -118,7 +114,7 @@ public final class RangeCursor implements Iterator<KeyValue>, AutoCloseable {
 
     private RangeChunk read() {
         try {
-            RangeChunk chunk = call.read(calls.idleMs(), TimeUnit.MILLISECONDS);
+            RangeChunk chunk = call.read(calls.idleMs());
             if (chunk == null) {
                 throw Failures.local(Code.UNAVAILABLE, "the range ended before it was whole", Effect.READ, true);
             }
@@ -126,12 +122,12 @@ public final class RangeCursor implements Iterator<KeyValue>, AutoCloseable {
         } catch (StatusException e) {
             throw calls.failure(e, Effect.READ, true);
         } catch (TimeoutException e) {
-            DrainDriver.abandon(call, "silent for too long", e);
+            call.abandon("silent for too long", e);
             throw Failures.local(
                     Code.DEADLINE_EXCEEDED, "the range stood still for " + calls.idleMs() + " ms", Effect.READ, true);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            DrainDriver.abandon(call, "interrupted", null);
+            call.abandon("interrupted", null);
             throw Failures.local(Code.CANCELLED, "interrupted while reading a range", Effect.READ, true);
         }
     }
@@ -168,7 +164,7 @@ public final class RangeCursor implements Iterator<KeyValue>, AutoCloseable {
     }
 
     private RangeEnd endAfterLimit(RangeChunk probe) {
-        DrainDriver.abandon(call, "one was enough", null);
+        call.abandon("one was enough", null);
         return RangeEnd.newBuilder()
                 .setRevision(revision)
                 .setCount(delivered)
@@ -203,7 +199,7 @@ public final class RangeCursor implements Iterator<KeyValue>, AutoCloseable {
     @Override
     public void close() {
         if (!closed && end == null) {
-            DrainDriver.abandon(call, "closed by its reader", null);
+            call.abandon("closed by its reader", null);
         }
         closed = true;
         next = null;

@@ -6,12 +6,9 @@ import dev.longboat.proto.v1.LongboatGrpc;
 import io.grpc.Deadline;
 import io.grpc.Status.Code;
 import io.grpc.StatusException;
-import io.grpc.stub.BlockingClientCall;
-import io.grpc.stub.ClientCalls;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
@@ -63,11 +60,8 @@ final class ValueDownload {
     }
 
     private Optional<KeyVersion> once() throws IOException {
-        BlockingClientCall<?, GetStreamResponse> call = ClientCalls.blockingV2ServerStreamingCall(
-                calls.channel(),
-                LongboatGrpc.getGetStreamMethod(),
-                CallDriver.readerOptions(),
-                WireEncoder.get(key, view, false));
+        StreamDriver<GetStreamResponse> call = StreamDriver.open(
+                calls.channel(), LongboatGrpc.getGetStreamMethod(), WireEncoder.get(key, view, false));
         try {
             GetStreamResponse head = read(call);
             if (head == null || !head.hasHead()) {
@@ -86,7 +80,7 @@ final class ValueDownload {
             copyChunks(call, found);
             return Optional.of(found);
         } catch (IOException | RuntimeException e) {
-            DrainDriver.abandon(call, "given up", e);
+            call.abandon("given up", e);
             throw e;
         }
     }
@@ -103,7 +97,7 @@ final class ValueDownload {
         }
     }
 
-    private void copyChunks(BlockingClientCall<?, GetStreamResponse> call, KeyVersion found) throws IOException {
+    private void copyChunks(StreamDriver<GetStreamResponse> call, KeyVersion found) throws IOException {
         long received = 0;
         for (GetStreamResponse part = read(call); part != null; part = read(call)) {
             ByteString chunk = part.getChunk();
@@ -125,9 +119,9 @@ final class ValueDownload {
         }
     }
 
-    private @Nullable GetStreamResponse read(BlockingClientCall<?, GetStreamResponse> call) {
+    private @Nullable GetStreamResponse read(StreamDriver<GetStreamResponse> call) {
         try {
-            return call.read(calls.idleMs(), TimeUnit.MILLISECONDS);
+            return call.read(calls.idleMs());
         } catch (StatusException e) {
             throw calls.failure(e, Effect.READ, true);
         } catch (TimeoutException _) {

@@ -5,8 +5,6 @@ import dev.longboat.proto.v1.WatchResponse;
 import io.grpc.Deadline;
 import io.grpc.Status.Code;
 import io.grpc.StatusException;
-import io.grpc.stub.BlockingClientCall;
-import io.grpc.stub.ClientCalls;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -39,7 +37,7 @@ public final class Watch implements Iterator<WatchBatch>, AutoCloseable {
     private final CallDriver calls;
     private final WatchQuery query;
     private final long progressMs;
-    private volatile BlockingClientCall<?, WatchResponse> call;
+    private volatile StreamDriver<WatchResponse> call;
     private volatile boolean closed;
 
     /// The events of a revision whose remaining events have not arrived yet.
@@ -64,11 +62,10 @@ public final class Watch implements Iterator<WatchBatch>, AutoCloseable {
         this.patience = calls.deadline();
     }
 
-    private BlockingClientCall<?, WatchResponse> open() {
-        return ClientCalls.blockingV2ServerStreamingCall(
+    private StreamDriver<WatchResponse> open() {
+        return StreamDriver.open(
                 calls.channel(),
                 LongboatGrpc.getWatchMethod(),
-                CallDriver.readerOptions(),
                 WireEncoder.watch(query.from(Math.max(0, revision + 1)), progressMs));
     }
 
@@ -128,7 +125,7 @@ public final class Watch implements Iterator<WatchBatch>, AutoCloseable {
 
     private void accept(WatchResponse response) {
         if (response.getRevision() < heard) {
-            DrainDriver.abandon(call, "the store was replaced", null);
+            call.abandon("the store was replaced", null);
             throw Failures.replaced(heard, response.getRevision());
         }
         heard = response.getRevision();
@@ -165,7 +162,7 @@ public final class Watch implements Iterator<WatchBatch>, AutoCloseable {
 
     private WatchResponse read() {
         try {
-            WatchResponse response = DrainDriver.read(call, calls.idleMs());
+            WatchResponse response = call.read(calls.idleMs());
             if (response == null) {
                 throw Failures.local(Code.UNAVAILABLE, "the watch was ended by the server", Effect.READ, true);
             }
@@ -173,12 +170,12 @@ public final class Watch implements Iterator<WatchBatch>, AutoCloseable {
         } catch (StatusException e) {
             throw calls.failure(e, Effect.READ, true);
         } catch (TimeoutException e) {
-            DrainDriver.abandon(call, "silent for too long", e);
+            call.abandon("silent for too long", e);
             throw Failures.local(
                     Code.UNAVAILABLE, "the watch said nothing for " + calls.idleMs() + " ms", Effect.READ, true);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            DrainDriver.abandon(call, "interrupted", null);
+            call.abandon("interrupted", null);
             throw Failures.local(Code.CANCELLED, "interrupted while watching", Effect.READ, true);
         }
     }
@@ -197,10 +194,10 @@ public final class Watch implements Iterator<WatchBatch>, AutoCloseable {
         }
         attempt++;
         partial.clear();
-        BlockingClientCall<?, WatchResponse> again = open();
+        StreamDriver<WatchResponse> again = open();
         call = again;
         if (closed) {
-            DrainDriver.abandon(again, "closed by its reader", null);
+            again.abandon("closed by its reader", null);
         }
     }
 
@@ -209,6 +206,6 @@ public final class Watch implements Iterator<WatchBatch>, AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        DrainDriver.abandon(call, "closed by its reader", null);
+        call.abandon("closed by its reader", null);
     }
 }

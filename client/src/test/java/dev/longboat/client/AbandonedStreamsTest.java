@@ -2,6 +2,7 @@ package dev.longboat.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.grpc.CallOptions;
 import io.grpc.Channel;
@@ -45,6 +46,19 @@ final class AbandonedStreamsTest {
             assertThat(pairs.findFirst()).isPresent();
         }
         server.awaitGivenUp();
+    }
+
+    @Test
+    void rangeOrWatchThatIsNeverClosed_ends_whenItIsGarbage() {
+        server.hangAfter(PAIR);
+        server.hangAfter("revision: 7");
+        client.prefix("").next();
+        client.watch(WatchQuery.key("k")).next();
+
+        await().pollInSameThread().atMost(Duration.ofSeconds(20)).until(() -> {
+            System.gc();
+            return server.givenUp() == 2;
+        });
     }
 
     @Test

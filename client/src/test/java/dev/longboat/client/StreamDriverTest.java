@@ -1,0 +1,117 @@
+package dev.longboat.client;
+
+import static org.awaitility.Awaitility.await;
+
+import dev.longboat.proto.v1.LongboatGrpc;
+import dev.longboat.proto.v1.RangeChunk;
+import dev.longboat.proto.v1.RangeRequest;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import java.lang.ref.Reference;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/// gRPC frees the buffers of an answer in a task, which it gives to the executor of the call.
+@Timeout(60)
+final class StreamDriverTest {
+    private final AtomicBoolean isFreed = new AtomicBoolean();
+
+    @Test
+    void answerThatWaitsInAnAbandonedCall_isFreed() {
+        StreamDriver<RangeChunk> stream = open(() -> isFreed.set(true));
+
+        stream.abandon("for this test", null);
+
+        await().untilTrue(isFreed);
+        Reference.reachabilityFence(stream);
+    }
+
+    @Test
+    void answerThatWaitsInADroppedCall_isFreed() {
+        open(() -> isFreed.set(true));
+
+        await().until(() -> {
+            System.gc();
+            return isFreed.get();
+        });
+    }
+
+    @Test
+    void abandonedCall_isNotDrained_whileSomebodyReadsIt() {
+        CompletableFuture<Void> isReading = new CompletableFuture<>();
+        CompletableFuture<Void> mayGoOn = new CompletableFuture<>();
+        StreamDriver<RangeChunk> stream = open(
+                () -> {
+                    isReading.complete(null);
+                    mayGoOn.join();
+                },
+                () -> isFreed.set(true));
+        Thread.ofVirtual().start(new FutureTask<>(() -> stream.read(60_000)));
+        isReading.join();
+
+        stream.abandon("for this test", null);
+        await().during(Duration.ofMillis(200)).untilFalse(isFreed);
+
+        mayGoOn.complete(null);
+        await().untilTrue(isFreed);
+    }
+
+    /// Opens a call in which these tasks wait.
+    private static StreamDriver<RangeChunk> open(Runnable... tasks) {
+        Channel channel = new Channel() {
+            @Override
+            public <Q, A> ClientCall<Q, A> newCall(MethodDescriptor<Q, A> method, CallOptions options) {
+                Executor executor = Objects.requireNonNull(options.getExecutor());
+                List.of(tasks).forEach(executor::execute);
+                return new Silent<>(executor);
+            }
+
+            @Override
+            public String authority() {
+                return "test";
+            }
+        };
+        return StreamDriver.open(channel, LongboatGrpc.getRangeMethod(), RangeRequest.getDefaultInstance());
+    }
+
+    /// A call that tells nothing but its end, once it is cancelled.
+    private static final class Silent<Q, A> extends ClientCall<Q, A> {
+        private final Executor executor;
+        private Runnable end = () -> {};
+
+        Silent(Executor executor) {
+            this.executor = executor;
+        }
+
+        @Override
+        public void start(Listener<A> listener, Metadata headers) {
+            end = () -> listener.onClose(Status.CANCELLED, new Metadata());
+        }
+
+        @Override
+        public void cancel(@Nullable String message, @Nullable Throwable cause) {
+            executor.execute(end);
+        }
+
+        @Override
+        public void request(int count) {}
+
+        @Override
+        public void halfClose() {}
+
+        @Override
+        public void sendMessage(Q message) {}
+    }
+}
