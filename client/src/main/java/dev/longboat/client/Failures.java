@@ -41,6 +41,11 @@ final class Failures {
         if (!serverSpoke && channel.isShutdown()) {
             return local(Code.CANCELLED, "the client is closed", effect, sent);
         }
+        if (deepest(thrown) instanceof OutOfMemoryError lack) {
+            String message =
+                    "the client is out of memory; are ranges or watches left open? (" + lack.getMessage() + ")";
+            return of(Code.RESOURCE_EXHAUSTED, message, rich, effect, sent, thrown);
+        }
         Optional<String> unsafe = serverSpoke || (sent && effect == Effect.WRITE && Encryption.isGarbled(thrown))
                 ? Optional.empty()
                 : Encryption.fault(thrown);
@@ -209,14 +214,15 @@ final class Failures {
         if (code == Code.DEADLINE_EXCEEDED && TRANSPORT_DEADLINE.matcher(said).lookingAt()) {
             return "no answer within the deadline";
         }
-        Throwable deepest = origin;
-        while (deepest.getCause() != null) {
-            deepest = deepest.getCause();
-        }
-        String inner = deepest.getMessage();
+        String inner = deepest(origin).getMessage();
         if (origin.getCause() == null || inner == null || inner.isEmpty()) {
             return said.isEmpty() ? code.name() : said;
         }
         return said.isEmpty() || said.equals("io exception") ? inner : said + ": " + inner;
+    }
+
+    private static Throwable deepest(Throwable thrown) {
+        Throwable cause = thrown.getCause();
+        return cause == null ? thrown : deepest(cause);
     }
 }

@@ -96,7 +96,7 @@ public abstract sealed class LongboatException extends RuntimeException {
     }
 
     /// The server has no room for the request: too many requests are in flight, or the disk is
-    /// full. Nothing was changed.
+    /// full. Or the client itself is out of memory. Nothing was changed.
     public static final class ResourceExhausted extends LongboatException {
         private static final long serialVersionUID = 1L;
 

@@ -35,6 +35,17 @@ final class FailuresTest {
     }
 
     @Test
+    void lackOfMemoryInTheClient_isNotBlamedOnTheServer() {
+        Status lack = Status.UNKNOWN.withCause(new OutOfMemoryError("no direct memory"));
+
+        assertThat(told(lack))
+                .isInstanceOf(LongboatException.ResourceExhausted.class)
+                .hasMessage("the client is out of memory; are ranges or watches left open? (no direct memory)");
+        assertThat(Failures.of(lack.asException(), Effect.WRITE, true, channel))
+                .isInstanceOf(LongboatException.OutcomeUnknown.class);
+    }
+
+    @Test
     void failureOfTheTransport_namesItsDeepestCause() {
         Status reset = Status.UNAVAILABLE.withCause(new IOException("outer", new IOException("reset")));
         assertThat(told(reset)).hasMessage("host:1: reset");
