@@ -53,14 +53,14 @@ final class BackupDownload {
     }
 
     private void once(BackupRequest request) throws IOException {
-        StreamDriver<BackupResponse> call = StreamDriver.open(calls.channel(), AdminGrpc.getBackupMethod(), request);
+        StreamDriver<BackupResponse> answers = calls.stream(AdminGrpc.getBackupMethod(), request);
         try {
-            for (BackupResponse part = read(call); part != null; part = read(call)) {
+            for (BackupResponse part = read(answers); part != null; part = read(answers)) {
                 begun = true;
                 take(part);
             }
         } catch (IOException | RuntimeException e) {
-            call.abandon("given up", e);
+            answers.abandon("given up", e);
             throw e;
         }
         if (!ended) {
@@ -102,10 +102,10 @@ final class BackupDownload {
         }
     }
 
-    private @Nullable BackupResponse read(StreamDriver<BackupResponse> call) {
+    private @Nullable BackupResponse read(StreamDriver<BackupResponse> answers) {
         long standstillMs = Math.max(calls.idleMs(), STANDSTILL_MS_MIN);
         try {
-            return call.read(standstillMs);
+            return answers.read(standstillMs);
         } catch (StatusException e) {
             throw calls.failure(e, Effect.READ, true);
         } catch (TimeoutException _) {

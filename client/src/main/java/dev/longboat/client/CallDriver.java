@@ -6,7 +6,9 @@ import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.Deadline;
 import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
 import io.grpc.Status.Code;
+import io.grpc.stub.ClientCalls;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -18,8 +20,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// Sends calls, waits for their answers and sends them again if that is safe. All clocks, delays
-/// and random numbers of ordinary calls are here. Safe for concurrent use: it holds nothing that
-/// changes.
+/// and random numbers of ordinary calls are here. Safe for concurrent use.
 final class CallDriver {
     private static final int LONG_CALLS_FACTOR = 10;
 
@@ -31,8 +32,10 @@ final class CallDriver {
     private final ClientOptions options;
     private final RetryPolicy retry;
     private final boolean severalNodes;
+    private final OpenStreams streams;
 
-    CallDriver(ManagedChannel channel, ClientOptions options, boolean severalNodes) {
+    CallDriver(ManagedChannel channel, ClientOptions options, boolean severalNodes, OpenStreams streams) {
+        this.streams = streams;
         this.severalNodes = severalNodes;
         this.channel = channel;
         this.asking = Bookmark.asking(channel, options.freshness());
@@ -42,7 +45,7 @@ final class CallDriver {
 
     /// Returns a driver on the same channel whose reads have another freshness.
     CallDriver reading(Freshness freshness) {
-        return new CallDriver(channel, options.freshness(freshness), severalNodes);
+        return new CallDriver(channel, options.freshness(freshness), severalNodes, streams);
     }
 
     Channel channel() {
@@ -116,6 +119,12 @@ final class CallDriver {
         } catch (CompletionException e) {
             throw failure(Objects.requireNonNull(e.getCause()), call.effect(), witness.sent());
         }
+    }
+
+    /// Sends a call whose stream of answers the caller's thread will wait for.
+    <Q, A> StreamDriver<A> stream(MethodDescriptor<Q, A> method, Q request) {
+        Delivery.refuseToWait();
+        return streams.add(ClientCalls.blockingV2ServerStreamingCall(asking, method, CallOptions.DEFAULT, request));
     }
 
     /// Waits before a failed call is sent again.

@@ -7,6 +7,7 @@ import io.grpc.stub.MetadataUtils;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /// Sets up and closes the gRPC channels of a client. Immutable; holds no state.
@@ -49,23 +50,26 @@ final class Channels {
         return channel.intercept(MetadataUtils.newAttachHeadersInterceptor(credentials));
     }
 
-    /// Closes a channel, and ends its thread if it has one of its own.
-    static void close(ManagedChannel channel, Optional<EventLoopGroup> threads) {
+    /// Closes a channel with its streams, and ends its thread if it has one of its own.
+    static void close(ManagedChannel channel, OpenStreams streams, Optional<EventLoopGroup> threads) {
         channel.shutdownNow();
+        CompletableFuture<?> drained = streams.abandonAll();
         // In a callback, the wait would be for this very thread.
-        if (Delivery.isRunning() || !awaitEnd(channel, threads)) {
+        if (Delivery.isRunning() || !awaitEnd(channel, drained, threads)) {
             threads.ifPresent(own -> {
                 var _ = own.shutdownGracefully(); // It ends once it is quiet.
             });
         }
     }
 
-    /// Waits until the connection has ended, and then ends its thread.
+    /// Waits until the connection and its streams have ended, and then ends its thread.
     ///
     /// @return false if the wait was interrupted
-    private static boolean awaitEnd(ManagedChannel channel, Optional<EventLoopGroup> threads) {
+    private static boolean awaitEnd(
+            ManagedChannel channel, CompletableFuture<?> drained, Optional<EventLoopGroup> threads) {
         try {
             channel.awaitTermination(KEEP_ALIVE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            drained.completeOnTimeout(null, 1, TimeUnit.SECONDS).join();
             if (threads.isPresent()) {
                 threads.get().shutdownGracefully(0, 1, TimeUnit.SECONDS).await(1, TimeUnit.SECONDS);
             }

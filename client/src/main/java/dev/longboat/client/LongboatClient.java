@@ -64,7 +64,9 @@ public final class LongboatClient implements AutoCloseable {
         ManagedChannel channel = several
                 ? Nodes.of(distinct, channels, options)
                 : channels.apply(distinct.getFirst()).build();
-        return new LongboatClient(new CallDriver(channel, options, several), () -> Channels.close(channel, threads));
+        OpenStreams streams = new OpenStreams();
+        return new LongboatClient(
+                new CallDriver(channel, options, several, streams), () -> Channels.close(channel, streams, threads));
     }
 
     /// Returns a client of one server, such as `localhost:50051`, or of the nodes of a cluster,
@@ -529,7 +531,7 @@ public final class LongboatClient implements AutoCloseable {
         return calls.run(UnaryCall.scrub(action, bytesPerSecond));
     }
 
-    /// Closes the connection. Calls in flight fail.
+    /// Closes the connection. Calls in flight fail, and so do ranges and watches that are open.
     @Override
     public void close() {
         closing.run();

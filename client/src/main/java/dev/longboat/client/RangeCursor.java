@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 /// breaks, the cursor connects again and continues after the last pair that it returned, at the
 /// same revision. Confined to the caller's thread.
 ///
+/// Close a cursor that you do not read to its end, and likewise its [#stream]. Otherwise it holds
+/// megabytes of native memory until the client is closed.
+///
 /// ```java
 /// try (RangeCursor pairs = client.range(RangeQuery.prefix("user/"))) {
 ///     pairs.forEachRemaining(pair -> System.out.println(pair.key() + " " + pair.value()));
@@ -28,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class RangeCursor implements Iterator<KeyValue>, AutoCloseable {
     private final CallDriver calls;
     private final RangeQuery query;
-    private StreamDriver<RangeChunk> call;
+    private StreamDriver<RangeChunk> answers;
     private RangeAssembler assembler;
     private @Nullable KeyValue next;
     private @Nullable KeyValue last;
@@ -49,13 +52,13 @@ public final class RangeCursor implements Iterator<KeyValue>, AutoCloseable {
     RangeCursor(CallDriver calls, RangeQuery query) {
         this.calls = calls;
         this.query = query;
-        this.call = open(query);
+        this.answers = open(query);
         this.assembler = new RangeAssembler(query.keysOnly());
         this.patience = calls.deadline();
     }
 
     private StreamDriver<RangeChunk> open(RangeQuery part) {
-        return StreamDriver.open(calls.channel(), LongboatGrpc.getRangeMethod(), WireEncoder.range(part));
+        return calls.stream(LongboatGrpc.getRangeMethod(), WireEncoder.range(part));
     }
 
     /// Returns whether there is another pair. Waits until this is known.
@@ -104,6 +107,7 @@ public final class RangeCursor implements Iterator<KeyValue>, AutoCloseable {
             }
             assembler.accept(chunk);
             if (chunk.hasEnd()) {
+                answers.finish();
                 end = chunk.getEnd();
                 revision = end.getRevision();
             }
@@ -114,7 +118,7 @@ public final class RangeCursor implements Iterator<KeyValue>, AutoCloseable {
 
     private RangeChunk read() {
         try {
-            RangeChunk chunk = call.read(calls.idleMs());
+            RangeChunk chunk = answers.read(calls.idleMs());
             if (chunk == null) {
                 throw Failures.local(Code.UNAVAILABLE, "the range ended before it was whole", Effect.READ, true);
             }
@@ -122,12 +126,12 @@ public final class RangeCursor implements Iterator<KeyValue>, AutoCloseable {
         } catch (StatusException e) {
             throw calls.failure(e, Effect.READ, true);
         } catch (TimeoutException e) {
-            call.abandon("silent for too long", e);
+            answers.abandon("silent for too long", e);
             throw Failures.local(
                     Code.DEADLINE_EXCEEDED, "the range stood still for " + calls.idleMs() + " ms", Effect.READ, true);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            call.abandon("interrupted", null);
+            answers.abandon("interrupted", null);
             throw Failures.local(Code.CANCELLED, "interrupted while reading a range", Effect.READ, true);
         }
     }
@@ -147,14 +151,14 @@ public final class RangeCursor implements Iterator<KeyValue>, AutoCloseable {
         KeyValue behind = last;
         if (behind == null) {
             RangeQuery whole = revision == 0 ? query : query.in(query.view().atRevision(revision));
-            call = open(whole);
+            answers = open(whole);
         } else if (query.limit() > 0 && delivered == query.limit()) {
             // Only the end is missing. Asking for one more key shows whether there are more pairs.
-            call = open(rest(behind, delivered - 1).withoutValues().limit(1));
+            answers = open(rest(behind, delivered - 1).withoutValues().limit(1));
             probing = true;
             return;
         } else {
-            call = open(rest(behind, delivered));
+            answers = open(rest(behind, delivered));
         }
         assembler = new RangeAssembler(query.keysOnly());
     }
@@ -164,7 +168,7 @@ public final class RangeCursor implements Iterator<KeyValue>, AutoCloseable {
     }
 
     private RangeEnd endAfterLimit(RangeChunk probe) {
-        call.abandon("one was enough", null);
+        answers.abandon("one was enough", null);
         return RangeEnd.newBuilder()
                 .setRevision(revision)
                 .setCount(delivered)
@@ -199,7 +203,7 @@ public final class RangeCursor implements Iterator<KeyValue>, AutoCloseable {
     @Override
     public void close() {
         if (!closed && end == null) {
-            call.abandon("closed by its reader", null);
+            answers.abandon("closed by its reader", null);
         }
         closed = true;
         next = null;

@@ -60,10 +60,10 @@ final class ValueDownload {
     }
 
     private Optional<KeyVersion> once() throws IOException {
-        StreamDriver<GetStreamResponse> call = StreamDriver.open(
-                calls.channel(), LongboatGrpc.getGetStreamMethod(), WireEncoder.get(key, view, false));
+        StreamDriver<GetStreamResponse> answers =
+                calls.stream(LongboatGrpc.getGetStreamMethod(), WireEncoder.get(key, view, false));
         try {
-            GetStreamResponse head = read(call);
+            GetStreamResponse head = read(answers);
             if (head == null || !head.hasHead()) {
                 throw WireDecoder.notUnderstood("a value without a head");
             }
@@ -72,15 +72,16 @@ final class ValueDownload {
                     : Optional.empty();
             requireSameAsBefore(told);
             if (told.isEmpty()) {
+                answers.finish();
                 return told;
             }
             KeyVersion found = told.get();
             version = found;
             view = view.atRevision(head.getHead().getRevision());
-            copyChunks(call, found);
+            copyChunks(answers, found);
             return Optional.of(found);
         } catch (IOException | RuntimeException e) {
-            call.abandon("given up", e);
+            answers.abandon("given up", e);
             throw e;
         }
     }
@@ -97,9 +98,9 @@ final class ValueDownload {
         }
     }
 
-    private void copyChunks(StreamDriver<GetStreamResponse> call, KeyVersion found) throws IOException {
+    private void copyChunks(StreamDriver<GetStreamResponse> answers, KeyVersion found) throws IOException {
         long received = 0;
-        for (GetStreamResponse part = read(call); part != null; part = read(call)) {
+        for (GetStreamResponse part = read(answers); part != null; part = read(answers)) {
             ByteString chunk = part.getChunk();
             long known = Math.clamp(written - received, 0, chunk.size());
             received += chunk.size();
@@ -119,9 +120,9 @@ final class ValueDownload {
         }
     }
 
-    private @Nullable GetStreamResponse read(StreamDriver<GetStreamResponse> call) {
+    private @Nullable GetStreamResponse read(StreamDriver<GetStreamResponse> answers) {
         try {
-            return call.read(calls.idleMs());
+            return answers.read(calls.idleMs());
         } catch (StatusException e) {
             throw calls.failure(e, Effect.READ, true);
         } catch (TimeoutException _) {

@@ -65,7 +65,7 @@ final class ValueUpload {
             throw Failures.local(Code.CANCELLED, "interrupted while sending a value", Effect.WRITE, committing);
         } finally {
             if (!answered) {
-                call.cancel("given up", null);
+                new StreamDriver<>(call).abandon("given up", null);
             }
         }
     }

@@ -37,7 +37,7 @@ public final class Watch implements Iterator<WatchBatch>, AutoCloseable {
     private final CallDriver calls;
     private final WatchQuery query;
     private final long progressMs;
-    private volatile StreamDriver<WatchResponse> call;
+    private volatile StreamDriver<WatchResponse> answers;
     private volatile boolean closed;
 
     /// The events of a revision whose remaining events have not arrived yet.
@@ -58,15 +58,13 @@ public final class Watch implements Iterator<WatchBatch>, AutoCloseable {
         this.query = query;
         this.progressMs = Math.clamp(calls.idleMs() / 3, PROGRESS_MS_MIN, PROGRESS_MS_MAX);
         this.revision = query.fromRevision() - 1;
-        this.call = open();
+        this.answers = open();
         this.patience = calls.deadline();
     }
 
     private StreamDriver<WatchResponse> open() {
-        return StreamDriver.open(
-                calls.channel(),
-                LongboatGrpc.getWatchMethod(),
-                WireEncoder.watch(query.from(Math.max(0, revision + 1)), progressMs));
+        return calls.stream(
+                LongboatGrpc.getWatchMethod(), WireEncoder.watch(query.from(Math.max(0, revision + 1)), progressMs));
     }
 
     /// Waits for the next batch. A batch without events comes whenever nothing has happened for a
@@ -125,7 +123,7 @@ public final class Watch implements Iterator<WatchBatch>, AutoCloseable {
 
     private void accept(WatchResponse response) {
         if (response.getRevision() < heard) {
-            call.abandon("the store was replaced", null);
+            answers.abandon("the store was replaced", null);
             throw Failures.replaced(heard, response.getRevision());
         }
         heard = response.getRevision();
@@ -162,7 +160,7 @@ public final class Watch implements Iterator<WatchBatch>, AutoCloseable {
 
     private WatchResponse read() {
         try {
-            WatchResponse response = call.read(calls.idleMs());
+            WatchResponse response = answers.read(calls.idleMs());
             if (response == null) {
                 throw Failures.local(Code.UNAVAILABLE, "the watch was ended by the server", Effect.READ, true);
             }
@@ -170,12 +168,12 @@ public final class Watch implements Iterator<WatchBatch>, AutoCloseable {
         } catch (StatusException e) {
             throw calls.failure(e, Effect.READ, true);
         } catch (TimeoutException e) {
-            call.abandon("silent for too long", e);
+            answers.abandon("silent for too long", e);
             throw Failures.local(
                     Code.UNAVAILABLE, "the watch said nothing for " + calls.idleMs() + " ms", Effect.READ, true);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            call.abandon("interrupted", null);
+            answers.abandon("interrupted", null);
             throw Failures.local(Code.CANCELLED, "interrupted while watching", Effect.READ, true);
         }
     }
@@ -195,7 +193,7 @@ public final class Watch implements Iterator<WatchBatch>, AutoCloseable {
         attempt++;
         partial.clear();
         StreamDriver<WatchResponse> again = open();
-        call = again;
+        answers = again;
         if (closed) {
             again.abandon("closed by its reader", null);
         }
@@ -206,6 +204,6 @@ public final class Watch implements Iterator<WatchBatch>, AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        call.abandon("closed by its reader", null);
+        answers.abandon("closed by its reader", null);
     }
 }

@@ -54,7 +54,8 @@
 ///   Channels, Encryption, FileDriver.
 /// - Several nodes: Nodes, NodeLink, Standing, RoutedCall, ScoutDriver.
 /// - Reads in a cluster: Freshness, Bookmark, Spreading, Spread, SpreadRead, Load, Acquaintances.
-/// - One call: UnaryCall, UnaryAnswer, CallDriver, StreamDriver, Delivery, WireEncoder, WireDecoder.
+/// - One call: UnaryCall, UnaryAnswer, CallDriver, Delivery, WireEncoder, WireDecoder.
+/// - Streams of answers: StreamDriver, OpenStreams.
 /// - Errors and retries: LongboatException, Outcome, Failures, RetryPolicy, Effect, SentWitness.
 /// - Keys and values: Key, Value, KeyVersion, KeyValue, Escapes.
 /// - Long values: LargeGet, LargeSet, ValueDownload, ValueUpload, Progress.

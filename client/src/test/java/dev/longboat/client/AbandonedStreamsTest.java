@@ -11,6 +11,7 @@ import io.grpc.ClientInterceptor;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
 import io.grpc.MethodDescriptor;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -48,17 +49,45 @@ final class AbandonedStreamsTest {
         server.awaitGivenUp();
     }
 
+    /// The whole answer has arrived, so the connection no longer knows of it.
     @Test
-    void rangeOrWatchThatIsNeverClosed_ends_whenItIsGarbage() {
-        server.hangAfter(PAIR);
-        server.hangAfter("revision: 7");
-        client.prefix("").next();
-        client.watch(WatchQuery.key("k")).next();
+    void closedClient_discardsWhatWaitsInItsRanges() {
+        LongboatClient brief = LongboatClient.connectBriefly(server.endpoint(), Faults.quick());
+        server.answer(PAIR, PAIR, PAIR, "end { revision: 7 }");
+        RangeCursor pairs = brief.prefix("");
+        pairs.next();
+        server.answer("");
+        brief.stat();
 
-        await().pollInSameThread().atMost(Duration.ofSeconds(20)).until(() -> {
-            System.gc();
-            return server.givenUp() == 2;
-        });
+        brief.close();
+
+        assertThatThrownBy(pairs::next).hasMessage("the client is closed");
+        pairs.close();
+    }
+
+    @Test
+    void streamsThatHaveEnded_areNotKept() throws IOException {
+        OpenStreams streams = new OpenStreams();
+        ManagedChannel channel = ManagedChannelBuilder.forTarget(server.endpoint())
+                .usePlaintext()
+                .build();
+        CallDriver calls = new CallDriver(channel, Faults.quick(), false, streams);
+        try {
+            server.breakAfter();
+            server.answer(PAIR + " end { revision: 7 }");
+            assertThat(new RangeCursor(calls, RangeQuery.prefix("")).stream()).hasSize(1);
+            for (String head : List.of("head { revision: 7 }", "head { revision: 7 version { key: 'k' } }")) {
+                server.answer(head);
+                new ValueDownload(calls, KEY, View.NEWEST, OutputStream.nullOutputStream(), Progress.SILENT).receive();
+            }
+            assertThat(streams.isEmpty()).isTrue();
+
+            server.hangAfter();
+            new Watch(calls, WatchQuery.key("k")).close();
+            await().until(streams::isEmpty);
+        } finally {
+            channel.shutdownNow();
+        }
     }
 
     @Test
@@ -96,7 +125,8 @@ final class AbandonedStreamsTest {
                 .build();
         server.breakAfter("revision: 7");
         server.hangAfter();
-        try (Watch watch = new Watch(new CallDriver(channel, Faults.quick(), false), WatchQuery.key("k"))) {
+        try (Watch watch =
+                new Watch(new CallDriver(channel, Faults.quick(), false, new OpenStreams()), WatchQuery.key("k"))) {
             watch.next();
             begun.set(watch);
             assertThat(watch.hasNext()).isFalse();

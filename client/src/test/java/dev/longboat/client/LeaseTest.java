@@ -229,6 +229,6 @@ final class LeaseTest {
     }
 
     private CallDriver calls() {
-        return new CallDriver(channel, ClientOptions.DEFAULTS, false);
+        return new CallDriver(channel, ClientOptions.DEFAULTS, false, new OpenStreams());
     }
 }

@@ -119,11 +119,6 @@ final class ScriptedServer implements AutoCloseable {
                 .isTrue();
     }
 
-    /// Returns how many calls have ended like that, and have not been waited for.
-    int givenUp() {
-        return givenUp.availablePermits();
-    }
-
     /// Every method is served as a stream, so that gRPC lets it have any number of answers.
     private ServerServiceDefinition service(ServiceDescriptor descriptor) {
         ServerServiceDefinition.Builder service = ServerServiceDefinition.builder(descriptor.getName());

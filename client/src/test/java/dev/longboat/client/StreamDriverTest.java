@@ -1,5 +1,6 @@
 package dev.longboat.client;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.longboat.proto.v1.LongboatGrpc;
@@ -8,10 +9,14 @@ import dev.longboat.proto.v1.RangeRequest;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.ManagedChannel;
+import io.grpc.ManagedChannelBuilder;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
-import java.lang.ref.Reference;
+import io.grpc.stub.ClientCalls;
+import java.io.ByteArrayInputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -19,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -35,17 +41,6 @@ final class StreamDriverTest {
         stream.abandon("for this test", null);
 
         await().untilTrue(isFreed);
-        Reference.reachabilityFence(stream);
-    }
-
-    @Test
-    void answerThatWaitsInADroppedCall_isFreed() {
-        open(() -> isFreed.set(true));
-
-        await().until(() -> {
-            System.gc();
-            return isFreed.get();
-        });
     }
 
     @Test
@@ -68,6 +63,32 @@ final class StreamDriverTest {
         await().untilTrue(isFreed);
     }
 
+    @Test
+    void answerThatComesWhileAnUploadIsGivenUp_isFreed() {
+        AtomicReference<Executor> executor = new AtomicReference<>();
+        ManagedChannel channel = ManagedChannelBuilder.forTarget("127.0.0.1:1")
+                .intercept(new ClientInterceptor() {
+                    @Override
+                    public <Q, A> ClientCall<Q, A> interceptCall(
+                            MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
+                        executor.set(options.getExecutor());
+                        return new Silent<>(Objects.requireNonNull(options.getExecutor()));
+                    }
+                })
+                .build();
+        ValueUpload upload =
+                new ValueUpload(new CallDriver(channel, Faults.quick(), false, new OpenStreams()), (_, _) -> {
+                    Objects.requireNonNull(executor.get()).execute(() -> isFreed.set(true));
+                    throw new IllegalStateException("given up");
+                });
+
+        assertThatThrownBy(() -> upload.send(Key.of("k"), Lifetime.UNLIMITED, new ByteArrayInputStream(new byte[1]), 1))
+                .hasMessage("given up");
+
+        await().untilTrue(isFreed);
+        channel.shutdownNow();
+    }
+
     /// Opens a call in which these tasks wait.
     private static StreamDriver<RangeChunk> open(Runnable... tasks) {
         Channel channel = new Channel() {
@@ -83,7 +104,8 @@ final class StreamDriverTest {
                 return "test";
             }
         };
-        return StreamDriver.open(channel, LongboatGrpc.getRangeMethod(), RangeRequest.getDefaultInstance());
+        return new StreamDriver<>(ClientCalls.blockingV2ServerStreamingCall(
+                channel, LongboatGrpc.getRangeMethod(), CallOptions.DEFAULT, RangeRequest.getDefaultInstance()));
     }
 
     /// A call that tells nothing but its end, once it is cancelled.
