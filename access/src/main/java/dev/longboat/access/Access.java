@@ -49,13 +49,14 @@ public final class Access implements Reception, AutoCloseable {
     private final Allowance ownChanges;
     private final LastKnown lastKnown;
 
-    private Access(Store store, Clock clock, Secrets secrets, Passwords.Cost cost) {
+    /// @param reading reads all users and roles
+    Access(Store store, Clock clock, Secrets secrets, Passwords.Cost cost, Function<Snapshot, People> reading) {
         this.store = store;
         this.clock = clock;
         this.trail = new AuditTrail(store, clock);
         this.passwords = new PasswordChecks(new Passwords(secrets, cost), clock);
         this.ownChanges = new Allowance(clock, OWN_CHANGES, Duration.ofMinutes(1));
-        this.register = new Register(store, trail, clock);
+        this.register = new Register(store, trail, clock, reading);
         this.tokens = new Tokens(store, register, clock, secrets);
         this.lastKnown = new LastKnown(store, register, tokens, trail, clock);
     }
@@ -67,7 +68,7 @@ public final class Access implements Reception, AutoCloseable {
     }
 
     static Access open(Store store, Clock clock, Randomness randomness, Passwords.Cost cost) {
-        return new Access(store, clock, new Secrets(randomness), cost);
+        return new Access(store, clock, new Secrets(randomness), cost, People::read);
     }
 
     @Override
@@ -193,14 +194,16 @@ public final class Access implements Reception, AutoCloseable {
             throw new UnauthenticatedException("the name or the password is wrong");
         }
         if (!found.equals(known)) {
-            UnreadChangeException.asRefusal(
-                    () -> change(user, people -> PeopleChange.rehash(people, known.orElseThrow(), found.get())));
+            register.await(change(user, people -> PeopleChange.rehash(people, known.orElseThrow(), found.get()))
+                    .revision());
         }
-        CreatedToken created = tokens.create(user, found.get(), "login from " + from.address(), expires, true);
+        Committed<CreatedToken> created =
+                tokens.create(user, found.get(), "login from " + from.address(), expires, true);
+        register.await(created.revision()); // If this fails, the login is not done: nobody gets the token.
         Principal who =
                 register.known().store(user).map(GuardedStore::principal).orElse(Principal.NOBODY);
-        trail.noteLogin(who, from, created.about().id());
-        return created;
+        trail.noteLogin(who, from, created.result().about().id());
+        return created.result();
     }
 
     /// Ends a login: revokes the token that somebody shows, if it is their own.
@@ -235,7 +238,7 @@ public final class Access implements Reception, AutoCloseable {
         }
         checkName("user", name);
         Optional<String> hash = password.map(text -> isOwn ? passwords.hashOwn(name, text) : passwords.hash(text));
-        boolean created = change(by, people -> {
+        Committed<Boolean> created = change(by, people -> {
             if (isOwn && people.user(name).isEmpty()) {
                 throw RefusedChangeException.notFound("there is no user " + name + " any more");
             }
@@ -244,12 +247,12 @@ public final class Access implements Reception, AutoCloseable {
             }
             return PeopleChange.putUser(people, name, hash, roles);
         });
-        String what = (created ? "made " : "changed ")
+        String what = (created.result() ? "made " : "changed ")
                 + name
                 + password.map(_ -> ", with a new password").orElse("")
                 + roles.map(names -> ", with the roles " + names).orElse("");
         trail.note(by, "user", what);
-        return created;
+        return register.await(created);
     }
 
     /// Deletes a user with their tokens, and ends their certificates. If that was the last user,
@@ -307,7 +310,7 @@ public final class Access implements Reception, AutoCloseable {
                 throw RefusedChangeException.invalid("a grant needs keys, and the range " + grant.keys() + " has none");
             }
         }
-        boolean created = change(by, people -> {
+        Committed<Boolean> created = change(by, people -> {
             if (!expected.test(Optional.ofNullable(people.roles().get(role.name())))) {
                 throw RefusedChangeException.changed("role", role.name());
             }
@@ -316,8 +319,8 @@ public final class Access implements Reception, AutoCloseable {
         List<String> grants = role.grants().stream()
                 .map(grant -> grant.right().verb() + " " + grant.keys())
                 .toList();
-        trail.note(by, "role", (created ? "made " : "changed ") + role.name() + ", which may " + grants);
-        return created;
+        trail.note(by, "role", (created.result() ? "made " : "changed ") + role.name() + ", which may " + grants);
+        return register.await(created);
     }
 
     /// Deletes a role, and takes it from all who have it.
@@ -351,9 +354,9 @@ public final class Access implements Reception, AutoCloseable {
             throw RefusedChangeException.invalid("there are no users yet, so nobody needs a token");
         }
         StoredUser owner = tokens.owner(name);
-        CreatedToken created = tokens.create(by.name(), owner, note, tokens.expires(ttlMillis), false);
-        trail.note(by, "token", "made " + created.about().id() + " for " + name);
-        return created;
+        Committed<CreatedToken> created = tokens.create(by.name(), owner, note, tokens.expires(ttlMillis), false);
+        trail.note(by, "token", "made " + created.result().about().id() + " for " + name);
+        return register.await(created);
     }
 
     /// Revokes a token.
@@ -389,11 +392,12 @@ public final class Access implements Reception, AutoCloseable {
         return trail.read(beforeId == 0 ? Long.MAX_VALUE : beforeId, limit);
     }
 
-    private boolean noted(Principal by, String what, String detail, boolean happened) {
-        if (happened) {
+    /// Notes a change if it has happened, and waits until everybody here knows it.
+    private boolean noted(Principal by, String what, String detail, Committed<Boolean> happened) {
+        if (happened.result()) {
             trail.note(by, what, detail);
         }
-        return happened;
+        return register.await(happened);
     }
 
     private void useOwnChange(Principal by) {
@@ -430,8 +434,8 @@ public final class Access implements Reception, AutoCloseable {
         }
     }
 
-    /// Changes users or roles, and waits until everybody here knows it.
-    private boolean change(Principal by, Function<People, PeopleChange> plan) {
+    /// Changes users or roles.
+    private Committed<Boolean> change(Principal by, Function<People, PeopleChange> plan) {
         return change(by.name(), people -> {
             if (by.name().isEmpty() && people.isAny()) { // Somebody else has made the first user meanwhile.
                 throw DeniedException.to(Principal.NOBODY, "change users");
@@ -442,7 +446,7 @@ public final class Access implements Reception, AutoCloseable {
 
     /// Plans a change from what the store has now, and commits it unless somebody else was quicker.
     /// Then it is planned again.
-    private boolean change(String author, Function<People, PeopleChange> plan) {
+    private Committed<Boolean> change(String author, Function<People, PeopleChange> plan) {
         while (true) {
             People people;
             long changed;
@@ -454,15 +458,14 @@ public final class Access implements Reception, AutoCloseable {
             }
             PeopleChange planned = plan.apply(people);
             if (planned.operations().isEmpty()) {
-                return planned.result();
+                return Committed.nothing(planned.result());
             }
             List<Operation> operations = new ArrayList<>(planned.operations());
             operations.add(new Operation.Put(AccessKeys.CHANGES, NewValue.of(new byte[0])));
             Condition isNewest = Condition.on(AccessKeys.CHANGES).revision(Condition.Is.EQUAL, changed);
             Commit commit = store.commit(new Transaction(List.of(isNewest), operations, List.of()).by(author));
             if (commit.succeeded()) {
-                register.await(commit.revision());
-                return planned.result();
+                return new Committed<>(planned.result(), commit.revision());
             }
         }
     }

@@ -1,7 +1,6 @@
 package dev.longboat.access;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.longboat.api.Commit;
 import dev.longboat.api.Key;
 import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.RevisionException;
@@ -60,10 +59,6 @@ final class Register implements AutoCloseable {
     private volatile boolean isWhole = true;
 
     private volatile UserStores known;
-
-    Register(Store store, AuditTrail trail, Clock clock) {
-        this(store, trail, clock, People::read);
-    }
 
     /// @param reading reads all users and roles
     Register(Store store, AuditTrail trail, Clock clock, Function<Snapshot, People> reading) {
@@ -163,8 +158,6 @@ final class Register implements AutoCloseable {
 
     /// Waits until a commit is known. If this node does not get it, the commit is done all the
     /// same. So this does not fail then, but nobody is admitted until the commit is known (A4).
-    ///
-    /// @throws UnreadChangeException when the commit cannot be read
     void await(long committed) {
         try {
             if (store.revision() < committed) {
@@ -173,17 +166,18 @@ final class Register implements AutoCloseable {
             reach(committed);
         } catch (NotLeadingException | StoreClosedException _) {
             recency.owe(committed);
-        } catch (StoreException e) {
-            throw new UnreadChangeException(e);
         }
     }
 
-    /// Like [#await(long)], for a commit that may have changed nothing.
-    void await(Commit commit) {
-        if (commit.changed()) {
-            await(commit.revision());
-        } else {
-            UnreadChangeException.asRefusal(() -> await(commit.revision()));
+    /// Like [#await(long)], for the change that a caller has asked for. Returns its result.
+    ///
+    /// @throws UnreadChangeException when the change cannot be read
+    <T> T await(Committed<T> change) {
+        try {
+            await(change.revision());
+            return change.result();
+        } catch (StoreException e) {
+            throw new UnreadChangeException(e);
         }
     }
 

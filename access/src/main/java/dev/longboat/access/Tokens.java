@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -74,7 +75,7 @@ final class Tokens {
         return RefusedChangeException.notFound("there is no user '" + name + "'");
     }
 
-    CreatedToken create(String author, StoredUser owner, String note, long expiresMillis, boolean login) {
+    Committed<CreatedToken> create(String author, StoredUser owner, String note, long expiresMillis, boolean login) {
         if (note.getBytes(StandardCharsets.UTF_8).length > NOTE_BYTES_MAX) {
             throw RefusedChangeException.invalid("the note of a token has at most " + NOTE_BYTES_MAX + " bytes");
         }
@@ -87,14 +88,15 @@ final class Tokens {
             List<StoredToken> held = read(AccessKeys.tokens(name));
             List<StoredToken> leaving = leaving(held, login).stream().toList();
             if (!leaving.isEmpty()) {
-                UnreadChangeException.asRefusal(() -> remove(author, leaving));
+                register.await(remove(author, leaving).revision());
                 continue;
             }
             held.stream().map(StoredToken::key).forEach(unusable::add);
             Key key = StoredToken.freeSlot(name, unusable);
             unusable.add(key); // If this fails, somebody else has taken the slot, or what it had is damaged.
-            if (put(author, owner, key, StoredToken.encode(hash, owner, login, about))) {
-                return new CreatedToken(token, about);
+            OptionalLong revision = put(author, owner, key, StoredToken.encode(hash, owner, login, about));
+            if (revision.isPresent()) {
+                return new Committed<>(new CreatedToken(token, about), revision.getAsLong());
             }
             if (owner(name).createRevision() != owner.createRevision()) {
                 throw noUser(name); // This one was deleted, and there is another of the same name.
@@ -103,7 +105,9 @@ final class Tokens {
     }
 
     /// Puts a token into a slot if that is free and its user still exists.
-    private boolean put(String author, StoredUser owner, Key slot, byte[] token) {
+    ///
+    /// @return the revision of the commit; empty if the token was not put
+    private OptionalLong put(String author, StoredUser owner, Key slot, byte[] token) {
         try {
             Commit commit = store.commit(Transaction.when(
                             Condition.on(AccessKeys.user(owner.name()))
@@ -111,14 +115,16 @@ final class Tokens {
                             Condition.on(slot).isAbsent())
                     .then(new Operation.Put(slot, NewValue.of(token)))
                     .by(author));
-            register.await(commit);
-            return commit.succeeded();
+            if (commit.succeeded()) {
+                return OptionalLong.of(commit.revision());
+            }
+            register.await(commit.revision());
         } catch (CorruptionException e) {
             if (slot.equals(AccessKeys.token(owner.name(), 2 * OF_A_USER_MAX))) {
                 throw e;
             }
-            return false;
         }
+        return OptionalLong.empty();
     }
 
     /// Returns the token that must leave before a user gets another one, if any must.
@@ -140,8 +146,8 @@ final class Tokens {
     }
 
     /// Removes tokens, unless one of them has changed meanwhile.
-    private boolean remove(String author, List<StoredToken> leaving) {
-        Commit commit = store.commit(new Transaction(
+    private Commit remove(String author, List<StoredToken> leaving) {
+        return store.commit(new Transaction(
                         leaving.stream()
                                 .map(token -> Condition.on(token.key()).revision(Is.EQUAL, token.revision()))
                                 .toList(),
@@ -150,16 +156,20 @@ final class Tokens {
                                 .toList(),
                         List.of())
                 .by(author));
-        register.await(commit);
-        return commit.succeeded();
     }
 
     /// Revokes a token if there is one with this id, and its user is a certain one.
-    boolean revoke(String author, String id, Predicate<String> user) {
-        return register.tokenWithId(id)
-                .filter(found -> user.test(found.about().user()))
-                .filter(found -> remove(author, List.of(found)))
-                .isPresent();
+    Committed<Boolean> revoke(String author, String id, Predicate<String> user) {
+        Optional<StoredToken> token =
+                register.tokenWithId(id).filter(found -> user.test(found.about().user()));
+        if (token.isPresent()) {
+            Commit commit = remove(author, List.of(token.get()));
+            if (commit.succeeded()) {
+                return new Committed<>(true, commit.revision());
+            }
+            register.await(commit.revision());
+        }
+        return Committed.nothing(false);
     }
 
     /// Returns the tokens of a user, or of all users, oldest first. May block on disk.

@@ -9,18 +9,9 @@ public final class UnreadChangeException extends RuntimeException {
 
     private final StoreException failure;
 
-    UnreadChangeException(StoreException failure) {
+    public UnreadChangeException(StoreException failure) {
         super(failure.getMessage(), failure);
         this.failure = failure;
-    }
-
-    /// Runs a step that is not what the caller has asked for, and so must not be told as done.
-    static void asRefusal(Runnable step) {
-        try {
-            step.run();
-        } catch (UnreadChangeException e) {
-            throw e.failure;
-        }
     }
 
     /// Why the change could not be read.

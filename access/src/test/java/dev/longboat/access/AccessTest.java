@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
-import dev.longboat.api.Commit;
-import dev.longboat.api.CorruptionException;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.NewValue;
@@ -17,7 +15,6 @@ import dev.longboat.api.Transaction;
 import dev.longboat.disk.Randomness;
 import dev.longboat.engine.Snapshot;
 import dev.longboat.testkit.SimRandomness;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -392,7 +389,7 @@ final class AccessTest extends AccessGround {
         Principal root = root();
         String gone = access.createToken(root, Optional.empty(), "", 0).token();
         String kept = access.createToken(root, Optional.empty(), "", 0).token();
-        try (Register register = new Register(store, new AuditTrail(store, clock), clock)) {
+        try (Register register = new Register(store, new AuditTrail(store, clock), clock, People::read)) {
             register.await(store.revision());
             synchronized (register) { // It hears of nothing before the store has forgotten it.
                 user(root, "eva");
@@ -409,27 +406,6 @@ final class AccessTest extends AccessGround {
                     .hasSize(1);
             user(root, "eva");
             await().until(() -> register.known().people().user("eva").isPresent());
-        }
-    }
-
-    @Test
-    void changesThatCouldNotBeRead_areReadAgain_andNotToldAsRefused() {
-        Principal root = root();
-        user(root, "eva");
-        AtomicInteger failures = new AtomicInteger();
-        try (Register register = new Register(store, new AuditTrail(store, clock), clock, snapshot -> {
-            if (failures.getAndDecrement() > 0) {
-                throw new CorruptionException("for this test", new IOException());
-            }
-            return People.read(snapshot);
-        })) {
-            failures.set(Integer.MAX_VALUE);
-            access.deleteUser(root, "eva");
-            assertThatThrownBy(() -> register.await(store.revision())).isInstanceOf(UnreadChangeException.class);
-            Commit nothing = store.commit(Transaction.of(Operation.get(Key.of("key"))));
-            assertThatThrownBy(() -> register.await(nothing)).isInstanceOf(CorruptionException.class);
-            failures.set(0);
-            await().until(() -> register.known().people().user("eva").isEmpty());
         }
     }
 

@@ -81,7 +81,7 @@ final class RecencyTest {
     @Test
     void commitThatTheNodeCannotGet_isNoFailure_butShutsCallersOut() throws IOException {
         Node node = open();
-        try (Register register = new Register(node.store(), new AuditTrail(node.store(), clock), clock)) {
+        try (Register register = new Register(node.store(), new AuditTrail(node.store(), clock), clock, People::read)) {
             try (node) {
                 register.recency().whenCurrent().join();
             }

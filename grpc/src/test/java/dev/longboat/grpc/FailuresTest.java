@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.rpc.ErrorInfo;
 import com.google.rpc.RetryInfo;
+import dev.longboat.access.UnreadChangeException;
 import dev.longboat.api.BackupException;
 import dev.longboat.api.CorruptionException;
 import dev.longboat.api.InvalidRequestException;
@@ -45,6 +46,14 @@ final class FailuresTest {
 
         assertThat(failure.status().getDescription()).isEqualTo("no leader can be reached from this node");
         assertThat(failure.metadata()).containsEntry("applied", "no");
+    }
+
+    @Test
+    void changeOfUsersThatCannotBeReadBack_isToldAsApplied() {
+        Failure failure = Failures.ofWrite(new UnreadChangeException(new CorruptionException("no", new IOException())));
+
+        assertThat(failure.reason()).isEqualTo(ErrorReason.CORRUPTION);
+        assertThat(failure.metadata()).containsEntry("applied", "yes");
     }
 
     /// G4. A door that writes in several steps translates a failure more than once.
