@@ -70,13 +70,16 @@ public final class ResourceExhaustedException extends StoreException {
                 freeBytesNeeded);
     }
 
-    /// Returns the exception for new values while the live files take more than the quota.
-    public static ResourceExhaustedException overQuota(long usedBytes, long quotaBytes, long quotaBytesToReturn) {
+    /// Returns the exception for new values while the live files take more than the quota, or did
+    /// so a moment ago.
+    public static ResourceExhaustedException overQuota(long usedBytes, long quotaBytes) {
+        String until = usedBytes > quotaBytes
+                ? "it takes " + size(usedBytes - quotaBytes) + " less"
+                : "it has fitted again for a moment";
         return new ResourceExhaustedException(
                 Reason.QUOTA_REACHED,
-                "the store has reached its quota of " + size(quotaBytes) + ": puts are refused until it takes "
-                        + size(usedBytes - quotaBytesToReturn)
-                        + " less; reads, deletes, trims and purges go on: purge or trim, or raise the quota"
+                "the store has reached its quota of " + size(quotaBytes) + ": puts are refused until " + until
+                        + "; reads, deletes, trims and purges go on: purge or trim, or raise the quota"
                         + " (purged keys still take the room of their names)",
                 usedBytes,
                 quotaBytes);

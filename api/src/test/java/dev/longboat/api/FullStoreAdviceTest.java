@@ -10,7 +10,7 @@ final class FullStoreAdviceTest {
     @Test
     void fullStore_advisesToPurge() {
         assertThat(ResourceExhaustedException.diskFull("a put", 1, 9)).hasMessageContaining(": purge or trim, or");
-        assertThat(ResourceExhaustedException.overQuota(9, 8, 7)).hasMessageContaining(": purge or trim, or");
+        assertThat(ResourceExhaustedException.overQuota(9, 8)).hasMessageContaining(": purge or trim, or");
     }
 
     @Test

@@ -78,7 +78,7 @@ final class Quota {
 
     /// Returns the exception for new values while the quota is exceeded.
     StoreException refusal() {
-        return ResourceExhaustedException.overQuota(usedBytes(), bytes, bytesToReturn());
+        return ResourceExhaustedException.overQuota(usedBytes(), bytes);
     }
 
     private long bytesToReturn() {

@@ -16,7 +16,7 @@ final class FailuresTest {
         for (StoreException refusal : List.of(
                 NotLeadingException.before(),
                 new StoreClosedException("the store is closed"),
-                ResourceExhaustedException.overQuota(2, 1, 1))) {
+                ResourceExhaustedException.overQuota(2, 1))) {
             assertThat(Failures.ofHousekeeping(refusal))
                     .isInstanceOf(Pace.AbandonedException.class)
                     .hasMessage(refusal.getMessage());

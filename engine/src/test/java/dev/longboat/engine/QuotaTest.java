@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /// When a store's files take more than its quota, new values are refused with an error that names
 /// both numbers, and everything else goes on. New values are accepted again when the files take 5 %
-/// less than the quota.
+/// less than the quota, or have fitted for two seconds.
 final class QuotaTest {
     private static final long QUOTA_BYTES = 400_000;
 
@@ -44,8 +44,7 @@ final class QuotaTest {
             assertThat(refusal.limit()).isEqualTo(QUOTA_BYTES);
             assertThat(refusal)
                     .hasMessageContaining("has reached its quota of ")
-                    .hasMessageContaining(
-                            "until it takes " + Math.ceilDiv(used - QUOTA_BYTES * 95 / 100, 1024) + " KiB less");
+                    .hasMessageContaining("until it takes " + Math.ceilDiv(used - QUOTA_BYTES, 1024) + " KiB less");
             assertThat(space.alarm()).isEqualTo(SpaceAlarm.OVER_QUOTA);
 
             assertThat(store.get(Key.of("key1"))).isPresent();
