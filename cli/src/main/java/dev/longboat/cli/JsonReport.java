@@ -14,6 +14,7 @@ import java.util.List;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.StreamWriteFeature;
+import tools.jackson.core.exc.JacksonIOException;
 import tools.jackson.core.json.JsonFactory;
 
 /// Writes answers for programs, as one JSON document or one for each pair. Keys and values that are
@@ -66,6 +67,8 @@ final class JsonReport implements Report {
             json.writeStartObject();
             content.write(json);
             json.writeEndObject();
+        } catch (JacksonIOException e) {
+            throw e.getCause();
         }
     }
 

@@ -38,7 +38,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:done",
-            "1:the server failed",
+            "1:the server or lbclient failed",
             "2:the command line is wrong",
             "3:the key was not found",
             "4:the server refused the request as invalid",

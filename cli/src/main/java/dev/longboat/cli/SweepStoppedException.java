@@ -28,11 +28,14 @@ final class SweepStoppedException extends RuntimeException {
 
     /// Returns a message that says how many keys were changed, and how to continue.
     Phrase phrase() {
-        return ExitCode.of(failure) == ExitCode.UNKNOWN_OUTCOME
-                ? Phrase.of(
+        return switch (ExitCode.of(failure)) {
+            case UNKNOWN_OUTCOME ->
+                Phrase.of(
                         "stopped midway: keys changed: %d, of the next it is unknown; run it again to go on",
-                        keysChanged)
-                : Phrase.of(
-                        "stopped midway: keys changed: %d, the others were not; run it again to go on", keysChanged);
+                        keysChanged);
+            case DAMAGED -> Phrase.of("stopped midway by damage: keys changed: %d, the others were not", keysChanged);
+            default ->
+                Phrase.of("stopped midway: keys changed: %d, the others were not; run it again to go on", keysChanged);
+        };
     }
 }

@@ -9,6 +9,7 @@ import dev.longboat.api.Transaction;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.proto.v1.LongboatGrpc;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -172,6 +173,29 @@ final class KeyVerbsTest {
         assertThat(served.lbclient(Stream.concat(Stream.of("del"), keys).toArray(String[]::new)))
                 .isEqualTo(5);
         assertThat(served.err()).contains("stopped midway: keys changed: 1, the others were not");
+    }
+
+    @Test
+    void deleteOfManyKeys_thatMeetsDamageMidway_doesNotAdviseToRunItAgain() {
+        told("set", "k0", "in the first group");
+        served.damagedAfter(LongboatGrpc.getTransactMethod(), 1);
+        Stream<String> keys = IntStream.rangeClosed(0, 128).mapToObj(i -> "k" + i);
+
+        assertThat(served.lbclient(Stream.concat(Stream.of("del"), keys).toArray(String[]::new)))
+                .isEqualTo(11);
+        assertThat(served.err())
+                .contains("keys changed: 1, the others were not")
+                .doesNotContain("again");
+    }
+
+    @Test
+    void jsonThatCannotBeWritten_isAFailureOfThisMachine() throws IOException {
+        OutputStream closed = OutputStream.nullOutputStream();
+        closed.close();
+
+        assertThat(served.lbclient(Map.of(), closed, "set", "k", "v", "-o", "json"))
+                .isEqualTo(10);
+        assertThat(served.err()).isEqualTo("lbclient: on this machine: Stream closed\n");
     }
 
     @Test

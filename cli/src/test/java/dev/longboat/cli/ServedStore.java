@@ -30,6 +30,7 @@ import io.grpc.netty.NettyServerBuilder;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -57,6 +58,7 @@ final class ServedStore {
     private final Map<String, AtomicInteger> callsLeft = new ConcurrentHashMap<>();
     private final AtomicReference<Runnable> afterTransaction = new AtomicReference<>(() -> {});
     private final Map<String, Runnable> beforeCalls = new ConcurrentHashMap<>();
+    private volatile Failure refusal = Failure.of(ErrorReason.DISK_FULL, "the disk is full");
     private String out = "";
     private String err = "";
 
@@ -97,6 +99,12 @@ final class ServedStore {
     /// Refuses every call of a method after this many, as if the disk were full.
     void fullAfter(MethodDescriptor<?, ?> method, int count) {
         callsLeft.put(method.getFullMethodName(), new AtomicInteger(count));
+    }
+
+    /// Like [#fullAfter], as if the store were damaged.
+    void damagedAfter(MethodDescriptor<?, ?> method, int count) {
+        refusal = Failure.of(ErrorReason.CORRUPTION, "a block is damaged");
+        fullAfter(method, count);
     }
 
     /// Runs an action between the commit of the next transaction and its answer.
@@ -159,9 +167,8 @@ final class ServedStore {
                 ServerCall<A, B> call, Metadata headers, ServerCallHandler<A, B> next) {
             AtomicInteger left = callsLeft.get(call.getMethodDescriptor().getFullMethodName());
             if (left != null && left.getAndDecrement() <= 0) {
-                Failure full =
-                        Failure.of(ErrorReason.DISK_FULL, "the disk is full").notApplied();
-                call.close(full.status(), full.trailers());
+                Failure refused = refusal.notApplied();
+                call.close(refused.status(), refused.trailers());
                 return new ServerCall.Listener<>() {};
             }
             return next.startCall(call, headers);
@@ -181,9 +188,16 @@ final class ServedStore {
 
     /// Like [#lbclient(String...)], with further variables of the environment.
     int lbclient(Map<String, String> variables, String... arguments) {
+        ByteArrayOutputStream data = new ByteArrayOutputStream();
+        int code = lbclient(variables, data, arguments);
+        out = data.toString(StandardCharsets.UTF_8);
+        return code;
+    }
+
+    /// Like [#lbclient(Map, String...)], with another standard output.
+    int lbclient(Map<String, String> variables, OutputStream data, String... arguments) {
         Map<String, String> env = new HashMap<>(variables);
         env.putAll(Map.of("LB_ENDPOINT", "127.0.0.1:" + server.getPort(), "LB_OUTPUT", "raw"));
-        ByteArrayOutputStream data = new ByteArrayOutputStream();
         ByteArrayOutputStream talk = new ByteArrayOutputStream();
         int code = LbClient.run(
                 List.of(arguments),
@@ -197,7 +211,6 @@ final class ServedStore {
                         false,
                         ZoneOffset.UTC,
                         Words.ENGLISH));
-        out = data.toString(StandardCharsets.UTF_8);
         err = talk.toString(StandardCharsets.UTF_8);
         return code;
     }
