@@ -241,6 +241,7 @@ final class StoreSpaceTest {
                 surplus = Math.max(surplus, most - live.getAsLong());
             }
 
+            assertThat(writing).isCompleted();
             assertThat(surplus).isLessThan(options.segmentBytes() / 2);
         }
     }

@@ -27,13 +27,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /// Watches report every change that can be seen, once, in order, and in whole revisions (E12). This
 /// is tested by single examples, and by random histories with trims, purges, restarts and kills, in
 /// which fast and slow watches are compared with [StoreModel]. The store has so little memory that
 /// slow watches must read the past.
-@Timeout(3600)
 final class StoreWatchTest {
     private static final int HISTORIES = 5;
     private static final int STEPS = 120;

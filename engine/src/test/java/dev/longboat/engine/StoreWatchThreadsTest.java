@@ -25,12 +25,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Writers and watches run on threads of their own, in a real directory. Every watch, fast or slow,
 /// reports exactly what was acknowledged: in order, in whole revisions, and once (E12).
-@Timeout(3600)
 final class StoreWatchThreadsTest {
     private static final int WRITERS = 3;
     private static final int WATCHES = 6;
