@@ -33,7 +33,8 @@ final class SegmentCollector {
     /// While space is scarce, every segment of which less than this share is live may be a victim.
     private static final int PRESSED_BELOW_PERCENT = 95;
 
-    /// Moves that free nothing yet take at most one part in this many of the room, all together.
+    /// While space is tight, the moves out of segments that readers keep through retired tables
+    /// take at most one part in this many of the room, all together.
     private static final int KEPT_SHARE = 8;
 
     /// Segments are made so small that the live values fill at least this many. Garbage is only

@@ -146,8 +146,8 @@ final class Leading {
         return batch.isPresent() && begin(batch.get());
     }
 
-    /// What is under way may wait for long, as on full disks. A reform that would be refused anyway
-    /// does not wait behind it, unless that is a change of the members, which may still fail.
+    /// What is under way may wait for long, as on full disks. A reform that would be refused now
+    /// does not wait behind it. It does wait behind a change of the members, which may still fail.
     ///
     /// @return whether it has been refused
     private boolean refuseIfHopeless(Call.Motion motion) {
