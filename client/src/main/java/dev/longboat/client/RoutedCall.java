@@ -101,7 +101,7 @@ final class RoutedCall<Q, R> extends ClientCall<Q, R> {
         ClientCall<Q, R> call;
         Context outer = context.attach();
         try {
-            boolean isStream = method.getType() == MethodDescriptor.MethodType.SERVER_STREAMING;
+            boolean isStream = method.getType() != MethodDescriptor.MethodType.UNARY;
             call = channel.newCall(method, isStream ? options.withStreamTracerFactory(new Stay(node)) : options);
         } finally {
             context.detach(outer);

@@ -3,13 +3,25 @@ package dev.longboat.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.awaitility.Awaitility.await;
 
+import dev.longboat.proto.v1.LongboatGrpc;
+import dev.longboat.proto.v1.SetResponse;
+import dev.longboat.proto.v1.SetStreamHead;
+import dev.longboat.proto.v1.SetStreamRequest;
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -69,6 +81,46 @@ final class SeveralNodesTest {
 
     private List<Integer> calls() {
         return List.of(first.calls(), second.calls(), third.calls());
+    }
+
+    @Test
+    void uploadThatHasEndedOnTheWire_isNotKept() {
+        ManagedChannel nodes = Nodes.of(
+                Endpoint.parseAll(all), endpoint -> Channels.builder(endpoint, PATIENT, Optional.empty()), PATIENT);
+        try {
+            WeakReference<?> upload = emptyUpload(nodes);
+
+            await().until(() -> {
+                System.gc();
+                return upload.refersTo(null);
+            });
+        } finally {
+            nodes.shutdownNow();
+        }
+    }
+
+    /// Starts an upload whose caller reads the answer, but not the end of the call.
+    private static WeakReference<?> emptyUpload(ManagedChannel nodes) {
+        AtomicBoolean isAnswered = new AtomicBoolean();
+        var call = nodes.newCall(LongboatGrpc.getSetStreamMethod(), CallOptions.DEFAULT.withExecutor(task -> {
+            if (!isAnswered.get()) {
+                task.run();
+            }
+        }));
+        call.start(
+                new ClientCall.Listener<>() {
+                    @Override
+                    public void onMessage(SetResponse answer) {
+                        isAnswered.set(true);
+                    }
+                },
+                new Metadata());
+        call.request(2);
+        call.sendMessage(SetStreamRequest.newBuilder()
+                .setHead(SetStreamHead.newBuilder().setKey(Key.of("k").wire()))
+                .build());
+        call.halfClose();
+        return new WeakReference<>(call);
     }
 
     @Test
