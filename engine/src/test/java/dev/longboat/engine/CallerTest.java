@@ -102,7 +102,7 @@ final class CallerTest {
             CountDownLatch isWriting = new CountDownLatch(1);
             CountDownLatch allAsked = new CountDownLatch(1);
             disk.onEveryCall(_ -> {
-                // The thread that makes the ballast must not wait here: it would keep the disk locked.
+                // If the thread that makes the ballast waited here, it would lock the disk.
                 if (Thread.currentThread().getName().equals("store-journal")) {
                     isWriting.countDown();
                     allAsked.await();
