@@ -1,5 +1,6 @@
 package dev.longboat.client;
 
+import io.grpc.Deadline;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.netty.NettyChannelBuilder;
@@ -7,7 +8,6 @@ import io.grpc.stub.MetadataUtils;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /// Sets up and closes the gRPC channels of a client. Immutable; holds no state.
@@ -53,9 +53,9 @@ final class Channels {
     /// Closes a channel with its streams, and ends its thread if it has one of its own.
     static void close(ManagedChannel channel, OpenStreams streams, Optional<EventLoopGroup> threads) {
         channel.shutdownNow();
-        CompletableFuture<?> drained = streams.abandonAll();
+        streams.abandonAll();
         // In a callback, the wait would be for this very thread.
-        if (Delivery.isRunning() || !awaitEnd(channel, drained, threads)) {
+        if (Delivery.isRunning() || !awaitEnd(channel, streams, threads)) {
             threads.ifPresent(own -> {
                 var _ = own.shutdownGracefully(); // It ends once it is quiet.
             });
@@ -65,11 +65,11 @@ final class Channels {
     /// Waits until the connection and its streams have ended, and then ends its thread.
     ///
     /// @return false if the wait was interrupted
-    private static boolean awaitEnd(
-            ManagedChannel channel, CompletableFuture<?> drained, Optional<EventLoopGroup> threads) {
+    private static boolean awaitEnd(ManagedChannel channel, OpenStreams streams, Optional<EventLoopGroup> threads) {
         try {
-            channel.awaitTermination(KEEP_ALIVE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-            drained.completeOnTimeout(null, 1, TimeUnit.SECONDS).join();
+            Deadline deadline = Deadline.after(KEEP_ALIVE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            streams.drainAll(deadline);
+            channel.awaitTermination(deadline.timeRemaining(TimeUnit.MILLISECONDS), TimeUnit.MILLISECONDS);
             if (threads.isPresent()) {
                 threads.get().shutdownGracefully(0, 1, TimeUnit.SECONDS).await(1, TimeUnit.SECONDS);
             }

@@ -1,9 +1,8 @@
 package dev.longboat.client;
 
+import io.grpc.Deadline;
 import io.grpc.stub.BlockingClientCall;
-import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// The streams of a client in which answers may still wait. Closing the client abandons them, while
@@ -15,15 +14,18 @@ final class OpenStreams {
     <A> StreamDriver<A> add(BlockingClientCall<?, A> call) {
         StreamDriver<A> stream = new StreamDriver<>(call);
         streams.add(stream);
-        CompletableFuture<?> _ = stream.ended().thenRun(() -> streams.remove(stream));
+        stream.onEnd(() -> streams.remove(stream));
         return stream;
     }
 
-    /// Abandons all streams. Returns a future that completes when they have ended.
-    CompletableFuture<?> abandonAll() {
-        List<StreamDriver<?>> open = List.copyOf(streams);
-        open.forEach(stream -> stream.abandon("the client is closed", null));
-        return CompletableFuture.allOf(open.stream().map(StreamDriver::ended).toArray(CompletableFuture<?>[]::new));
+    /// Abandons all streams. Never waits.
+    void abandonAll() {
+        streams.forEach(stream -> stream.abandon("the client is closed", null));
+    }
+
+    /// Drains the abandoned streams on this thread, because virtual ones may come too late.
+    void drainAll(Deadline deadline) {
+        streams.forEach(stream -> stream.drain(deadline));
     }
 
     boolean isEmpty() {

@@ -1,5 +1,6 @@
 package dev.longboat.client;
 
+import io.grpc.Deadline;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
@@ -8,16 +9,20 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the answers of a blocking call, and discards those that are no longer wanted. gRPC frees
-/// the buffer of an answer only when somebody reads it.
-///
-/// Safe for concurrent use. gRPC allows one reader at a time, so readers hold the call's monitor.
+/// the buffer of an answer only when somebody reads it. Safe for concurrent use.
 ///
 /// @param <A> the type of the answers
 final class StreamDriver<A> {
     private final BlockingClientCall<?, A> call;
+
+    /// gRPC allows one reader at a time.
+    private final Lock reading = new ReentrantLock();
+
     private final AtomicBoolean isAbandoned = new AtomicBoolean();
     private final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
 
@@ -28,22 +33,29 @@ final class StreamDriver<A> {
     /// Waits for the next answer. Returns null if the server has ended the stream.
     @Nullable
     A read(long millis) throws StatusException, InterruptedException, TimeoutException {
-        synchronized (call) {
+        reading.lock();
+        try {
             if (isAbandoned.get()) { // Some answers may have been discarded.
                 throw Status.CANCELLED
                         .withDescription("the stream was given up")
                         .asException();
             }
-            try {
-                A answer = call.read(millis, TimeUnit.MILLISECONDS);
-                if (answer == null) {
-                    finish();
-                }
-                return answer;
-            } catch (StatusException e) {
+            return next(millis);
+        } finally {
+            reading.unlock();
+        }
+    }
+
+    private @Nullable A next(long millis) throws StatusException, InterruptedException, TimeoutException {
+        try {
+            A answer = call.read(millis, TimeUnit.MILLISECONDS);
+            if (answer == null) {
                 finish();
-                throw e;
             }
+            return answer;
+        } catch (StatusException e) {
+            finish();
+            throw e;
         }
     }
 
@@ -52,35 +64,40 @@ final class StreamDriver<A> {
         ended.complete(null);
     }
 
-    /// Cancels the call unless it has ended, and lets a virtual thread read what is left of it.
-    /// Never waits.
+    /// Runs an action when no answers are left.
+    void onEnd(Runnable action) {
+        CompletableFuture<?> _ = ended.thenRun(action);
+    }
+
+    /// Cancels the call unless it has ended, and lets a virtual thread drain it. Never waits.
     void abandon(String why, @Nullable Throwable cause) {
         if (!ended.isDone() && !isAbandoned.getAndSet(true)) {
             try {
                 call.cancel(why, cause);
-                Thread.ofVirtual().name("lb-drain").start(this::discardAnswers);
+                Thread.ofVirtual().name("lb-drain").start(() -> drain(Deadline.after(1, TimeUnit.HOURS)));
             } catch (RejectedExecutionException _) { // The network's thread has ended.
                 finish();
             }
         }
     }
 
-    /// Returns a future that completes when no answers are left.
-    CompletableFuture<?> ended() {
-        return ended;
-    }
-
-    private void discardAnswers() {
+    /// Discards what is left of an abandoned call, until it ends or the deadline passes.
+    void drain(Deadline deadline) {
         try {
-            synchronized (call) {
-                while (call.read() != null) {
-                    // Nobody wants this answer.
+            if (isAbandoned.get()
+                    && reading.tryLock(deadline.timeRemaining(TimeUnit.MILLISECONDS), TimeUnit.MILLISECONDS)) {
+                try {
+                    while (!ended.isDone()) {
+                        next(deadline.timeRemaining(TimeUnit.MILLISECONDS));
+                    }
+                } finally {
+                    reading.unlock();
                 }
             }
-        } catch (StatusException | InterruptedException | RejectedExecutionException _) {
-            // The call has ended, or the network's thread has.
-        } finally {
-            finish();
+        } catch (StatusException | TimeoutException | RejectedExecutionException _) {
+            // The call has ended, or will not end any more.
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
         }
     }
 }

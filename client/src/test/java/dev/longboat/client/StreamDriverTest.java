@@ -1,5 +1,6 @@
 package dev.longboat.client;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
@@ -20,7 +21,9 @@ import java.io.ByteArrayInputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -33,6 +36,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 final class StreamDriverTest {
     private final AtomicBoolean isFreed = new AtomicBoolean();
+    private final OpenStreams streams = new OpenStreams();
 
     @Test
     void answerThatWaitsInAnAbandonedCall_isFreed() {
@@ -71,16 +75,16 @@ final class StreamDriverTest {
                     @Override
                     public <Q, A> ClientCall<Q, A> interceptCall(
                             MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
-                        executor.set(options.getExecutor());
-                        return new Silent<>(Objects.requireNonNull(options.getExecutor()));
+                        Executor tasks = Objects.requireNonNull(options.getExecutor());
+                        executor.set(tasks);
+                        return new Silent<>(tasks);
                     }
                 })
                 .build();
-        ValueUpload upload =
-                new ValueUpload(new CallDriver(channel, Faults.quick(), false, new OpenStreams()), (_, _) -> {
-                    Objects.requireNonNull(executor.get()).execute(() -> isFreed.set(true));
-                    throw new IllegalStateException("given up");
-                });
+        ValueUpload upload = new ValueUpload(new CallDriver(channel, Faults.quick(), false, streams), (_, _) -> {
+            Objects.requireNonNull(executor.get()).execute(() -> isFreed.set(true));
+            throw new IllegalStateException("given up");
+        });
 
         assertThatThrownBy(() -> upload.send(Key.of("k"), Lifetime.UNLIMITED, new ByteArrayInputStream(new byte[1]), 1))
                 .hasMessage("given up");
@@ -89,8 +93,34 @@ final class StreamDriverTest {
         channel.shutdownNow();
     }
 
+    @Test
+    void closingTheChannel_freesTheAnswers_evenIfNoVirtualThreadCanRun() throws InterruptedException {
+        open(() -> isFreed.set(true));
+        ManagedChannel channel = ManagedChannelBuilder.forTarget("127.0.0.1:1").build();
+        int carriers = Runtime.getRuntime().availableProcessors();
+        CountDownLatch areBusy = new CountDownLatch(carriers);
+        AtomicBoolean mayRest = new AtomicBoolean();
+        try {
+            for (int i = 0; i < carriers; i++) {
+                Thread.startVirtualThread(() -> {
+                    areBusy.countDown();
+                    while (!mayRest.get()) {
+                        Thread.onSpinWait();
+                    }
+                });
+            }
+            areBusy.await();
+
+            Channels.close(channel, streams, Optional.empty());
+
+            assertThat(isFreed).isTrue();
+        } finally {
+            mayRest.set(true);
+        }
+    }
+
     /// Opens a call in which these tasks wait.
-    private static StreamDriver<RangeChunk> open(Runnable... tasks) {
+    private StreamDriver<RangeChunk> open(Runnable... tasks) {
         Channel channel = new Channel() {
             @Override
             public <Q, A> ClientCall<Q, A> newCall(MethodDescriptor<Q, A> method, CallOptions options) {
@@ -104,7 +134,7 @@ final class StreamDriverTest {
                 return "test";
             }
         };
-        return new StreamDriver<>(ClientCalls.blockingV2ServerStreamingCall(
+        return streams.add(ClientCalls.blockingV2ServerStreamingCall(
                 channel, LongboatGrpc.getRangeMethod(), CallOptions.DEFAULT, RangeRequest.getDefaultInstance()));
     }
 
