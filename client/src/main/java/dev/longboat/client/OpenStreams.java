@@ -4,6 +4,7 @@ import io.grpc.Deadline;
 import io.grpc.stub.BlockingClientCall;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 
 /// The streams of a client in which answers may still wait. Closing the client abandons them, while
 /// the network's thread can still free their buffers. Safe for concurrent use.
@@ -23,9 +24,11 @@ final class OpenStreams {
         streams.forEach(stream -> stream.abandon("the client is closed", null));
     }
 
-    /// Drains the abandoned streams on this thread, because virtual ones may come too late.
+    /// Drains the abandoned streams on this thread, because virtual ones may come too late. Waits
+    /// only a second for other readers, who may be such threads too.
     void drainAll(Deadline deadline) {
-        streams.forEach(stream -> stream.drain(deadline));
+        Deadline turn = Deadline.after(1, TimeUnit.SECONDS);
+        streams.forEach(stream -> stream.drain(turn, deadline));
     }
 
     boolean isEmpty() {

@@ -74,7 +74,8 @@ final class StreamDriver<A> {
         if (!ended.isDone() && !isAbandoned.getAndSet(true)) {
             try {
                 call.cancel(why, cause);
-                Thread.ofVirtual().name("lb-drain").start(() -> drain(Deadline.after(1, TimeUnit.HOURS)));
+                Deadline distant = Deadline.after(1, TimeUnit.HOURS);
+                Thread.ofVirtual().name("lb-drain").start(() -> drain(distant, distant));
             } catch (RejectedExecutionException _) { // The network's thread has ended.
                 finish();
             }
@@ -82,10 +83,12 @@ final class StreamDriver<A> {
     }
 
     /// Discards what is left of an abandoned call, until it ends or the deadline passes.
-    void drain(Deadline deadline) {
+    ///
+    /// @param turn until when to wait for another reader
+    void drain(Deadline turn, Deadline deadline) {
         try {
             if (isAbandoned.get()
-                    && reading.tryLock(deadline.timeRemaining(TimeUnit.MILLISECONDS), TimeUnit.MILLISECONDS)) {
+                    && reading.tryLock(turn.timeRemaining(TimeUnit.MILLISECONDS), TimeUnit.MILLISECONDS)) {
                 try {
                     while (!ended.isDone()) {
                         next(deadline.timeRemaining(TimeUnit.MILLISECONDS));

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Timeout;
 final class StreamDriverTest {
     private final AtomicBoolean isFreed = new AtomicBoolean();
     private final OpenStreams streams = new OpenStreams();
+    private final CompletableFuture<Void> readerMayGoOn = new CompletableFuture<>();
 
     @Test
     void answerThatWaitsInAnAbandonedCall_isFreed() {
@@ -49,22 +50,24 @@ final class StreamDriverTest {
 
     @Test
     void abandonedCall_isNotDrained_whileSomebodyReadsIt() {
-        CompletableFuture<Void> isReading = new CompletableFuture<>();
-        CompletableFuture<Void> mayGoOn = new CompletableFuture<>();
-        StreamDriver<RangeChunk> stream = open(
-                () -> {
-                    isReading.complete(null);
-                    mayGoOn.join();
-                },
-                () -> isFreed.set(true));
-        Thread.ofVirtual().start(new FutureTask<>(() -> stream.read(60_000)));
-        isReading.join();
+        StreamDriver<RangeChunk> stream = openWithStuckReader();
 
         stream.abandon("for this test", null);
         await().during(Duration.ofMillis(200)).untilFalse(isFreed);
 
-        mayGoOn.complete(null);
+        readerMayGoOn.complete(null);
         await().untilTrue(isFreed);
+    }
+
+    @Test
+    void closingTheChannel_doesNotSpendAllItsPatienceOnAStuckReader() {
+        openWithStuckReader();
+        ManagedChannel channel = ManagedChannelBuilder.forTarget("127.0.0.1:1").build();
+
+        assertThat(CompletableFuture.runAsync(() -> Channels.close(channel, streams, Optional.empty())))
+                .succeedsWithin(Duration.ofSeconds(9));
+
+        readerMayGoOn.complete(null);
     }
 
     @Test
@@ -117,6 +120,19 @@ final class StreamDriverTest {
         } finally {
             mayRest.set(true);
         }
+    }
+
+    private StreamDriver<RangeChunk> openWithStuckReader() {
+        CompletableFuture<Void> isReading = new CompletableFuture<>();
+        StreamDriver<RangeChunk> stream = open(
+                () -> {
+                    isReading.complete(null);
+                    readerMayGoOn.join();
+                },
+                () -> isFreed.set(true));
+        Thread.startVirtualThread(new FutureTask<>(() -> stream.read(60_000)));
+        isReading.join();
+        return stream;
     }
 
     /// Opens a call in which these tasks wait.
