@@ -1,6 +1,7 @@
 package dev.longboat.server;
 
 import com.sun.management.OperatingSystemMXBean;
+import com.sun.management.UnixOperatingSystemMXBean;
 import dev.longboat.classic.BasicService;
 import io.netty.util.internal.PlatformDependent;
 import java.io.IOException;
@@ -62,8 +63,8 @@ record Machine(int processors, long heapBytesMax, long networkBytesMax, long fil
         return heapBytesMax / 4 / BasicService.COMMON_ANSWER_BYTES_MAX;
     }
 
-    /// Returns the soft limit of open files from `/proc`. Asking the virtual machine's own bean
-    /// takes a tenth of a second.
+    /// Returns the soft limit of open files from `/proc` where there is one, because asking the
+    /// virtual machine takes a tenth of a second.
     private static long filesHere() {
         try {
             for (String line : Files.readAllLines(Path.of("/proc/self/limits"))) {
@@ -75,7 +76,15 @@ record Machine(int processors, long heapBytesMax, long networkBytesMax, long fil
         } catch (IOException | NumberFormatException _) {
             // The system is not Linux, or has no limit.
         }
-        return FILES_UNKNOWN;
+        return filesOfVirtualMachine();
+    }
+
+    /// Returns the soft limit of open files as the virtual machine reports it.
+    static long filesOfVirtualMachine() {
+        return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
+                        && unix.getMaxFileDescriptorCount() > 0
+                ? unix.getMaxFileDescriptorCount()
+                : FILES_UNKNOWN;
     }
 
     /// Returns the memory of the machine, or of the control group when that is less. This takes a

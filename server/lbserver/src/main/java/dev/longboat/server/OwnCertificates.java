@@ -7,9 +7,11 @@ import dev.longboat.certs.KeyedCertificate;
 import dev.longboat.disk.DataDirectory;
 import dev.longboat.peers.Address;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -143,10 +145,21 @@ final class OwnCertificates {
     /// Returns the name of this machine, without asking the network for it.
     static Optional<String> machineName() {
         try {
-            return Optional.of(Files.readString(MACHINE_NAME).strip())
+            return Optional.of(Files.exists(MACHINE_NAME) ? Files.readString(MACHINE_NAME) : nodeName())
+                    .map(String::strip)
                     .filter(name -> name.matches("[A-Za-z0-9-]{1,63}(\\.[A-Za-z0-9-]{1,63})*"));
         } catch (IOException _) {
             return Optional.empty();
+        }
+    }
+
+    /// Returns what `uname -n` prints. The JDK would look the name up, which can take seconds.
+    static String nodeName() throws IOException {
+        Process uname = new ProcessBuilder("uname", "-n")
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        try (InputStream output = uname.getInputStream()) {
+            return new String(output.readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 }

@@ -57,12 +57,21 @@ public final class FileErrors {
     public static Optional<String> ownerOtherThanRoot(Path directory) {
         try {
             Path place = nearestVisible(directory);
-            return isRoots(PROCESS) && !isRoots(place)
+            return runsAsRoot() && !isRoots(place)
                     ? Optional.of(Files.getOwner(place).getName())
                     : Optional.empty();
-        } catch (IOException _) {
+        } catch (IOException | UnsupportedOperationException _) {
             return Optional.empty();
         }
+    }
+
+    private static boolean runsAsRoot() throws IOException {
+        return Files.exists(PROCESS) ? isRoots(PROCESS) : user().equals("root");
+    }
+
+    /// Returns the user of this process. `/proc` also names one who has no account.
+    private static String user() throws IOException {
+        return Files.exists(PROCESS) ? Files.getOwner(PROCESS).getName() : System.getProperty("user.name");
     }
 
     private static boolean isRoots(Path path) throws IOException {
@@ -122,7 +131,7 @@ public final class FileErrors {
                     .orElse(path);
             PosixFileAttributes attributes = Files.readAttributes(obstacle, PosixFileAttributes.class);
             String owner = attributes.owner().getName();
-            String user = Files.getOwner(PROCESS).getName();
+            String user = user();
             String remedy = owner.equals(user)
                     ? "allow its owner to use it (chmod u+rw%s)".formatted(attributes.isDirectory() ? "x" : "")
                     : "run it as %s, use another place, or give %s access (to a store: chown -R %s DATA_DIRECTORY)"
@@ -134,7 +143,7 @@ public final class FileErrors {
                             PosixFilePermissions.toString(attributes.permissions()),
                             user,
                             remedy);
-        } catch (IOException | InvalidPathException _) {
+        } catch (IOException | InvalidPathException | UnsupportedOperationException _) {
             return "";
         }
     }

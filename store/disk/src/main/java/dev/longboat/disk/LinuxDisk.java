@@ -22,11 +22,13 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// A [Disk] in a directory of a Linux machine.
+/// A [Disk] in a directory of a machine with Linux or macOS. On other systems, every call that
+/// would use a file is refused.
 ///
 /// Files that are opened with [WriteMode#DURABLE] or only for reading bypass the operating system's
-/// cache if the file system allows it. If not, a durable write is a buffered write followed by a
-/// sync. Files and directories are created for their owner alone (0600 and 0700).
+/// cache if the file system allows it. If not, and always on macOS, a durable write is a buffered
+/// write followed by a sync. Files and directories are created for their owner alone (0600 and
+/// 0700).
 ///
 /// While files are open, names in a directory must only be changed through the same `LinuxDisk`,
 /// because an interrupted thread opens its file again by name. The lock of a [DataDirectory] makes
@@ -49,6 +51,7 @@ public final class LinuxDisk implements Disk {
     private static final FileAttribute<?> OWNER_ONLY_DIRECTORY =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
+    private final Platform platform;
     private final RootDirectory root;
     private final boolean directWanted;
     private final OpenFiles openFiles;
@@ -59,11 +62,18 @@ public final class LinuxDisk implements Disk {
 
     /// @param directWanted whether to bypass the operating system's cache where possible
     LinuxDisk(Path root, boolean directWanted) {
+        this(root, directWanted, Platform.HERE);
+    }
+
+    LinuxDisk(Path root, boolean directWanted, Platform platform) {
+        this.platform = platform;
         this.root = new RootDirectory(resolved(root.toAbsolutePath()));
-        this.openFiles = new OpenFiles(this.root);
+        this.openFiles = new OpenFiles(this.root, platform);
         this.ownership = new Ownership(this.root, openFiles);
         this.spareHandles = new SpareHandles(this.root);
-        this.directWanted = directWanted && DirectAccess.option().isPresent();
+        this.directWanted = directWanted
+                && platform.fsyncIsDurable()
+                && DirectAccess.option().isPresent();
     }
 
     /// Removes `.` and `..` from a path. As in the operating system, `..` after a symbolic link is
@@ -114,6 +124,7 @@ public final class LinuxDisk implements Disk {
     /// Creates the root and missing directories above it. Afterwards the root's own name is
     /// durable, even if an earlier process created the root and ended before syncing its parent.
     public void createRoot() throws IOException {
+        platform.requireSupported();
         try {
             if (exists()) {
                 syncNameOfRoot();
@@ -154,6 +165,7 @@ public final class LinuxDisk implements Disk {
 
     /// Makes a call, and puts its failure into words.
     private <T> T call(String name, String action, Call<T> call) throws IOException {
+        platform.requireSupported();
         Path path = root.path(name);
         try {
             return call.at(path);
@@ -333,6 +345,7 @@ public final class LinuxDisk implements Disk {
 
     @Override
     public void syncDirectory(String directory) throws IOException {
+        platform.requireSupported();
         ownership.requireOwned();
         Path path = root.path(directory);
         try {
@@ -357,6 +370,7 @@ public final class LinuxDisk implements Disk {
 
     @Override
     public Closeable lock(String name, Consumer<IOException> onLoss) throws IOException {
+        platform.requireSupported();
         return ownership.lock(name, OWNER_ONLY_FILE, onLoss);
     }
 

@@ -18,7 +18,10 @@ import java.util.List;
 /// Immutable.
 final class LinuxErrors {
     private static final String ENGLISH = "No space left on device";
-    private static final List<String> FULL = List.of(ENGLISH, "Disk quota exceeded", toldBy(Path.of("/dev/full")));
+
+    /// macOS spells it "Disc".
+    private static final List<String> FULL =
+            List.of(ENGLISH, "Disk quota exceeded", "Disc quota exceeded", toldBy(Path.of("/dev/full")));
 
     private LinuxErrors() {}
 

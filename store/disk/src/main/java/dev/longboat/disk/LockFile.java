@@ -11,6 +11,8 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 /// - One of those may come just before a renewal. It writes its own id into the file, and
 ///   [#loss(Path)] reports that.
 ///
+/// macOS drops record locks in the same way and has no `/proc`, so only the last two apply there.
+///
 /// Locks of open file descriptions would need none of this, but they need native access, which a
 /// program that embeds the store would have to grant.
 ///
@@ -35,6 +39,10 @@ final class LockFile implements Closeable {
 
     /// A monitor that all class loaders share, as they share the locks of the process.
     private static final Object PROCESS_WIDE = FileLock.class;
+
+    /// The exclusive locks that were taken through this class loader. They are known without
+    /// `/proc`. Guarded by `PROCESS_WIDE`.
+    private static final Map<FileIdentity, LockFile> OWNED = new HashMap<>();
 
     private final Path shown;
     private final RandomAccessFile file;
@@ -57,7 +65,9 @@ final class LockFile implements Closeable {
             } catch (FileAlreadyExistsException _) {
                 // A file that is left behind locks nothing.
             }
-            return take(path, shown, false);
+            LockFile lock = take(path, shown, false);
+            OWNED.put(lock.identity, lock);
+            return lock;
         }
     }
 
@@ -72,10 +82,10 @@ final class LockFile implements Closeable {
     private static LockFile take(Path path, Path shown, boolean shared) throws IOException {
         // RandomAccessFile does not report a refusal by its type.
         path.getFileSystem().provider().checkAccess(path, AccessMode.READ, shared ? AccessMode.READ : AccessMode.WRITE);
-        if (Descriptors.OWN.writeTo(path)) {
+        FileIdentity identity = FileIdentity.of(path);
+        if (OWNED.containsKey(identity) || Descriptors.OWN.writeTo(path)) {
             throw heldHere(shown); // Opening and closing the file would drop the record lock.
         }
-        FileIdentity identity = FileIdentity.of(path);
         LockFile lock = new LockFile(shown, new RandomAccessFile(path.toFile(), shared ? "r" : "rw"), identity);
         try {
             lock.acquire(path, shared);
@@ -158,6 +168,9 @@ final class LockFile implements Closeable {
 
     @Override
     public void close() throws IOException {
-        file.close();
+        synchronized (PROCESS_WIDE) {
+            OWNED.remove(identity, this);
+            file.close();
+        }
     }
 }

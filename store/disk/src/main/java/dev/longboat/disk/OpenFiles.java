@@ -20,13 +20,19 @@ final class OpenFiles {
     private final Map<String, Set<SteadyChannel>> byName = new HashMap<>();
 
     private final RootDirectory root;
+    private final Platform platform;
 
     /// What had happened to a file that was no longer in its place when it was closed.
     @GuardedBy("this")
     private Optional<String> closedLoss = Optional.empty();
 
-    OpenFiles(RootDirectory root) {
+    OpenFiles(RootDirectory root, Platform platform) {
         this.root = root;
+        this.platform = platform;
+    }
+
+    Platform platform() {
+        return platform;
     }
 
     RootDirectory root() {

@@ -4,9 +4,12 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
+import java.nio.channels.AsynchronousFileChannel;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +31,9 @@ import org.jspecify.annotations.Nullable;
 ///   first sync failed.
 /// - *A file that has lost its name.* It cannot be opened again, so it is read through the anchor.
 ///
+/// On macOS the anchor's sync is not durable (see [Platform]). There it comes with a third handle,
+/// which does every sync: an asynchronous channel, whose `force` blocks and ignores interrupts.
+///
 /// Safe for concurrent use; the fields that depend on the file's name are guarded by the monitor of
 /// `openFiles`.
 final class SteadyChannel implements Closeable {
@@ -45,6 +51,7 @@ final class SteadyChannel implements Closeable {
     private boolean named = true;
     private boolean closed;
     private @Nullable RandomAccessFile anchor;
+    private @Nullable AsynchronousFileChannel syncChannel;
 
     private SteadyChannel(String name, Opening opening, FileChannel channel, OpenFiles openFiles) throws IOException {
         this.name = name;
@@ -75,15 +82,17 @@ final class SteadyChannel implements Closeable {
     static SteadyChannel open(String name, Opening opening, OpenFiles openFiles) throws IOException {
         synchronized (openFiles) {
             FileChannel channel = opening.open(openFiles.root().path(name));
+            Closeable opened = channel;
             try {
                 SteadyChannel steady = new SteadyChannel(name, opening, channel, openFiles);
+                opened = steady::closeHandles;
                 if (opening.writable()) {
                     steady.holdBytes();
                 }
                 openFiles.add(name, steady);
                 return steady;
             } catch (IOException e) {
-                channel.close();
+                opened.close();
                 throw e;
             }
         }
@@ -155,7 +164,9 @@ final class SteadyChannel implements Closeable {
     void sync(SyncKind kind) throws IOException {
         boolean interrupted = Thread.interrupted();
         try {
-            if (kind == SyncKind.FULL || !forced()) {
+            if (!openFiles.platform().fsyncIsDurable()) {
+                syncChannel().force(kind == SyncKind.FULL);
+            } else if (kind == SyncKind.FULL || !forced()) {
                 anchor().getFD().sync();
             }
         } catch (IOException e) {
@@ -198,6 +209,13 @@ final class SteadyChannel implements Closeable {
         }
     }
 
+    private AsynchronousFileChannel syncChannel() throws IOException {
+        synchronized (openFiles) {
+            anchor();
+            return Objects.requireNonNull(syncChannel);
+        }
+    }
+
     private void requireOpen() throws IOException {
         if (closed) {
             throw new IOException("the file was closed");
@@ -212,6 +230,10 @@ final class SteadyChannel implements Closeable {
             if (held == null) {
                 held = new RandomAccessFile(path().toString(), "r");
                 anchor = held;
+            }
+            if (syncChannel == null && !openFiles.platform().fsyncIsDurable()) {
+                syncChannel = AsynchronousFileChannel.open(
+                        path(), opening.writable() ? StandardOpenOption.WRITE : StandardOpenOption.READ);
             }
             return held;
         }
@@ -248,25 +270,25 @@ final class SteadyChannel implements Closeable {
 
     @Override
     public void close() throws IOException {
-        RandomAccessFile held;
         synchronized (openFiles) {
             if (closed) {
                 return;
             }
             closed = true;
             openFiles.remove(presentName, this);
-            held = anchor;
         }
         try {
-            try {
-                channel.close();
-            } finally {
-                if (held != null) {
-                    held.close();
-                }
-            }
+            closeHandles();
         } catch (IOException e) {
             throw LinuxErrors.named(name, "close", e);
+        }
+    }
+
+    /// Needs no monitor, because no handle is opened for a file that `openFiles` does not list.
+    private void closeHandles() throws IOException {
+        try (Closeable _ = syncChannel;
+                Closeable _ = anchor) {
+            channel.close();
         }
     }
 }

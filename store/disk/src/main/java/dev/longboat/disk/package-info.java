@@ -1,11 +1,11 @@
 /// The disk: the only way to files, clocks and randomness.
 ///
 /// **Nouns.** A [Disk] is a tree of files below one root. A [DiskFile] is one open file, written in
-/// a [WriteMode]. [LinuxDisk] is the real implementation. [DurableDirectory] makes directories
-/// whose names last. A [DataDirectory] is a root that belongs to one store and one process. [Clock]
-/// tells the time, and [Randomness] returns random numbers. A [Packer] makes a message of fields,
-/// and an [Unpacker] reads it. A [SealedText] is a short file with a checksum. [FileErrors] puts
-/// errors of files into words.
+/// a [WriteMode]. [LinuxDisk] is the real implementation, also on macOS. [DurableDirectory] makes
+/// directories whose names last. A [DataDirectory] is a root that belongs to one store and one
+/// process. [Clock] tells the time, and [Randomness] returns random numbers. A [Packer] makes a
+/// message of fields, and an [Unpacker] reads it. A [SealedText] is a short file with a checksum.
+/// [FileErrors] puts errors of files into words.
 ///
 /// **Files.** `LOCK`, `IDENTITY` and `BALLAST`, described in `docs/formats/directory.md`. All other
 /// files belong to other modules.

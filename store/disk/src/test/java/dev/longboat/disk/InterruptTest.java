@@ -123,9 +123,10 @@ final class InterruptTest {
         assertThat(handles("f")).isZero();
     }
 
-    @Test
-    void sync_ofInterruptedThreads_succeeds() throws Exception {
-        LinuxDisk disk = LinuxDisk.at(root);
+    @ParameterizedTest
+    @ValueSource(strings = {"Linux", "Mac OS X"})
+    void sync_ofInterruptedThreads_succeeds(String system) throws Exception {
+        LinuxDisk disk = new LinuxDisk(root, true, new Platform(system));
         try (DiskFile file = disk.create("f", WriteMode.BUFFERED)) {
             InterruptStorm.strike(SYNC_INTERRUPTS, (worker, round) -> {
                 ByteBuffer mine = ByteBuffer.allocate(8).putInt(worker).putInt(round);

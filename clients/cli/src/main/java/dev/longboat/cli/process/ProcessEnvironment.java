@@ -6,13 +6,10 @@ import dev.longboat.cli.language.Words;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
-import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
@@ -79,9 +76,9 @@ public record ProcessEnvironment(
                 new FileOutputStream(FileDescriptor.out),
                 new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8),
                 env,
-                isTerminal(0),
-                isTerminal(1),
-                isTerminal(2),
+                Terminals.isTerminal(0),
+                Terminals.isTerminal(1),
+                Terminals.isTerminal(2),
                 ZoneId.systemDefault(),
                 Words.ENGLISH);
     }
@@ -130,17 +127,5 @@ public record ProcessEnvironment(
     /// Writes a message to standard error, in the user's language.
     public void say(Phrase phrase) {
         err.println("lbclient: " + words.told(place.isEmpty() ? phrase : Phrase.of("%s: %s", place, phrase)));
-    }
-
-    /// Returns whether a file descriptor is a terminal. The JDK only knows whether all three are
-    /// terminals, so the kernel is asked about each.
-    private static boolean isTerminal(int descriptor) {
-        try {
-            String target = Files.readSymbolicLink(Path.of("/proc/self/fd/" + descriptor))
-                    .toString();
-            return target.startsWith("/dev/pts/") || target.startsWith("/dev/tty") || target.equals("/dev/console");
-        } catch (IOException | UnsupportedOperationException _) {
-            return false;
-        }
     }
 }

@@ -11,10 +11,17 @@ public final class Watchdog implements AutoCloseable {
     private static final String SCRIPT = """
             trap '' HUP INT QUIT TERM
             read -r _ && exit
+            children() {
+                if [ -d /proc/self ]; then
+                    grep -ls "^PPid:[[:space:]]*$1\\$" /proc/[0-9]*/status | cut -d/ -f3
+                else
+                    pgrep -P "$1"
+                fi
+            }
             tree() {
                 for parent; do
                     echo "$parent"
-                    tree $(grep -ls "^PPid:[[:space:]]*$parent\\$" /proc/[0-9]*/status | cut -d/ -f3)
+                    tree $(children "$parent")
                 done
             }
             all=$(tree "$1")
