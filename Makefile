@@ -12,7 +12,7 @@ history = ROOM=server TEST=ServerHistoryTest COUNT='$(ROUNDS)' SEED='$(SEED)' BA
 # What the runnable files are made from. Directories are among them, so that a deletion counts too.
 sources := $(shell find pom.xml .mvn */*/pom.xml */*/src/main examples/pom.xml examples/src/main scripts/build -not -name '.*.sw?' 2>/dev/null)
 
-.PHONY: build run test test-long test-etcd console-test bench report jmh sim mutants museum fuzz demo demo-cluster demo-sites demo-kubernetes bench-etcd check lab races stress golden fmt dist compat clean help
+.PHONY: build run test test-long test-etcd console-test bench report jmh sim mutants museum fuzz demo demo-cluster demo-sites demo-kubernetes bench-etcd check lab races stress golden fmt dist test-packages install uninstall compat clean help
 .DEFAULT_GOAL := build
 
 build: target/built ## compile everything and make bin/ runnable (the default)
@@ -96,8 +96,17 @@ fuzz: ## coverage-guided fuzzing of every decoder, SECONDS=60 each; make fuzz TA
 fmt: ## format all sources
 	@scripts/mvn -q -Praces spotless:apply
 
-dist: build ## pack what runs into target/longboat-VERSION.tar.gz; it needs only a Java 25 runtime
+dist: build ## make the packages in target/: archives with and without a Java runtime, a Debian package, SHA256SUMS
 	@scripts/dist
+
+test-packages: dist ## try each package outside the checkout, without Java on the path; ARGS=clone also tries make install from a clone
+	@scripts/test-packages $(ARGS)
+
+install: build ## install lbserver and lbclient with their own Java runtime; PREFIX=/usr/local, DESTDIR
+	@scripts/install
+
+uninstall: ## remove what make install has put below PREFIX, and no data
+	@scripts/install --remove
 
 compat: ## put the Java API of the first release, with its libraries, into target/lib-compat
 	@scripts/compat

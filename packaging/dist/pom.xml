@@ -9,9 +9,8 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>longboat-dist</artifactId>
-  <packaging>pom</packaging>
   <name>Longboat dist</name>
-  <description>No sources of its own: gathers the jars of the server and the command line in target/lib.</description>
+  <description>Gathers the jars of the server and the command line in target/lib, and writes the documents of the packages.</description>
 
   <dependencies>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-server</artifactId></dependency>
@@ -22,6 +21,18 @@
     <plugins>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- The same jars by their places in the repository, where their POMs name their licenses. -->
+            <id>class-path</id>
+            <phase>package</phase>
+            <goals><goal>build-classpath</goal></goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <outputFile>${project.build.directory}/class-path.txt</outputFile>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

@@ -41,6 +41,11 @@ public final class LbServer {
         System.exit(status);
     }
 
+    /// Returns the grammar of the program, for its man page and completion.
+    public static CommandSpec grammar() {
+        return new CommandLine(ServerCommand.spec()).getCommandSpec();
+    }
+
     /// Executes a command line.
     ExitCode execute(String... arguments) {
         ParseResult parsed = parse(arguments);

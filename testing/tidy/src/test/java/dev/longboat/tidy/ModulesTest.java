@@ -44,7 +44,8 @@ final class ModulesTest {
             "labs",
             "bench",
             "examples",
-            "compat");
+            "compat",
+            "dist");
 
     /// What the main code of each folder may import.
     private static final Map<String, Set<String>> FOLDERS = Map.of(

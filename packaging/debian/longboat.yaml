@@ -1,0 +1,30 @@
+# The settings of longboat.service. lbserver(1) lists them all. After a change:
+#   sudo -u longboat lbserver config check --config /etc/longboat/longboat.yaml
+#   sudo systemctl restart longboat
+
+data: /var/lib/longboat
+
+# As it is, the server listens on this machine only, and every local user may do everything.
+#port: 50051
+#http-port: 8080
+
+# Open to the network, with TLS and users. Without the file, root's password goes into the log.
+#secure: true
+#listen: 0.0.0.0
+#root-password-file: /etc/longboat/root-password
+
+# A node of a cluster. Set these before the first start.
+#node: n1
+#cluster: [n1=db1:7001, n2=db2:7001, n3=db3:7001]
+#cluster-secret-file: /etc/longboat/cluster-secret
+
+# How much of the past is kept. A new store keeps all of it.
+#retention: 30d
+
+#backup-to: /var/backups/longboat
+#backup-every: 1h
+#backup-keep: 24
+
+#etcd-port: 2379
+#memory: 1GiB
+#log-format: json

@@ -1,0 +1,80 @@
+package dev.longboat.dist;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Copies the documentation of a checkout into a package. Links follow the files to their new
+/// places, and a link to what is not shipped, such as source code, becomes plain text. Immutable.
+record Manual(Path checkout) {
+    /// Files and directories of the checkout, and their places in a package.
+    private static final Map<String, String> PLACES = Map.of(
+            "packaging/dist/README.md", "README.md",
+            "README.md", "docs/overview.md",
+            "ARCHITECTURE.md", "ARCHITECTURE.md",
+            "CHANGELOG.md", "CHANGELOG.md",
+            "LICENSE", "LICENSE",
+            "SECURITY.md", "SECURITY.md",
+            "docs", "docs",
+            "packaging/monitoring", "monitoring",
+            "service/proto/src/main/protobuf", "proto",
+            "testing/bench/results/report/plots", "docs/plots");
+
+    /// A link or an image to a file. Its text may have one level of brackets.
+    private static final Pattern LINK = Pattern.compile(
+            "(?<image>!?)\\[(?<text>[^\\[\\]]*+(?:\\[[^\\[\\]]*+][^\\[\\]]*+)*+)]\\((?<file>[^)\\s#:]+)(?<anchor>#[^)\\s]*|)\\)");
+
+    void copyTo(Path target) throws IOException {
+        for (String source : PLACES.keySet()) {
+            if (Files.exists(checkout.resolve(source))) {
+                try (Stream<Path> files = Files.walk(checkout.resolve(source))) {
+                    for (Path file : files.filter(Files::isRegularFile).toList()) {
+                        copy(checkout.relativize(file), target);
+                    }
+                }
+            }
+        }
+    }
+
+    private void copy(Path file, Path target) throws IOException {
+        Path copy = target.resolve(place(file).orElseThrow());
+        Files.createDirectories(copy.resolveSibling(""));
+        if (file.toString().endsWith(".md")) {
+            String page = Files.readString(checkout.resolve(file));
+            Files.writeString(copy, LINK.matcher(page).replaceAll(link -> Matcher.quoteReplacement(moved(file, link))));
+        } else {
+            Files.copy(checkout.resolve(file), copy);
+        }
+    }
+
+    private String moved(Path page, MatchResult link) {
+        Path linked = page.resolveSibling(link.group("file")).normalize();
+        if (!Files.exists(checkout.resolve(linked))) {
+            return link.group(); // code that only looks like a link
+        }
+        Path directory = place(page).orElseThrow().resolveSibling("");
+        return place(linked)
+                .map(place -> "%s[%s](%s%s)"
+                        .formatted(
+                                link.group("image"),
+                                link.group("text"),
+                                directory.relativize(place),
+                                link.group("anchor")))
+                .orElse(link.group("text"));
+    }
+
+    /// Returns where a file of the checkout is in a package, if it is shipped.
+    private static Optional<Path> place(Path file) {
+        return PLACES.entrySet().stream()
+                .filter(place -> file.startsWith(place.getKey()))
+                .map(place -> Path.of(place.getValue())
+                        .resolve(Path.of(place.getKey()).relativize(file)))
+                .findFirst();
+    }
+}
