@@ -14,17 +14,19 @@ import java.util.stream.Stream;
 /// places, and a link to what is not shipped, such as source code, becomes plain text. Immutable.
 record Manual(Path checkout) {
     /// Files and directories of the checkout, and their places in a package.
-    private static final Map<String, String> PLACES = Map.of(
-            "packaging/dist/README.md", "README.md",
-            "README.md", "docs/overview.md",
-            "ARCHITECTURE.md", "ARCHITECTURE.md",
-            "CHANGELOG.md", "CHANGELOG.md",
-            "LICENSE", "LICENSE",
-            "SECURITY.md", "SECURITY.md",
-            "docs", "docs",
-            "packaging/monitoring", "monitoring",
-            "service/proto/src/main/protobuf", "proto",
-            "testing/bench/results/report/plots", "docs/plots");
+    private static final Map<String, String> PLACES = Map.ofEntries(
+            Map.entry("packaging/dist/README.md", "README.md"),
+            Map.entry("README.md", "docs/overview.md"),
+            Map.entry("ARCHITECTURE.md", "ARCHITECTURE.md"),
+            Map.entry("CHANGELOG.md", "CHANGELOG.md"),
+            Map.entry("LICENSE", "LICENSE"),
+            Map.entry("SECURITY.md", "SECURITY.md"),
+            Map.entry("docs", "docs"),
+            Map.entry("packaging/monitoring", "monitoring"),
+            Map.entry("packaging/debian/longboat.service", "systemd/longboat.service"),
+            Map.entry("packaging/debian/longboat.yaml", "systemd/longboat.yaml"),
+            Map.entry("service/proto/src/main/protobuf", "proto"),
+            Map.entry("testing/bench/results/report/plots", "docs/plots"));
 
     /// A link or an image to a file. Its text may have one level of brackets.
     private static final Pattern LINK = Pattern.compile(
