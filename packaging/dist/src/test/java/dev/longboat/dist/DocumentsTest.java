@@ -23,16 +23,21 @@ final class DocumentsTest {
 
         List<Path> linked = new ArrayList<>();
         try (Stream<Path> files = Files.walk(target)) {
-            for (Path page : files.filter(file -> file.toString().endsWith(".md")).toList()) {
+            for (Path page :
+                    files.filter(file -> file.toString().endsWith(".md")).toList()) {
                 LINK.matcher(Files.readString(page))
                         .results()
-                        .forEach(link -> linked.add(page.resolveSibling(link.group(1)).normalize()));
+                        .forEach(link ->
+                                linked.add(page.resolveSibling(link.group(1)).normalize()));
             }
         }
-        assertThat(linked).hasSizeGreaterThan(100).allSatisfy(file -> assertThat(file)
-                .exists()
-                .startsWith(target));
-        assertThat(target.resolve("README.md")).content().doesNotContain("make run").contains("(docs/overview.md)");
+        assertThat(linked)
+                .hasSizeGreaterThan(100)
+                .allSatisfy(file -> assertThat(file).exists().startsWith(target));
+        assertThat(target.resolve("README.md"))
+                .content()
+                .doesNotContain("make run")
+                .contains("(docs/overview.md)");
         assertThat(target.resolve("docs/README.md")).content().contains("[README](overview.md)");
         assertThat(target.resolve("ARCHITECTURE.md")).content().contains("| disk |");
     }
@@ -49,8 +54,12 @@ final class DocumentsTest {
                 .content()
                 .contains(".SS \"lbclient undo REVISION\"", ".SH EXIT STATUS")
                 .doesNotContain("%n", "${");
-        assertThat(share.resolve("bash-completion/completions/lbserver")).content().contains("--secure");
-        assertThat(share.resolve("fish/vendor_completions.d/lbclient.fish")).content().contains("-a import");
+        assertThat(share.resolve("bash-completion/completions/lbserver"))
+                .content()
+                .contains("--secure");
+        assertThat(share.resolve("fish/vendor_completions.d/lbclient.fish"))
+                .content()
+                .contains("-a import");
     }
 
     @Test

@@ -38,10 +38,12 @@ final class NoticesTest {
     @Test
     void license_isInheritedAndEachTextIsPrintedOnce() throws IOException {
         artifact("parent", license("Apache 2.0"));
-        String child = "<parent><groupId>org.example</groupId><artifactId>parent</artifactId><version>1</version></parent>";
+        String child =
+                "<parent><groupId>org.example</groupId><artifactId>parent</artifactId><version>1</version></parent>";
 
         String notices = Notices.of(List.of(
-                artifact("b", child, "META-INF/NOTICE.txt"), artifact("a", child, "META-INF/NOTICE.txt", "License.class")));
+                artifact("b", child, "META-INF/NOTICE.txt"),
+                artifact("a", child, "META-INF/NOTICE.txt", "License.class")));
 
         assertThat(notices)
                 .contains("a-1.jar\n    org.example:a:1, under Apache 2.0 [2]\n    META-INF/NOTICE.txt [1]\n\nb-1.jar")

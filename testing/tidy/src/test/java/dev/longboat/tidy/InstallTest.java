@@ -85,7 +85,8 @@ final class InstallTest {
             tree.write("share/bash-completion/completions/" + program, "");
             tree.write("share/fish/vendor_completions.d/" + program + ".fish", "");
         }
-        Shell.Ended ended = shell.run(environment, "scripts/install", tree.root().toString());
+        Shell.Ended ended =
+                shell.run(environment, "scripts/install", tree.root().toString());
         assertThat(ended.code()).as(ended.output()).isZero();
     }
 
