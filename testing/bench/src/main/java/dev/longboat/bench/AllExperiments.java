@@ -2,62 +2,124 @@ package dev.longboat.bench;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// Runs the experiments and then makes the report. The short run gives a first impression, and the
-/// full one also compares libraries with our engine. Confined to the main thread.
+/// Runs the parts of a [Plan], and then makes the report. A part that fails does not stop the
+/// others. Confined to the main thread.
 @Command(
         name = "all",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = "The experiments, plots and the report. What --out holds already is not measured again.")
 final class AllExperiments implements Callable<Integer> {
-    private static final String SHORT = " --slices=3 --seconds=0.7 --warm-up=1 --settle=6";
-    private static final String FULL = " --slices=3 --seconds=3 --warm-up=2";
+    @Option(names = "--report", description = "All figures that the docs mark, in about 23 minutes instead of a few.")
+    private boolean report;
 
     @Option(names = "--full", description = "An hour and a half, and 45 GB of disk, instead of a few minutes.")
     private boolean full;
 
+    @Option(names = "--trial", description = "With --report: tiny stores and slices, to see that every part runs.")
+    private boolean trial;
+
+    @Option(names = "--list", description = "Print the parts and how long they may take, and measure nothing.")
+    private boolean list;
+
     @Option(names = "--out", paramLabel = "DIR", description = "Where the results go (default ${DEFAULT-VALUE}).")
     private Path out = Path.of("target", "bench");
 
-    @Option(names = "--page", paramLabel = "FILE", description = "A Markdown page whose tables are filled.")
-    private @Nullable Path page;
+    @Option(
+            names = "--page",
+            paramLabel = "FILE",
+            description = "A Markdown page whose tables are filled. May be given again.")
+    private List<Path> pages = List.of();
 
     @Override
     public Integer call() throws IOException {
-        int worst = 0;
-        for (String experiment : full ? fullRuns() : shortRuns()) {
-            String words = experiment + " --resume --out=" + out;
-            System.out.println("\n## lbbench " + words + "\n");
-            worst = Math.max(worst, new CommandLine(new LbBench()).execute(words.split(" ")));
+        List<Plan.Part> parts = parts();
+        Results results = new Results(out);
+        if (list) {
+            times(parts, results).print();
+            return 0;
         }
-        ReportCommand.make(new Results(out), page);
+        ReportCommand.checkPages(pages);
+        int worst = 0;
+        for (int i = 0; i < parts.size(); i++) {
+            Plan.Part part = parts.get(i);
+            if (!isDone(part, results)) {
+                int secondsLeft = parts.subList(i, parts.size()).stream()
+                        .mapToInt(Plan.Part::seconds)
+                        .sum();
+                System.out.printf(
+                        "%n## Part %d of %d, about %s to go: lbbench %s%n%n",
+                        i + 1, parts.size(), clock(secondsLeft), part.command());
+                worst = Math.max(worst, run(part, results));
+            }
+        }
+        times(parts, results).print();
+        ReportCommand.make(results, pages);
         return worst;
     }
 
-    private static List<String> shortRuns() {
-        return List.of(
-                "latency --pairs=10000 --value-bytes=4k" + SHORT,
-                "latency --pairs=64 --value-bytes=1m" + SHORT,
-                "scale --pairs=10000 --clients=1,8,64" + SHORT,
-                "restart --pairs=50000 --times=2 --gets=1000 --systems=longboat,etcd,redis");
+    private List<Plan.Part> parts() {
+        if (trial && (full || !report)) {
+            throw new IllegalArgumentException("--trial needs --report, and does not go with --full");
+        }
+        List<Plan.Part> parts = new ArrayList<>(full ? Plan.LONG : report ? Plan.REPORT : Plan.BRIEF);
+        if (report) {
+            parts.addAll(Plan.PERFORMANCE);
+        }
+        return trial ? parts.stream().map(Plan.Part::trial).toList() : parts;
     }
 
-    private static List<String> fullRuns() {
-        return List.of(
-                "latency --slices=3 --seconds=4 --warm-up=3",
-                "scale --pairs=100000" + FULL,
-                "engine --pairs=40000 --reads=100" + FULL,
-                "engine --pairs=100000" + FULL,
-                "overwrite",
-                "prefix",
-                "restart --pairs=100000,1000000 --systems=longboat,etcd,redis",
-                "restart --pairs=10000000 --systems=longboat");
+    /// A part is never done while a system is left out, because that may have been installed since.
+    private static boolean isDone(Plan.Part part, Results results) throws IOException {
+        return !runs(part, results).isEmpty() && results.rows(Sheet.NOT_RUN).isEmpty();
+    }
+
+    private static Rows runs(Plan.Part part, Results results) throws IOException {
+        return results.rows(Sheet.PARTS).where(row -> row.has(identity(part)));
+    }
+
+    private static Row identity(Plan.Part part) {
+        return Row.EMPTY.with("command", part.command().replace(',', '+'));
+    }
+
+    private int run(Plan.Part part, Results results) throws IOException {
+        List<String> words = new ArrayList<>(List.of(part.command().split(" ")));
+        words.addAll(List.of("--resume", "--out=" + out));
+        long startNanos = System.nanoTime();
+        int status = new CommandLine(new LbBench()).execute(words.toArray(String[]::new));
+        double seconds = (System.nanoTime() - startNanos) / 1e9;
+        if (status == 0) {
+            results.append(Sheet.PARTS, List.of(identity(part).with("seconds", seconds)));
+        }
+        System.out.println("The part " + (status == 0 ? "took " : "FAILED after ") + clock(seconds) + ".");
+        return status;
+    }
+
+    private static Grid times(List<Plan.Part> parts, Results results) throws IOException {
+        List<List<String>> rows = new ArrayList<>();
+        double taken = 0;
+        for (Plan.Part part : parts) {
+            Rows runs = runs(part, results);
+            taken += runs.most("seconds");
+            rows.add(List.of(
+                    part.command(), clock(part.seconds()), runs.isEmpty() ? "not done" : clock(runs.most("seconds"))));
+        }
+        rows.add(
+                List.of("all", clock(parts.stream().mapToInt(Plan.Part::seconds).sum()), clock(taken)));
+        return new Grid(List.of("part", "estimate", "took"), rows);
+    }
+
+    /// Returns a text such as `4:05 min`.
+    private static String clock(double seconds) {
+        long whole = Math.round(seconds);
+        return String.format(Locale.ROOT, "%d:%02d min", whole / 60, whole % 60);
     }
 }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /// Compares libraries with each other and with the bare disk, in our process: durable puts of new
 /// and of known keys, and gets. Confined to the main thread.
@@ -21,10 +22,16 @@ final class EngineExperiment implements Callable<Integer> {
     @Mixin
     private LoadOptions load = new LoadOptions();
 
+    @Option(
+            names = "--as",
+            paramLabel = "NAME",
+            description = "Keep the results under this name, apart from others (default ${DEFAULT-VALUE}).")
+    private String name = NAME;
+
     @Override
     public Integer call() throws Exception {
         Experiment experiment =
-                new Experiment(NAME, stores, load, "store", "rocksdb", "rocksdb-blob", "lmdb", "mvstore", "disk");
+                new Experiment(name, stores, load, "store", "rocksdb", "rocksdb-blob", "lmdb", "mvstore", "disk");
         for (Workload store : stores.workloads("4k")) {
             Workload workload = load.applied(store);
             try (StoresUnderTest started = experiment.start(workload)) {

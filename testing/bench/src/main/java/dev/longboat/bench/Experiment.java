@@ -14,6 +14,7 @@ import java.util.Set;
 /// by slice, keep and print the results, and check the thresholds. Confined to the main thread.
 final class Experiment {
     private final String name;
+    private final StoresOptions stores;
     private final LoadOptions load;
     private final Results results;
     private final List<Contestant> contestants;
@@ -24,6 +25,7 @@ final class Experiment {
     /// @param systems the systems that take part when the options name none
     Experiment(String name, StoresOptions stores, LoadOptions load, String... systems) throws IOException {
         this.name = name;
+        this.stores = stores;
         this.load = load;
         this.thresholds = load.thresholds();
         List<Contestant> asked = stores.contestants(systems);
@@ -34,6 +36,20 @@ final class Experiment {
         }
     }
 
+    private Experiment(String name, Experiment other) throws IOException {
+        this.name = name;
+        this.stores = other.stores;
+        this.load = other.load;
+        this.thresholds = other.thresholds;
+        this.results = stores.results(name);
+        this.contestants = other.contestants;
+    }
+
+    /// Returns an experiment with the same systems and options, whose results have another name.
+    Experiment named(String other) throws IOException {
+        return new Experiment(other, this);
+    }
+
     /// Leaves out the systems that cannot run here, and reports them.
     private List<Contestant> present(List<Contestant> asked) throws IOException {
         List<Contestant> present = new ArrayList<>();
@@ -41,11 +57,11 @@ final class Experiment {
         for (Contestant contestant : asked) {
             Product product = contestant.product();
             Optional<String> missing = product.missing().get();
+            Row row = Row.EMPTY.with("experiment", name).with("system", contestant.name());
+            results.forget(Sheet.NOT_RUN, known -> known.has(row));
             if (missing.isEmpty()) {
                 present.add(contestant);
             } else {
-                Row row = Row.EMPTY.with("experiment", name).with("system", contestant.name());
-                results.forget(Sheet.NOT_RUN, known -> known.has(row));
                 results.append(Sheet.NOT_RUN, List.of(row.with("why", missing.get())));
             }
             if (told.add(product)) {

@@ -1,9 +1,12 @@
 package dev.longboat.bench;
 
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /// Experiment 1 measures how long one client waits, with values of 512 bytes to 4 MiB, for reads
 /// only and for half writes. Confined to the main thread.
@@ -21,11 +24,15 @@ final class LatencyExperiment implements Callable<Integer> {
     @Mixin
     private LoadOptions load = new LoadOptions();
 
+    @Option(
+            names = "--reuse",
+            description = "Start and warm up the servers once, and overwrite their pairs for each length of values.")
+    private boolean reuse;
+
     @Override
     public Integer call() throws Exception {
         Experiment experiment = new Experiment(NAME, stores, load, "longboat", "etcd", "redis", "echo", "disk");
-        // Each length of values has new stores, so that none is affected by the measurements of
-        // another.
+        List<List<Workload>> lengths = new ArrayList<>();
         for (Workload store : stores.workloads("512", "4k", "512k", "1m", "4m")) {
             List<Workload> workloads = load.clients(1).stream()
                     .flatMap(clients -> load.reads(100, 50).stream()
@@ -37,13 +44,33 @@ final class LatencyExperiment implements Callable<Integer> {
                 isDone &= experiment.open(workload).isEmpty();
             }
             if (!isDone) {
-                try (StoresUnderTest started = experiment.start(workloads.getFirst())) {
-                    for (Workload workload : workloads) {
-                        experiment.measure(started, workload);
-                    }
+                lengths.add(workloads);
+            }
+        }
+        // With new stores for each length, none is affected by the measurements of another.
+        int together = reuse ? lengths.size() : 1;
+        for (int i = 0; i < lengths.size(); i += together) {
+            measure(experiment, lengths.subList(i, i + together));
+        }
+        return experiment.end();
+    }
+
+    /// Measures lengths of values in the same stores.
+    ///
+    /// @param lengths the workloads of each length
+    private void measure(Experiment experiment, List<List<Workload>> lengths) throws IOException, InterruptedException {
+        try (StoresUnderTest started = experiment.start(lengths.getFirst().getFirst())) {
+            for (int i = 0; i < lengths.size(); i++) {
+                if (i > 0) {
+                    started.reload(
+                            experiment.contestants(),
+                            lengths.get(i).getFirst(),
+                            load.settle().dividedBy(5));
+                }
+                for (Workload workload : lengths.get(i)) {
+                    experiment.measure(started, workload);
                 }
             }
         }
-        return experiment.end();
     }
 }

@@ -20,6 +20,8 @@ import picocli.CommandLine.Spec;
             OverwriteExperiment.class,
             PrefixExperiment.class,
             EngineExperiment.class,
+            ClusterExperiment.class,
+            GrowthExperiment.class,
             SyncExperiment.class,
             MemoryExperiment.class,
             RejoinExperiment.class,

@@ -5,6 +5,7 @@ import dev.longboat.client.Key;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.rig.Cluster;
+import dev.longboat.rig.EmbeddedEngine;
 import dev.longboat.rig.EtcdCluster;
 import dev.longboat.rig.Peer;
 import dev.longboat.rig.ServerProcess;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// A kind of store that we can start and measure, ours or a peer. Immutable.
 ///
@@ -39,9 +41,14 @@ record Product(
     /// @param door     the interface that the clients use
     /// @param clients  how many clients load pairs; 0 when nothing needs to be loaded
     /// @param inFlight how many operations each client has under way
-    record Loading(String door, int clients, int inFlight) {
+    /// @param batch    how many pairs a client writes in one transaction
+    record Loading(String door, int clients, int inFlight, int batch) {
         private static final Loading BY_MANY = new Loading("", 32, 1);
         private static final Loading NONE = new Loading("", 0, 1);
+
+        Loading(String door, int clients, int inFlight) {
+            this(door, clients, inFlight, 1);
+        }
     }
 
     interface Starter {
@@ -57,6 +64,9 @@ record Product(
 
     /// The end of the name of every product that has three nodes.
     static final String CLUSTER_SUFFIX = "-cluster";
+
+    /// The end of the name of every product that is the engine of another build.
+    static final String EMBEDDED_SUFFIX = "-embedded";
 
     static final List<Product> ALL = List.of(
             server("longboat", ServerSettings.ours()),
@@ -132,6 +142,23 @@ record Product(
                         + " pipelined stream",
                 Optional::empty,
                 (directory, _) -> Cluster.found(unused(directory), launcher));
+    }
+
+    /// Returns the engine of the build that has this server, running in our process.
+    static Product engine(String name, Path launcher) {
+        return library(
+                name,
+                () -> "dev.longboat.engine.Store of the build of " + launcher + ", with defaults",
+                directory -> EmbeddedEngine.of(launcher).open(directory));
+    }
+
+    /// Returns this product, loaded in transactions of so many pairs if it is the server of a peer.
+    /// Our own server is loaded as fast by its sessions.
+    Product loadedIn(int batch) {
+        boolean isPeer = Stream.of(Peer.values()).map(Peer::toString).anyMatch(name::equals);
+        return isPeer && batch > 1
+                ? new Product(name, doors, new Loading("", 4, 1, batch), settings, missing, starter)
+                : this;
     }
 
     /// Returns the directory for a cluster, which cannot start again because its ports are drawn.

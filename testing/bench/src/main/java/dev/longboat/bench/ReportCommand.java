@@ -11,7 +11,6 @@ import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -33,19 +32,30 @@ final class ReportCommand implements Callable<Integer> {
             names = "--page",
             paramLabel = "FILE",
             description = "A Markdown page: the tables and plots between its lines '<!-- figures: NAME -->' and"
-                    + " '<!-- end of figures -->' are replaced; paper.html and paper.pdf are made of it.")
-    private @Nullable Path page;
+                    + " '<!-- end of figures -->' are replaced; paper.html and paper.pdf are made of it. May be"
+                    + " given again; the paper is then made of the first.")
+    private List<Path> pages = List.of();
 
     @Override
     public Integer call() throws IOException {
-        make(new Results(in), page);
+        checkPages(pages);
+        make(new Results(in), pages);
         return 0;
+    }
+
+    /// Refuses pages that cannot be filled, before any work is done.
+    static void checkPages(List<Path> pages) {
+        for (Path page : pages) {
+            if (!Files.isRegularFile(page) || !Files.isWritable(page)) {
+                throw new IllegalArgumentException("--page: " + page + " is not a file that can be written");
+            }
+        }
     }
 
     /// Makes all charts and pages anew.
     ///
-    /// @param page the page whose tables are filled; null for none
-    static void make(Results results, @Nullable Path page) throws IOException {
+    /// @param pages the pages whose tables are filled; the first becomes the paper
+    static void make(Results results, List<Path> pages) throws IOException {
         Path directory = results.directory();
         Path plots = directory.resolve("plots");
         Map<String, String> titles = Charts.draw(results, plots);
@@ -57,13 +67,15 @@ final class ReportCommand implements Callable<Integer> {
                 directory.resolve("report.json"),
                 new GsonBuilder().setPrettyPrinting().create().toJson(Map.of("facts", facts, "tables", tables)));
         System.out.println(titles.size() + " plots in " + plots + ", all on one page in " + html);
-        if (page != null) {
+        for (Path page : pages) {
             Map<String, List<String>> figures = new LinkedHashMap<>();
             tables.forEach((name, table) -> figures.put(name, table.markdown()));
             Path way = page.toAbsolutePath().resolveSibling("").relativize(plots.toAbsolutePath());
             titles.forEach((name, title) -> figures.put("plot " + name, List.of(picture(title, way, name))));
             Files.writeString(page, filled(Files.readString(page), figures));
-            Paper.make(page, directory);
+        }
+        if (!pages.isEmpty()) {
+            Paper.make(pages.getFirst(), directory);
         }
     }
 

@@ -52,6 +52,13 @@ final class RestartExperiment implements Callable<Integer> {
     private int gets = 2_000;
 
     @Option(
+            names = "--batch",
+            paramLabel = "N",
+            description =
+                    "Load etcd and Redis in transactions of N pairs; etcd takes up to 128 (default ${DEFAULT-VALUE}).")
+    private int batch = 1;
+
+    @Option(
             names = "--drop-caches",
             description = "Empty the system's file caches before each start; needs root, hurts other programs.")
     private boolean dropCaches;
@@ -70,7 +77,7 @@ final class RestartExperiment implements Callable<Integer> {
                         .rows(Sheet.RESTARTS)
                         .where(row -> row.has(store))
                         .isEmpty()) {
-                    measure(contestant.product(), workload, experiment);
+                    measure(contestant.product().loadedIn(batch), workload, experiment);
                 }
             }
         }

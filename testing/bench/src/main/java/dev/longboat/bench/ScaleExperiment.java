@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /// Experiment 3 adds more and more clients, for reads only and for half writes, until the
 /// throughput of no system grows any more. Confined to the main thread.
@@ -27,10 +28,16 @@ final class ScaleExperiment implements Callable<Integer> {
     @Mixin
     private LoadOptions load = new LoadOptions();
 
+    @Option(
+            names = "--as",
+            paramLabel = "NAME",
+            description = "Keep the results under this name, apart from others (default ${DEFAULT-VALUE}).")
+    private String name = NAME;
+
     @Override
     public Integer call() throws Exception {
         Experiment experiment =
-                new Experiment(NAME, stores, load, "longboat", "longboat/session", "etcd", "redis", "echo");
+                new Experiment(name, stores, load, "longboat", "longboat/session", "etcd", "redis", "echo");
         for (Workload store : stores.workloads("4k")) {
             try (StoresUnderTest started = experiment.start(load.applied(store))) {
                 for (int percent : load.reads(100, 50)) {

@@ -24,6 +24,10 @@ enum Sheet {
     SPACE("space.csv", Sheet.CELL, "slice live_bytes directory_bytes"),
     /// A row has the figures of one read of a whole prefix.
     PREFIXES("prefixes.csv", Sheet.CELL, "slice seconds user_bytes server_cpu_s extra_rss_bytes"),
+    /// A row has one figure of a job in a store of one size.
+    GROWTH("growth.csv", "experiment changes job figure", "amount"),
+    /// A row names a part of a [Plan] that has ended well, and says how long it took.
+    PARTS("parts.csv", "command", "seconds"),
     /// A row names a system that was left out, and says why.
     NOT_RUN("not-run.csv", "experiment system", "why");
 

@@ -9,10 +9,6 @@ import picocli.CommandLine.Option;
 /// The options that all experiments share: which systems take part, with which pairs, and where the
 /// results go. Each experiment has its own defaults. Confined to the main thread.
 final class StoresOptions {
-    /// The total size of the values in a store when the options do not say how many pairs there
-    /// are. The limits below may change it.
-    private static final long DATA_BYTES = 256L << 20;
-
     private static final long PAIRS_MIN = 32;
     private static final long PAIRS_MAX = 100_000;
 
@@ -27,8 +23,14 @@ final class StoresOptions {
             names = "--pairs",
             paramLabel = "N",
             split = ",",
-            description = "Pairs in each store (default: 256 MiB of values, 32 to 100000); several: a store for each.")
+            description = "Pairs in each store (default: by --data-bytes, 32 to 100000); several: a store for each.")
     private List<Long> pairs = List.of();
+
+    @Option(
+            names = "--data-bytes",
+            paramLabel = "SIZE",
+            description = "Without --pairs: the size of all values in a store (default ${DEFAULT-VALUE}).")
+    private String dataBytes = "256m";
 
     @Option(names = "--keys", paramLabel = "N", split = ",", hidden = true, description = "Deprecated: use --pairs.")
     void keys(List<Long> counts) {
@@ -67,7 +69,7 @@ final class StoresOptions {
         List<Workload> workloads = new ArrayList<>();
         for (String length : valueBytes.isEmpty() ? List.of(fallback) : valueBytes) {
             int bytes = Math.clamp(Bytes.parse(length), 0, Integer.MAX_VALUE);
-            List<Long> usual = List.of(Math.clamp(DATA_BYTES / Math.max(1, bytes), PAIRS_MIN, PAIRS_MAX));
+            List<Long> usual = List.of(Math.clamp(Bytes.parse(dataBytes) / Math.max(1, bytes), PAIRS_MIN, PAIRS_MAX));
             for (long count : pairs.isEmpty() ? usual : pairs) {
                 workloads.add(new Workload(count, keyBytes, bytes, 100, Distribution.UNIFORM, 1, 1, 0, 0, seed));
             }

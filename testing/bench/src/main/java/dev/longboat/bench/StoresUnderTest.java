@@ -1,6 +1,7 @@
 package dev.longboat.bench;
 
 import dev.longboat.rig.Scratch;
+import dev.longboat.rig.ServerProcess;
 import dev.longboat.rig.Target;
 import java.io.Closeable;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /// The stores that take part in an experiment. They are started and loaded with the same pairs.
@@ -59,6 +61,31 @@ final class StoresUnderTest implements Closeable {
         }
     }
 
+    /// Gives the running stores the pairs of another workload. Those that keep no pairs are made
+    /// for one length of values, and are started anew.
+    ///
+    /// @param settleMax how long each server that runs Java may then take to settle
+    void reload(List<Contestant> contestants, Workload workload, Duration settleMax)
+            throws IOException, InterruptedException {
+        for (Product product :
+                contestants.stream().map(Contestant::product).distinct().toList()) {
+            Target target = Objects.requireNonNull(targets.get(product.name()));
+            if (product.loading().clients() == 0) {
+                targets.remove(product.name()).close();
+                Scratch.remove(scratch.directory().resolve(product.name()));
+                start(product, workload);
+            } else {
+                Measured _ = load(product, target, workload, workload.pairs(), line);
+            }
+        }
+        settle(contestants.stream().filter(each -> isJavaServer(target(each))).toList(), workload, settleMax);
+    }
+
+    private static boolean isJavaServer(Target target) {
+        return target.pid() != ProcessHandle.current().pid()
+                && JvmCounters.of(target.pid()).compilationSeconds() > 0;
+    }
+
     /// Returns a row for each store, with the costs of loading its pairs.
     List<Row> loads() {
         return loads;
@@ -75,7 +102,10 @@ final class StoresUnderTest implements Closeable {
         Workload load =
                 workload.loading(clients).withInFlight(loading.inFlight()).withOperations(pairs);
         line.begin("loading " + product.name());
-        try (Clients all = new Clients(target, loading.door(), load)) {
+        ServerProcess.Entry entry = loading.batch() == 1
+                ? target::connect
+                : (door, window) -> new BatchedWrites(target.connect(door, window), loading.batch());
+        try (Clients all = new Clients(target, entry, loading.door(), load)) {
             return all.run(LOAD_MAX, line);
         }
     }
@@ -95,10 +125,7 @@ final class StoresUnderTest implements Closeable {
     /// @param most how long this may take for each contestant
     void settle(List<Contestant> contestants, Workload workload, Duration most)
             throws IOException, InterruptedException {
-        Workload busy = workload.withReadPercent(50)
-                .withClients(SETTLING_CLIENTS)
-                .withPerSecond(0)
-                .withOperations(0);
+        Workload busy = busy(workload);
         for (Contestant contestant : contestants) {
             Target target = target(contestant);
             line.begin("settling " + contestant.name() + ", " + busy.summary());
@@ -107,11 +134,36 @@ final class StoresUnderTest implements Closeable {
                 double before;
                 do {
                     before = compilationSeconds(target);
-                    clients.run(SETTLING_PIECE, line);
+                    clients.run(shorter(SETTLING_PIECE, most), line);
                 } while (compilationSeconds(target) - before > COMPILING_SECONDS_MAX
                         && System.nanoTime() - endNanos < 0);
             }
         }
+    }
+
+    /// Lets clients read and write on each contestant for the same time, in turn, as they do in
+    /// [#settle].
+    void work(List<Contestant> contestants, Workload workload, Duration each) throws IOException, InterruptedException {
+        Workload busy = busy(workload);
+        for (Duration left = each; left.isPositive(); left = left.minus(SETTLING_PIECE)) {
+            for (Contestant contestant : contestants) {
+                line.begin("traffic for " + contestant.name() + ", " + busy.summary());
+                try (Clients clients = new Clients(target(contestant), contestant.door(), busy)) {
+                    clients.run(shorter(SETTLING_PIECE, left), line);
+                }
+            }
+        }
+    }
+
+    private static Workload busy(Workload workload) {
+        return workload.withReadPercent(50)
+                .withClients(SETTLING_CLIENTS)
+                .withPerSecond(0)
+                .withOperations(0);
+    }
+
+    private static Duration shorter(Duration one, Duration other) {
+        return one.compareTo(other) < 0 ? one : other;
     }
 
     /// Returns how long the Java virtual machines of a target and of its clients have compiled.

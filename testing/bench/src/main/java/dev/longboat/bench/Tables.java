@@ -34,6 +34,8 @@ final class Tables {
         all.put(PrefixExperiment.NAME, prefixes(results));
         all.put("loads", loads(results.rows(Sheet.LOADS)));
         all.put("restarts", restarts(results.rows(Sheet.RESTARTS)));
+        all.put(GrowthExperiment.NAME, GrowthExperiment.table(results.rows(Sheet.GROWTH)));
+        all.putAll(Ratios.all(results));
         all.values().removeIf(grid -> grid.rows().isEmpty());
         if (!all.isEmpty()) {
             all.put("goals", Goals.grid(results));

@@ -43,7 +43,7 @@ final class ReportCommandTest {
                 [a page](other.md) [the world](https://example.org/)
                 """);
 
-        ReportCommand.make(results, page);
+        ReportCommand.make(results, List.of(page));
 
         assertThat(longboatsPixels(results.directory().resolve("plots/scale-100r.png")))
                 .isGreaterThan(500);

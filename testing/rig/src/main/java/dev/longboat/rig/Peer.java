@@ -1,6 +1,7 @@
 package dev.longboat.rig;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,7 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/// A server of another project that we run beside ours, as Debian packages it. Immutable.
+/// A server of another project that we run beside ours. Immutable.
 public enum Peer {
     /// etcd with a single node. It syncs a write before it answers.
     ETCD("etcd", "etcd-server", 128 + 15) { // etcd ends by sending SIGTERM to itself.
@@ -90,14 +91,29 @@ public enum Peer {
     /// Describes for a reader how the server is run.
     abstract String words();
 
+    /// Returns the file of the server: the one that a property such as `longboat.bench.etcd` names,
+    /// or else the one that `scripts/etcd-tool` or `scripts/tool` has installed, or else the one on
+    /// the path.
+    String executable() {
+        String cache = System.getenv().getOrDefault("XDG_CACHE_HOME", System.getProperty("user.home") + "/.cache");
+        Path installed = Path.of(cache, "longboat", "tools", program, "bin", program);
+        return System.getProperty(
+                "longboat.bench." + this, Files.isExecutable(installed) ? installed.toString() : program);
+    }
+
     /// Returns the version of the server, its durability, and its other unusual settings.
     public String settings() {
-        return Tool.of(program, "--version").firstLine().orElse(program + " of an unknown version") + ", " + words();
+        return Tool.of(executable(), "--version").firstLine().orElse(program + " of an unknown version") + ", "
+                + words();
     }
 
     /// Returns why the server cannot run here; empty when it can.
     public Optional<String> missing() {
-        return Tool.missing(program).map(why -> why + " (Debian: apt-get install " + debianPackage + ")");
+        String file = executable();
+        if (file.contains("/")) {
+            return Files.isExecutable(Path.of(file)) ? Optional.empty() : Optional.of("there is no " + file);
+        }
+        return Tool.missing(file).map(why -> why + " (Debian: apt-get install " + debianPackage + ")");
     }
 
     /// Starts the server on an existing directory, and does not wait for it.
@@ -109,7 +125,7 @@ public enum Peer {
     }
 
     ServerProcess launch(List<String> options, int port, Path data, Path log) throws IOException {
-        List<String> command = new ArrayList<>(List.of(program));
+        List<String> command = new ArrayList<>(List.of(executable()));
         command.addAll(options);
         return new ServerProcess(new Child(command, Map.of(), log), data, port, stopped, "", (_, _) -> connect(port));
     }

@@ -1,0 +1,63 @@
+package dev.longboat.bench;
+
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/// Measures clusters twice: their puts when each has had the same short time of traffic, and puts
+/// and reads when the JIT has settled. Confined to the main thread.
+@Command(
+        name = ClusterExperiment.NAME,
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        description = "Three nodes beside three of etcd: fresh, after a fixed time of traffic, and then warm.")
+final class ClusterExperiment implements Callable<Integer> {
+    static final String NAME = "three-nodes";
+
+    /// The name under which the figures of fresh clusters are kept.
+    static final String FRESH = "three-nodes-fresh";
+
+    @Mixin
+    private StoresOptions stores = new StoresOptions();
+
+    @Mixin
+    private LoadOptions load = new LoadOptions();
+
+    @Option(
+            names = "--traffic",
+            paramLabel = "S",
+            description = "How long each cluster works before it is measured as fresh (default ${DEFAULT-VALUE}).")
+    private double trafficSeconds = 30;
+
+    @Option(names = "--fresh-only", description = "End when the fresh clusters are measured.")
+    private boolean freshOnly;
+
+    @Override
+    public Integer call() throws Exception {
+        String[] systems = {"longboat" + Product.CLUSTER_SUFFIX, "etcd" + Product.CLUSTER_SUFFIX};
+        Experiment warm = new Experiment(NAME, stores, load, systems);
+        Experiment fresh = warm.named(FRESH);
+        for (Workload store : stores.workloads("512")) {
+            Workload workload = load.applied(store);
+            try (StoresUnderTest started = StoresUnderTest.open(warm.contestants(), workload, warm.line())) {
+                started.work(warm.contestants(), workload, Duration.ofMillis(Math.round(trafficSeconds * 1000)));
+                for (int clients : load.clients(1, 32)) {
+                    fresh.measure(started, workload.withReadPercent(0).withClients(clients));
+                }
+                if (!freshOnly) {
+                    started.settle(warm.contestants(), workload, load.settle());
+                    for (int percent : load.reads(0, 100)) {
+                        for (int clients : load.clients(1, 32, 64)) {
+                            warm.measure(
+                                    started, workload.withReadPercent(percent).withClients(clients));
+                        }
+                    }
+                }
+            }
+        }
+        int worst = fresh.end("after " + trafficSeconds + " s of traffic");
+        return freshOnly ? worst : Math.max(worst, warm.end());
+    }
+}

@@ -1,0 +1,45 @@
+package dev.longboat.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import org.HdrHistogram.Histogram;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Tests that a ratio is taken only between figures of the same experiment and workload.
+final class RatiosTest {
+    @TempDir
+    private Path directory = Path.of("none");
+
+    @Test
+    void freshAndWarmClusters_areComparedEachWithItsPeer() throws IOException {
+        puts(ClusterExperiment.FRESH, "longboat-cluster", 1, 500);
+        puts(ClusterExperiment.FRESH, "etcd-cluster", 1, 1000);
+        puts(ClusterExperiment.NAME, "longboat-cluster", 1, 3000);
+        puts(ClusterExperiment.NAME, "etcd-cluster", 1, 1500);
+        puts(ClusterExperiment.NAME, "longboat-cluster", 32, 9000);
+        puts(ClusterExperiment.NAME, "etcd-cluster", 32, 3000);
+        puts(Ratios.PUTS, "longboat", 1, 4000); // It has no peer.
+
+        assertThat(Objects.requireNonNull(Ratios.all(new Results(directory)).get("aims"))
+                        .rows())
+                .containsExactly(
+                        List.of("puts at three nodes, beside etcd", "1; 32", "2.00; 3.00", "2; 3"),
+                        List.of("the same at fresh nodes", "1", "0.50", "1.3; 2"));
+    }
+
+    private void puts(String experiment, String system, int clients, long perSecond) throws IOException {
+        Histogram writes = new Histogram(3);
+        writes.recordValueWithCount(200_000, perSecond);
+        Workload workload = Workload.of(10, 512).withReadPercent(0).withClients(clients);
+        new Results(directory)
+                .add(
+                        Results.cell(experiment, system, workload),
+                        List.of(new Measured(
+                                perSecond, 1, new Histogram(3), writes, List.of(), Usage.NONE, Usage.NONE)));
+    }
+}
