@@ -12,7 +12,7 @@ history = ROOM=server TEST=ServerHistoryTest COUNT='$(ROUNDS)' SEED='$(SEED)' BA
 # What the runnable files are made from. Directories are among them, so that a deletion counts too.
 sources := $(shell find pom.xml .mvn */*/pom.xml */*/src/main examples/pom.xml examples/src/main scripts/build -not -name '.*.sw?' 2>/dev/null)
 
-.PHONY: build run test test-long test-etcd console-test bench report jmh sim mutants museum fuzz demo demo-cluster demo-sites demo-kubernetes bench-etcd check lab races stress golden fmt dist test-packages install uninstall compat clean help
+.PHONY: build run test test-long test-etcd console-test bench report jmh sim mutants museum fuzz demo demo-cluster demo-sites demo-kubernetes bench-etcd check lab races stress golden fmt dist test-packages test-containers install uninstall compat clean help
 .DEFAULT_GOAL := build
 
 build: target/built ## compile everything and make bin/ runnable (the default)
@@ -101,6 +101,9 @@ dist: build ## make the packages in target/: archives with and without a Java ru
 
 test-packages: dist ## try each package outside the checkout, without Java on the path; ARGS=clone also tries make install from a clone
 	@scripts/test-packages $(ARGS)
+
+test-containers: dist ## run the Dockerfile's commands, the Compose file and the Helm chart in namespaces, without Docker
+	@scripts/test-containers $(ARGS)
 
 install: build ## install lbserver and lbclient with their own Java runtime; PREFIX=/usr/local, DESTDIR
 	@scripts/install

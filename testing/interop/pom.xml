@@ -10,7 +10,7 @@
   </parent>
   <artifactId>longboat-interop</artifactId>
   <name>Longboat interop</name>
-  <description>The etcd API under real programs, and beside a real etcd. Tests only: nothing depends on it.</description>
+  <description>Longboat under real programs: the etcd API, also beside a real etcd, and the files for containers. Tests only: nothing depends on it.</description>
 
   <dependencies>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-testkit</artifactId><scope>test</scope></dependency>
@@ -30,8 +30,8 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- They need other programs, and take minutes: make test-etcd. -->
-          <excludes><exclude>**/*SuiteTest.java</exclude></excludes>
+          <!-- They need other programs, and take minutes: make test-etcd and make test-containers. -->
+          <excludes><exclude>**/*SuiteTest.java</exclude><exclude>**/*DeploymentTest.java</exclude></excludes>
         </configuration>
       </plugin>
     </plugins>

@@ -11,10 +11,14 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /// The text that is printed when a server is ready: its addresses, its data directory, commands to
 /// try, and the last line, for which programs wait. Immutable.
 final class StartScreen {
+    /// The name that Docker and Podman give to a container's machine, unless they are told another.
+    private static final Pattern CONTAINER_ID = Pattern.compile("[0-9a-f]{12}");
+
     private StartScreen() {}
 
     static List<String> lines(ServerConfig config, RunningServer server, String version, double seconds) {
@@ -78,7 +82,8 @@ final class StartScreen {
                         "  text on     " + String.join(" and ", text.listening().names())));
         server.web()
                 .ifPresent(web -> lines.add("  console     " + (config.isEncrypted() ? "https://" : "http://")
-                        + host(web.listening()) + ":" + web.listening().port() + "/"));
+                        + shown(host(web.listening()), config.publicNames()) + ":"
+                        + web.listening().port() + "/"));
         if (!listening.isLoopback()
                 && !config.isEncrypted()
                 && server.web().isEmpty()
@@ -88,13 +93,15 @@ final class StartScreen {
         }
         Protection protection = server.protection();
         protection.password().map(StartScreen::passwordLines).ifPresent(lines::addAll);
+        String address = loginAddress(config, listening);
+        boolean isLocal = listening.isLoopback() || address.startsWith("localhost:");
         protection
                 .fingerprint()
                 .ifPresent(fingerprint -> lines.addAll(List.of(
                         "",
-                        listening.isLoopback() ? "To log in from this machine:" : "To log in from any machine:",
-                        "  " + (listening.isLoopback() ? command : "lbclient") + " login longboat://root@"
-                                + loginAddress(config, listening) + " --ca-fingerprint " + fingerprint)));
+                        isLocal ? "To log in from this machine:" : "To log in from any machine:",
+                        "  " + (listening.isLoopback() ? command : "lbclient") + " login longboat://root@" + address
+                                + " --ca-fingerprint " + fingerprint)));
         if (!invitations.isEmpty()) {
             lines.addAll(List.of(
                     "", "Start the other nodes, in the order of --cluster; each ticket is good once, for a day:"));
@@ -132,7 +139,20 @@ final class StartScreen {
         return config.node()
                 .flatMap(NodeConfig::clientAddress)
                 .map(Address::toString)
-                .orElseGet(() -> host(listening) + ":" + listening.port());
+                .orElseGet(() -> shown(host(listening), config.publicNames()) + ":" + listening.port());
+    }
+
+    /// Returns the name to show for a host. Nobody outside a container knows its id, so a public
+    /// name takes its place, or else `localhost`, where its ports are published.
+    static String shown(String host, List<String> publicNames) {
+        if (!CONTAINER_ID.matcher(host).matches()) {
+            return host;
+        }
+        return publicNames.stream()
+                .filter(name -> !name.startsWith("*"))
+                .map(name -> name.contains(":") ? "[" + name + "]" : name)
+                .findFirst()
+                .orElse("localhost");
     }
 
     private static String reach(ServerConfig config, Listening listening) {

@@ -35,7 +35,12 @@ record Program(List<String> words) {
         return of(Installed.tool(name, "etcd"));
     }
 
-    private static Path checkout() {
+    /// Returns a program that `scripts/tool` installs.
+    static Program tool(String name, String condaPackage) {
+        return of(Installed.tool(name, condaPackage));
+    }
+
+    static Path checkout() {
         Path directory = Path.of("").toAbsolutePath();
         while (!Files.exists(directory.resolve("mvnw"))) {
             directory = directory.resolve("..").normalize();
