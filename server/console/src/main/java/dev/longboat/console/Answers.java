@@ -12,6 +12,9 @@ final class Answers {
     static final int NOT_MODIFIED = 304;
     static final String JSON = "application/json";
 
+    /// The header that has the revision of an answer that is no document.
+    static final String REVISION = "Longboat-Revision";
+
     private Answers() {}
 
     static Answer document(Object document) {

@@ -14,19 +14,30 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 
-/// Counts the calls of the API that write keys or read one, like those of gRPC. What a page asks
-/// again and again to stay current is left out, so that looking at the figures does not move them.
-/// Safe for concurrent use.
+/// Counts the calls of the API that write, read a key or export, like those of gRPC. What a page
+/// asks again and again to stay current is left out, so that looking at the figures does not move
+/// them. Safe for concurrent use.
 record CallCounts(CallStatistics statistics) {
     /// The calls that `longboat_operations_total` has a counter for.
     private static final Map<String, Function<CallStatistics, LongAdder>> OPERATIONS = Map.of(
             "GET /value", CallStatistics::gets,
             "GET /value/raw", CallStatistics::gets,
             "PUT /value", CallStatistics::sets,
-            "DELETE /value", CallStatistics::deletes);
+            "PUT /value/raw", CallStatistics::sets,
+            "DELETE /value", CallStatistics::deletes,
+            "DELETE /value/raw", CallStatistics::deletes,
+            "POST /transaction", CallStatistics::transactions,
+            "POST /import", CallStatistics::transactions,
+            "GET /export", CallStatistics::prefixes);
 
-    private static final Set<String> OTHERS =
-            Set.of("GET /history", "POST /revert", "POST /undo", "POST /conflicts/bring-back");
+    private static final Set<String> OTHERS = Set.of(
+            "GET /history",
+            "POST /revert",
+            "POST /undo",
+            "POST /conflicts/bring-back",
+            "POST /lease",
+            "POST /lease/renew",
+            "DELETE /lease");
 
     private static final int NOT_FOUND = 404;
 

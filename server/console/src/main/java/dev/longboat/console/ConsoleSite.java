@@ -9,6 +9,7 @@ import dev.longboat.web.Request;
 import dev.longboat.web.Site;
 import dev.longboat.web.Turns;
 import dev.longboat.web.Visitor;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -22,10 +23,16 @@ final class ConsoleSite implements Site {
     /// The longest body of a request that writes a value.
     private static final int VALUE_BODY_BYTES_MAX = 16 << 20;
 
-    private static final String PUT_VALUE = "PUT /value";
+    /// The calls whose bodies have values.
+    private static final Set<String> WITH_VALUES =
+            Set.of("PUT /value", "PUT /value/raw", "POST /transaction", "POST /import", "POST /import/preview");
+
+    /// The reads that always look at every key of a folder or a file.
+    private static final Set<String> LONG_READS = Set.of("GET /revert", "GET /export/preview", "POST /import/preview");
 
     /// The calls that may change every key of a folder, or copy a value of any length.
-    private static final Set<String> REVERTS = Set.of("POST /revert", "POST /undo", "POST /conflicts/bring-back");
+    private static final Set<String> REVERTS =
+            Set.of("POST /revert", "POST /undo", "POST /conflicts/bring-back", "POST /import");
 
     /// The calls with which the page shows how the nodes are, even if this one cannot serve.
     private static final Set<String> ABOUT_NODES = Set.of("GET /session", "GET /cluster", "GET /openapi.yaml");
@@ -58,8 +65,18 @@ final class ConsoleSite implements Site {
                 route("GET /entries", Call.stored(start, FolderCalls::entries)),
                 route("GET /value", Call.stored(start, ValueCalls::value)),
                 route("GET /value/raw", ValueCalls::raw),
-                route(PUT_VALUE, sessions.changing(ValueCalls::put)),
+                route("PUT /value/raw", sessions.changing(ValueCalls::putRaw)),
+                route("DELETE /value/raw", sessions.changing(ValueCalls::deleteRaw)),
+                route("PUT /value", sessions.changing(ValueCalls::put)),
                 route("DELETE /value", sessions.changing(ValueCalls::delete)),
+                route("POST /transaction", sessions.changing(TransactionCall::commit)),
+                route("POST /lease", sessions.changing(LeaseCalls::grant)),
+                route("POST /lease/renew", sessions.changing(LeaseCalls::renew)),
+                route("DELETE /lease", sessions.changing(LeaseCalls::revoke)),
+                route("POST /import/preview", sessions.changing(ImportCalls::preview)),
+                route("POST /import", sessions.changing(ImportCalls::store)),
+                route("GET /export/preview", Call.live(Export::preview)),
+                route("GET /export", Export::download),
                 route("GET /history", Call.stored(start, ValueCalls::history)),
                 route("GET /revert", Call.stored(start, reverts::plan)),
                 route("POST /revert", sessions.changing(RevertCalls::revert)),
@@ -100,7 +117,7 @@ final class ConsoleSite implements Site {
     @Override
     public int bodyBytesMax(String method, String path, GuardedStore store) {
         boolean mayWrite = store.principal().rights().allowSomewhere(Right.WRITE);
-        return mayWrite && PUT_VALUE.equals(method + " " + path) ? VALUE_BODY_BYTES_MAX : BODY_BYTES_MAX;
+        return mayWrite && WITH_VALUES.contains(method + " " + path) ? VALUE_BODY_BYTES_MAX : BODY_BYTES_MAX;
     }
 
     @Override
@@ -108,10 +125,21 @@ final class ConsoleSite implements Site {
         String route = request.method() + " " + request.path();
         Call call = calls.get(route);
         if (call == null) {
-            return Refusal.notFound("there is no " + route + "; openapi.yaml lists what there is");
+            List<String> methods = methodsOf(request.path());
+            return methods.isEmpty()
+                    ? Refusal.notFound("there is no " + route + "; openapi.yaml lists what there is")
+                    : Refusal.wrongMethod(methods);
         }
         Question question = Question.of(request);
         return counts.counted(route, question, () -> answer(route, call, question));
+    }
+
+    private List<String> methodsOf(String path) {
+        return routes().stream()
+                .map(route -> route.split(" ", 2))
+                .filter(methodAndPath -> methodAndPath[1].equals(path))
+                .map(methodAndPath -> methodAndPath[0])
+                .toList();
     }
 
     /// Answers a question. Reads take turns, and so does what may take long, such as a revert.
@@ -124,11 +152,12 @@ final class ConsoleSite implements Site {
         if (REVERTS.contains(route)) {
             return visitor.reverts().take(() -> answer(call, question.renewed()));
         }
-        if (!question.request().method().equals("GET") || ABOUT_NODES.contains(route)) {
+        boolean isRead = question.request().method().equals("GET") || route.equals("POST /import/preview");
+        if (!isRead || ABOUT_NODES.contains(route)) {
             return answer(call, question);
         }
         question.store().barrier().join();
-        Turns turns = route.equals("GET /revert") || question.takesLong() ? visitor.longWork() : visitor.reading();
+        Turns turns = LONG_READS.contains(route) || question.takesLong() ? visitor.longWork() : visitor.reading();
         return turns.take(() -> question.store().locally(() -> answer(call, question.renewed())));
     }
 

@@ -10,6 +10,7 @@ import dev.longboat.survey.Child;
 import dev.longboat.survey.KeyFilter;
 import dev.longboat.survey.LazyChild;
 import dev.longboat.survey.Page;
+import dev.longboat.survey.Search;
 import dev.longboat.survey.Since;
 import dev.longboat.survey.Survey;
 import java.net.URLDecoder;
@@ -119,8 +120,9 @@ final class FolderCalls {
 
     static Object entries(Question question) {
         byte[] prefix = question.prefix();
-        KeyFilter filter =
-                new KeyFilter(question.text("search").orElse(""), question.flag("deleted"), question.flag("differs"));
+        Search search = new Search(
+                question.text("search").orElse(""), question.flag("ignore_case"), question.flag("in_values"));
+        KeyFilter filter = new KeyFilter(search, question.flag("deleted"), question.flag("differs"));
         try (Survey survey = question.survey()) {
             Tally holds = survey.tally(prefix);
             Page<Child.Leaf> page = survey.keys(prefix, filter, question.from(), ROWS);

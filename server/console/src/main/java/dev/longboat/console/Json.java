@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -45,20 +46,29 @@ final class Json {
     /// @param json empty for no fields
     /// @throws RefusedException when it is anything else
     static Map<String, String> fields(byte[] json) {
-        if (json.length == 0) {
-            return Map.of();
-        }
+        return json.length == 0 ? Map.of() : object(json, Json::fields);
+    }
+
+    /// Reads a body that is one object.
+    ///
+    /// @param content reads from behind the opening brace to the closing one
+    static <T> T object(byte[] json, Function<JsonParser, T> content) {
         try (JsonParser parser = MAPPER.createParser(json)) {
-            return fields(parser);
+            if (parser.nextToken() != JsonToken.START_OBJECT) {
+                throw malformed("the body must be a JSON object");
+            }
+            T read = content.apply(parser);
+            if (parser.nextToken() != null) {
+                throw malformed("there is something after the JSON object");
+            }
+            return read;
         } catch (JacksonException e) {
             throw malformed("the body is not JSON: " + e.getOriginalMessage());
         }
     }
 
-    private static Map<String, String> fields(JsonParser parser) {
-        if (parser.nextToken() != JsonToken.START_OBJECT) {
-            throw malformed("the body must be a JSON object");
-        }
+    /// Like the other `fields`, from behind the opening brace of an object to its closing one.
+    static Map<String, String> fields(JsonParser parser) {
         Map<String, String> fields = new HashMap<>();
         for (int count = 1; parser.nextToken() == JsonToken.PROPERTY_NAME; count++) {
             if (count > FIELDS_MAX) {
@@ -73,9 +83,6 @@ final class Json {
                 fields.put(name, parser.getString());
             }
         }
-        if (parser.nextToken() != null) {
-            throw malformed("there is something after the JSON object");
-        }
         return Map.copyOf(fields);
     }
 
@@ -87,6 +94,11 @@ final class Json {
     /// Returns a field that a document has only if there is text in it.
     static Optional<String> ifText(String text) {
         return text.isEmpty() ? Optional.empty() : Optional.of(text);
+    }
+
+    /// Returns a field that a document has only if it is not 0.
+    static Optional<Long> ifNotZero(long number) {
+        return number == 0 ? Optional.empty() : Optional.of(number);
     }
 
     /// Returns a constant as documents write it.

@@ -6,6 +6,7 @@ import dev.longboat.web.Answer;
 import dev.longboat.web.Refusal;
 import dev.longboat.web.Request;
 import dev.longboat.web.Site;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -79,7 +80,10 @@ final class PageSite implements Site {
     @Override
     public Answer answer(Request request) {
         String path = request.path().equals("/") ? INDEX : request.path();
-        Optional<PageFile> found = request.method().equals("GET") ? file(path) : Optional.empty();
+        Optional<PageFile> found = file(path);
+        if (found.isPresent() && !request.method().equals("GET")) {
+            return Refusal.wrongMethod(List.of("GET"));
+        }
         return found.map(file ->
                         file.answer(request, Map.of("Cache-Control", caching(path), "Content-Security-Policy", policy)))
                 .orElseGet(() -> Refusal.notFound("there is no such page"));

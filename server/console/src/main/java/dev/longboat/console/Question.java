@@ -4,14 +4,19 @@ import dev.longboat.access.GuardedStore;
 import dev.longboat.access.Right;
 import dev.longboat.access.Rights;
 import dev.longboat.access.UnauthenticatedException;
+import dev.longboat.api.Commit;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.Transaction;
+import dev.longboat.formats.Format;
 import dev.longboat.grpc.Failure;
 import dev.longboat.grpc.RefusedException;
 import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.survey.Survey;
+import dev.longboat.text.Durations;
 import dev.longboat.web.Request;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
@@ -21,24 +26,30 @@ import java.util.OptionalLong;
 
 /// What a caller asks the API for. Immutable.
 ///
-/// @param parameters by their names; those of a `GET` stand in its address, others in a JSON body
+/// @param parameters by their names; in the address for the calls of [#QUERIES], else in a JSON body
 record Question(Request request, Map<String, String> parameters) {
     private static final String BASE64 = "_base64";
     private static final int MANY_FOLDERS = 20;
 
-    /// The fields of each call that has a body.
-    static final Map<String, List<String>> FIELDS = Map.of(
-            "PUT /value", List.of("key", "key_base64", "value", "value_base64", "lease", "if_revision"),
-            "DELETE /value", List.of("key", "key_base64", "if_revision"),
-            "POST /revert",
-                    List.of("key", "key_base64", "prefix", "prefix_base64", "at", "keep_newer", "unchanged_since"),
-            "POST /undo", List.of("revision"),
-            "POST /cluster/leader", List.of("node"),
-            "POST /conflicts/bring-back", List.of("key", "key_base64", "site", "ordinal", "stamp_ms"),
-            "POST /session", List.of("name", "password"),
-            "DELETE /access/token", List.of("id"));
+    /// The fields of each call that has a JSON body.
+    static final Map<String, List<String>> FIELDS = Map.ofEntries(
+            Map.entry(
+                    "PUT /value", List.of("key", "key_base64", "value", "value_base64", "lease", "ttl", "if_revision")),
+            Map.entry("DELETE /value", List.of("key", "key_base64", "if_revision")),
+            Map.entry(
+                    "POST /revert",
+                    List.of("key", "key_base64", "prefix", "prefix_base64", "at", "keep_newer", "unchanged_since")),
+            Map.entry("POST /undo", List.of("revision")),
+            Map.entry("POST /transaction", TransactionBody.LISTS),
+            Map.entry("POST /lease", List.of("ttl")),
+            Map.entry("POST /lease/renew", List.of("lease")),
+            Map.entry("DELETE /lease", List.of("lease")),
+            Map.entry("POST /cluster/leader", List.of("node")),
+            Map.entry("POST /conflicts/bring-back", List.of("key", "key_base64", "site", "ordinal", "stamp_ms")),
+            Map.entry("POST /session", List.of("name", "password")),
+            Map.entry("DELETE /access/token", List.of("id")));
 
-    /// The parameters in the address of each call that reads.
+    /// The parameters in the address of each call that reads, or whose body is a value or a file.
     static final Map<String, List<String>> QUERIES = Map.ofEntries(
             Map.entry("GET /moment", List.of("at", "step", "key", "key_base64", "prefix", "prefix_base64")),
             Map.entry(
@@ -48,9 +59,26 @@ record Question(Request request, Map<String, String> parameters) {
             Map.entry("GET /tree", List.of("at", "open", "seen_from", "seen_to", "deleted", "exact")),
             Map.entry(
                     "GET /entries",
-                    List.of("prefix", "prefix_base64", "at", "search", "deleted", "differs", "from", "exact")),
+                    List.of(
+                            "prefix",
+                            "prefix_base64",
+                            "at",
+                            "search",
+                            "ignore_case",
+                            "in_values",
+                            "deleted",
+                            "differs",
+                            "from",
+                            "exact")),
             Map.entry("GET /value", List.of("key", "key_base64", "at")),
             Map.entry("GET /value/raw", List.of("key", "key_base64", "at")),
+            Map.entry("PUT /value/raw", List.of("key", "key_base64", "lease", "ttl", "if_revision")),
+            Map.entry("DELETE /value/raw", List.of("key", "key_base64", "if_revision")),
+            Map.entry(
+                    "POST /import", List.of("prefix", "prefix_base64", "name", "format", "columns", "unchanged_since")),
+            Map.entry("POST /import/preview", List.of("prefix", "prefix_base64", "name", "format", "columns")),
+            Map.entry("GET /export", List.of("prefix", "prefix_base64", "at", "format")),
+            Map.entry("GET /export/preview", List.of("prefix", "prefix_base64", "at")),
             Map.entry("GET /history", List.of("key", "key_base64", "at", "before", "limit")),
             Map.entry("GET /revert", List.of("key", "key_base64", "prefix", "prefix_base64", "at", "keep_newer")),
             Map.entry("GET /conflicts", List.of("key", "key_base64", "prefix", "prefix_base64")),
@@ -63,17 +91,33 @@ record Question(Request request, Map<String, String> parameters) {
     static Question of(Request request) {
         String route = request.method() + " " + request.path();
         boolean isRead = request.method().equals("GET");
-        if (!isRead && !request.query().isEmpty()) {
+        boolean isInAddress = isRead || QUERIES.containsKey(route);
+        if (!isInAddress && !request.query().isEmpty()) {
             throw Json.malformed("the parameters of " + route + " belong in a JSON body, not in the address");
         }
-        Question question = new Question(request, isRead ? request.query() : Json.fields(request.body()));
-        question.checkNothingIsIgnored(route, (isRead ? QUERIES : FIELDS).getOrDefault(route, List.of()));
+        if (isInAddress && !isRead) {
+            checkIsText(request.query());
+        }
+        if (route.equals("POST /transaction")) {
+            return new Question(request, Map.of()); // Its body is not flat.
+        }
+        Question question = new Question(request, isInAddress ? request.query() : Json.fields(request.body()));
+        question.checkNothingIsIgnored(route, (isInAddress ? QUERIES : FIELDS).getOrDefault(route, List.of()));
         return question;
+    }
+
+    /// Refuses a key in an address whose decoding has replaced bytes that are not UTF-8 (I2).
+    private static void checkIsText(Map<String, String> query) {
+        for (String name : List.of("key", "prefix")) {
+            if (query.getOrDefault(name, "").indexOf('\uFFFD') >= 0) {
+                throw Json.malformed(name + " is not UTF-8; use " + name + BASE64);
+            }
+        }
     }
 
     /// Refuses a parameter that would have no effect. It may be a misspelled condition or moment,
     /// without which the caller wants neither the change nor the answer.
-    private void checkNothingIsIgnored(String route, List<String> known) {
+    void checkNothingIsIgnored(String route, List<String> known) {
         for (String name : parameters.keySet()) {
             if (!known.contains(name)) {
                 throw Json.malformed(route + " has no field " + name + "; its fields are " + known);
@@ -95,6 +139,14 @@ record Question(Request request, Map<String, String> parameters) {
     /// The store as the caller may use it.
     GuardedStore store() {
         return request.visitor().store();
+    }
+
+    /// Commits a transaction, and waits until it is durable. The visitor's connection is the caller
+    /// of the store, so however much it writes, others have their turns.
+    Commit commit(Transaction transaction) {
+        return store().commitAsync(
+                        transaction, request.visitor().connectionBudget().caller())
+                .join();
     }
 
     /// Whether very many rows may have to be read for the answer: for exact counts, for the way to
@@ -166,6 +218,23 @@ record Question(Request request, Map<String, String> parameters) {
         }
     }
 
+    /// Returns a length of time. An empty text is refused, because the caller has meant to name one.
+    Optional<Duration> duration(String name) {
+        return Optional.ofNullable(parameters.get(name))
+                .map(text -> Durations.parse(text)
+                        .orElseThrow(
+                                () -> Json.malformed(name + " must be a time with a unit, such as 30s, 5m or 7d")));
+    }
+
+    /// Returns the format of a file, if one is named.
+    Optional<Format> format(List<Format> known) {
+        return text("format")
+                .map(name -> known.stream()
+                        .filter(format -> format.toString().equals(name))
+                        .findFirst()
+                        .orElseThrow(() -> Json.malformed("format must be one of " + known)));
+    }
+
     /// Returns bytes, which are given as text or, under the same name with `_base64`, in Base64.
     Optional<byte[]> bytes(String name) {
         String encoded = parameters.get(name + BASE64);
@@ -189,6 +258,11 @@ record Question(Request request, Map<String, String> parameters) {
     /// Returns the key that is asked for.
     Key key() {
         return Key.of(bytes("key").orElseThrow(() -> Json.malformed("the key is missing")));
+    }
+
+    /// Returns the value that is to be written.
+    byte[] value() {
+        return bytes("value").orElseThrow(() -> Json.malformed("the value is missing"));
     }
 
     /// Returns the prefix that is asked for, which is empty for all keys.

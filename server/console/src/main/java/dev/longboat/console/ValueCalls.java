@@ -16,14 +16,18 @@ import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
-import dev.longboat.engine.Caller;
+import dev.longboat.calls.ConnectionBudget;
+import dev.longboat.calls.LeaseIds;
 import dev.longboat.grpc.Failure;
 import dev.longboat.grpc.RefusedException;
 import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.survey.Child;
 import dev.longboat.survey.Survey;
 import dev.longboat.web.Answer;
+import dev.longboat.web.MemoryLimit;
+import dev.longboat.web.Turns;
 import java.net.URLEncoder;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +76,7 @@ final class ValueCalls {
         }
     }
 
-    /// Returns a value as it is, for a browser to save.
+    /// Returns a value as it is, for a program or for a browser to save.
     static Answer raw(Question question) {
         Key key = question.key();
         KeyValue found = question.store()
@@ -89,15 +93,27 @@ final class ValueCalls {
                     "bytes_max",
                     RAW_BYTES_MAX));
         }
-        if (bytes > question.request().visitor().connectionBudget().room()) {
-            throw new RefusedException(
-                    question.request().visitor().connectionBudget().refusal());
+        ConnectionBudget budget = question.request().visitor().connectionBudget();
+        if (bytes > roomForAnswer(budget)) {
+            throw new RefusedException(new MemoryLimit(budget, 1).refusal("the value", bytes));
         }
         return new Answer.Bytes(
                 Answers.OK,
                 "application/octet-stream",
                 found.value().bytes(),
-                Map.of("Content-Disposition", "attachment; filename*=UTF-8''" + fileName(key)));
+                Map.of(
+                        "Content-Disposition",
+                        "attachment; filename*=UTF-8''" + fileName(key),
+                        Answers.REVISION,
+                        String.valueOf(found.version().revision())));
+    }
+
+    /// Returns the room of a connection, including what its present turn holds for the answer.
+    private static long roomForAnswer(ConnectionBudget budget) {
+        budget.give(Turns.ANSWER_BYTES_MAX);
+        long room = budget.room();
+        budget.take(Turns.ANSWER_BYTES_MAX);
+        return room;
     }
 
     /// Returns the last part of a key, encoded as RFC 8187 wants it.
@@ -111,13 +127,48 @@ final class ValueCalls {
     }
 
     /// A change that is durable.
-    private record Written(long revision) {}
+    ///
+    /// @param lease the one that was granted for a time to live
+    private record Written(long revision, Optional<Long> lease) {}
 
     static Object put(Question question) {
+        return put(question, question.value());
+    }
+
+    /// Writes the body of the request as it is.
+    static Object putRaw(Question question) {
+        return put(question, question.request().body());
+    }
+
+    private static Written put(Question question, byte[] value) {
+        Operation.Put put = putOf(question, value);
+        Commit commit = commit(question, put.key(), List.of(), put);
+        return written(commit, put.ttlMillis() == 0 ? Optional.empty() : Optional.of(put.lease()));
+    }
+
+    /// Returns the put that is asked for. A time to live gets a lease of its own.
+    static Operation.Put putOf(Question question, byte[] value) {
         Key key = question.key();
-        byte[] value = question.bytes("value").orElseThrow(() -> Json.malformed("the value is missing"));
         long lease = question.number("lease", 0, 0, Long.MAX_VALUE);
-        return written(commit(question, key, List.of(), new Operation.Put(key, NewValue.of(value), lease)));
+        Optional<Duration> ttl = question.duration("ttl");
+        if (ttl.isEmpty()) {
+            return new Operation.Put(key, NewValue.of(value), lease);
+        }
+        if (lease != 0) {
+            throw Json.malformed("give a lease or a ttl, not both");
+        }
+        return new Operation.Put(
+                key,
+                NewValue.of(value),
+                LeaseIds.draw(question.store()),
+                ttl.get().toMillis());
+    }
+
+    static Object deleteRaw(Question question) {
+        if (question.request().body().length > 0) {
+            throw Json.malformed("the parameters of DELETE /value/raw belong in the address, not in a body");
+        }
+        return delete(question);
     }
 
     static Object delete(Question question) {
@@ -127,22 +178,18 @@ final class ValueCalls {
         if (!commit.succeeded() && revisionNow(commit) == 0) {
             throw new NotFoundException("there is no such key");
         }
-        return written(commit);
+        return written(commit, Optional.empty());
     }
 
     /// Changes a key, if it still has the revision that the caller has seen. Otherwise reads it.
-    /// The visitor's connection is the caller of the store, so however much it writes, others have
-    /// their turns.
     private static Commit commit(Question question, Key key, List<Condition> others, Operation operation) {
         List<Condition> conditions = new ArrayList<>(others);
         question.condition("if_revision")
                 .ifPresent(seen -> conditions.add(Condition.on(key).revision(Condition.Is.EQUAL, seen)));
-        Transaction transaction = new Transaction(conditions, List.of(operation), List.of(Operation.get(key)));
-        Caller caller = question.request().visitor().connectionBudget().caller();
-        return question.store().commitAsync(transaction, caller).join();
+        return question.commit(new Transaction(conditions, List.of(operation), List.of(Operation.get(key))));
     }
 
-    private static Written written(Commit commit) {
+    private static Written written(Commit commit, Optional<Long> lease) {
         if (!commit.succeeded()) {
             long now = revisionNow(commit);
             throw new RefusedException(Failure.of(
@@ -150,7 +197,7 @@ final class ValueCalls {
                     "nothing was done, because the key is not as it was when it was read: "
                             + (now == 0 ? "it does not exist now" : "it has revision " + now + " now")));
         }
-        return new Written(commit.revision());
+        return new Written(commit.revision(), lease);
     }
 
     /// Returns the revision that a key has, after a commit that has read it instead of changing it;

@@ -47,6 +47,16 @@ final class ValueReading {
         return new ValueReading(WHOLE_BYTES_MAX, WHOLE_BYTES_MAX, WHOLE_LIST_BYTES_MAX);
     }
 
+    /// For the values that a transaction has asked for.
+    static ValueReading asked() {
+        return new ValueReading(VALUE_BYTES_MAX, VALUE_BYTES_MAX, WHOLE_LIST_BYTES_MAX);
+    }
+
+    /// Returns the beginning of a value that is not stored yet.
+    static ShownValue beginning(byte[] value) {
+        return shown(value, CUT_BYTES);
+    }
+
     /// Returns what a list shows of a value. May block on disk.
     ShownValue read(KeyValue pair) {
         return show(pair.value());

@@ -12,14 +12,14 @@ info:
       everything that the store remembers is refused with `REVISION_TRIMMED`.
     - **Times** are in milliseconds since 1970, and their names end in `_ms`.
     - **Fields that say nothing are missing**: `deleted`, for example, is there only when it is true.
-    - **Parameters** of a `GET` stand in the address, those of other methods in a JSON object. Unknown ones are
-      refused, and so are parameters in the address of other methods.
+    - **Parameters** of a `GET`, of `/value/raw` and of `/import` stand in the address, all others in a JSON object.
+      Unknown ones are refused, and so are those in the wrong place.
     - **Rights.** Lists and counts leave out what the caller may not read. A request that names it is refused.
     - Answers about the store have an `ETag` that changes with every write. Whoever sends it back in
       `If-None-Match` gets a `304` at no cost as long as nothing was written.
     - **Lengths.** A document has 4 MiB at most. If keys are very long, lists end earlier than they would otherwise,
-      and say where to go on. The body of a request has 64 KiB at most, and that of `PUT /value` 16 MiB, or less if
-      the server has little memory. It is a flat object.
+      and say where to go on. The body of a request has 64 KiB at most, or 16 MiB if it has values, or less if the
+      server has little memory. What can never fit is refused with `VALUE_TOO_LARGE`, which names the limit.
     - **Work.** One connection has one answer made at a time, and beside it one that takes long, such as an exact count
       or a revert. That ends when the client leaves.
 servers:
@@ -114,6 +114,11 @@ paths:
         - $ref: '#/components/parameters/prefix_base64'
         - $ref: '#/components/parameters/at'
         - {name: search, in: query, description: A text that each key must contain., schema: {type: string}}
+        - {name: ignore_case, in: query, description: Searches without regard to case., schema: {type: boolean}}
+        - name: in_values
+          in: query
+          description: Also finds keys by their values of up to 1 MiB, if the text has at most 128 bytes.
+          schema: {type: boolean}
         - $ref: '#/components/parameters/deleted'
         - {name: differs, in: query, description: Lists only keys that are different now., schema: {type: boolean}}
         - {name: from, in: query, description: The `next` of the page before., schema: {type: string}}
@@ -154,6 +159,7 @@ paths:
                 lease:
                   type: integer
                   description: The lease that the key belongs to afterwards. Without it, the key belongs to none.
+                ttl: {$ref: '#/components/schemas/Ttl'}
                 if_revision: {$ref: '#/components/schemas/IfRevision'}
       responses:
         '200':
@@ -182,7 +188,7 @@ paths:
 
   /value/raw:
     get:
-      summary: Downloads a value as it is, up to 16 MiB.
+      summary: Downloads a value as it is, up to 16 MiB. A missing key and a deleted one are both 404.
       parameters:
         - $ref: '#/components/parameters/key'
         - $ref: '#/components/parameters/key_base64'
@@ -190,7 +196,208 @@ paths:
       responses:
         '200':
           description: the bytes
+          headers: {Longboat-Revision: {description: The revision that wrote them., schema: {type: integer}}}
           content: {application/octet-stream: {}}
+        default: {$ref: '#/components/responses/Refusal'}
+    put:
+      summary: Writes the body as a new version of a key.
+      parameters:
+        - $ref: '#/components/parameters/own'
+        - $ref: '#/components/parameters/key'
+        - $ref: '#/components/parameters/key_base64'
+        - {name: lease, in: query, description: The lease that the key belongs to afterwards., schema: {type: integer}}
+        - {name: ttl, in: query, schema: {$ref: '#/components/schemas/Ttl'}}
+        - $ref: '#/components/parameters/if_revision'
+      requestBody:
+        description: The value. Its `Content-Type` does not count.
+        content: {application/octet-stream: {}}
+      responses:
+        '200':
+          description: it is durable
+          content: {application/json: {schema: {$ref: '#/components/schemas/Written'}}}
+        default: {$ref: '#/components/responses/Refusal'}
+    delete:
+      summary: Deletes a key. Its history stays.
+      parameters:
+        - $ref: '#/components/parameters/own'
+        - $ref: '#/components/parameters/key'
+        - $ref: '#/components/parameters/key_base64'
+        - $ref: '#/components/parameters/if_revision'
+      responses:
+        '200':
+          description: it is durable
+          content: {application/json: {schema: {$ref: '#/components/schemas/Written'}}}
+        default: {$ref: '#/components/responses/Refusal'}
+
+  /transaction:
+    post:
+      summary: Runs `then` if all conditions hold, and otherwise `else`, at one revision. At most 128 items together.
+      parameters:
+        - $ref: '#/components/parameters/own'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                if:
+                  type: array
+                  items:
+                    type: object
+                    description: A key, and one of `exists`, `revision`, `version` and `value`.
+                    properties:
+                      key: {type: string}
+                      key_base64: {type: string}
+                      is: {type: string, enum: [equal, not_equal, less, greater], default: equal}
+                      exists: {type: boolean}
+                      revision: {type: integer, description: That of a missing key is 0.}
+                      version: {type: integer, description: That of a missing key is 0.}
+                      value: {type: string, description: No comparison holds for a missing key.}
+                      value_base64: {type: string}
+                then:
+                  type: array
+                  items:
+                    type: object
+                    required: [op]
+                    properties:
+                      op: {type: string, enum: [put, delete, get]}
+                      key: {type: string}
+                      key_base64: {type: string}
+                      prefix: {type: string, description: For a delete of all keys that begin with it.}
+                      prefix_base64: {type: string}
+                      value: {type: string}
+                      value_base64: {type: string}
+                      lease: {type: integer}
+                      ttl: {$ref: '#/components/schemas/Ttl'}
+                else: {$ref: '#/paths/~1transaction/post/requestBody/content/application~1json/schema/properties/then'}
+      responses:
+        '200':
+          description: one of the two lists was run
+          content: {application/json: {schema: {$ref: '#/components/schemas/Outcome'}}}
+        default: {$ref: '#/components/responses/Refusal'}
+
+  /lease:
+    post:
+      summary: Grants a lease, which keys can share.
+      parameters:
+        - $ref: '#/components/parameters/own'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [ttl], properties: {ttl: {$ref: '#/components/schemas/Ttl'}}}
+      responses:
+        '200':
+          description: the lease
+          content: {application/json: {schema: {$ref: '#/components/schemas/Granted'}}}
+        default: {$ref: '#/components/responses/Refusal'}
+    delete:
+      summary: Revokes a lease, and deletes its keys.
+      parameters:
+        - $ref: '#/components/parameters/own'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [lease], properties: {lease: {type: integer}}}
+      responses:
+        '200':
+          description: what was done
+          content: {application/json: {schema: {$ref: '#/components/schemas/Revocation'}}}
+        default: {$ref: '#/components/responses/Refusal'}
+
+  /lease/renew:
+    post:
+      summary: Gives a lease its whole time to live again.
+      parameters:
+        - $ref: '#/components/parameters/own'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [lease], properties: {lease: {type: integer}}}
+      responses:
+        '200':
+          description: the lease
+          content: {application/json: {schema: {$ref: '#/components/schemas/Granted'}}}
+        default: {$ref: '#/components/responses/Refusal'}
+
+  /import:
+    post:
+      summary: Stores the pairs of a file at one revision, or none of them. At most 10,000 keys and 4 MiB.
+      parameters:
+        - $ref: '#/components/parameters/own'
+        - $ref: '#/components/parameters/import_prefix'
+        - $ref: '#/components/parameters/prefix_base64'
+        - $ref: '#/components/parameters/file_name'
+        - $ref: '#/components/parameters/import_format'
+        - $ref: '#/components/parameters/columns'
+        - name: unchanged_since
+          in: query
+          description: |
+            The `at_revision` of a preview. If a key of the file exists and was written since, nothing is done, and the
+            answer is 409. With 0, no key is overwritten.
+          schema: {type: integer}
+      requestBody:
+        required: true
+        description: The file, in UTF-8 or UTF-16. Its `Content-Type` does not count.
+        content: {application/octet-stream: {}}
+      responses:
+        '200':
+          description: it is durable
+          content: {application/json: {schema: {$ref: '#/components/schemas/Imported'}}}
+        default: {$ref: '#/components/responses/Refusal'}
+
+  /import/preview:
+    post:
+      summary: Checks a file, and tells what its import would do. Nothing is changed.
+      parameters:
+        - $ref: '#/components/parameters/own'
+        - $ref: '#/components/parameters/import_prefix'
+        - $ref: '#/components/parameters/prefix_base64'
+        - $ref: '#/components/parameters/file_name'
+        - $ref: '#/components/parameters/import_format'
+        - $ref: '#/components/parameters/columns'
+      requestBody:
+        required: true
+        description: The file, in UTF-8 or UTF-16. Its `Content-Type` does not count.
+        content: {application/octet-stream: {}}
+      responses:
+        '200':
+          description: the counts, and up to 200 keys; those that would change come first
+          content: {application/json: {schema: {$ref: '#/components/schemas/ImportPlan'}}}
+        default: {$ref: '#/components/responses/Refusal'}
+
+  /export:
+    get:
+      summary: Downloads the keys of one revision, as a file that an import reads back. Needs the right to read them all.
+      description: If the server fails midway, it cuts the connection, so a part never looks like the whole.
+      parameters:
+        - $ref: '#/components/parameters/prefix'
+        - $ref: '#/components/parameters/prefix_base64'
+        - $ref: '#/components/parameters/at'
+        - {name: format, in: query, schema: {type: string, enum: [ndjson, json, csv], default: ndjson}}
+      responses:
+        '200':
+          description: the file
+          headers:
+            Longboat-Revision: {description: The revision that was read., schema: {type: integer}}
+            Longboat-Leased-Keys: {description: How many keys lose their lease in the file., schema: {type: integer}}
+          content: {application/x-ndjson: {}, application/json: {}, text/csv: {}}
+        default: {$ref: '#/components/responses/Refusal'}
+
+  /export/preview:
+    get:
+      summary: Tells what an export would have, or why there can be none.
+      parameters:
+        - $ref: '#/components/parameters/prefix'
+        - $ref: '#/components/parameters/prefix_base64'
+        - $ref: '#/components/parameters/at'
+      responses:
+        '200':
+          description: the counts
+          content: {application/json: {schema: {$ref: '#/components/schemas/ExportSize'}}}
         default: {$ref: '#/components/responses/Refusal'}
 
   /history:
@@ -525,6 +732,19 @@ components:
         Counts all keys, and estimates nothing. For a million keys this takes a few seconds.
       schema: {type: boolean}
     keep_newer: {name: keep_newer, in: query, description: Keeps keys that did not exist then., schema: {type: boolean}}
+    if_revision: {name: if_revision, in: query, schema: {$ref: '#/components/schemas/IfRevision'}}
+    import_prefix: {name: prefix, in: query, description: Is put before each key of the file., schema: {type: string}}
+    file_name: {name: name, in: query, description: Its extension tells the format., schema: {type: string}}
+    import_format:
+      name: format
+      in: query
+      description: Without it, the name tells the format, or else the content.
+      schema: {type: string, enum: [env, properties, csv, yaml, json, json-tree, ndjson, consul, etcd]}
+    columns:
+      name: columns
+      in: query
+      description: The columns of keys and of values in a table, such as `sku,price`, or `1,2` if it has no header.
+      schema: {type: string}
     own:
       name: X-Longboat
       in: header
@@ -536,8 +756,8 @@ components:
     Refusal:
       description: |
         Why there is no answer: 400 the question makes no sense, or its revision cannot be read · 401 log in first ·
-        403 not allowed · 404 not there · 409 somebody was quicker · 429 too much at once · 500 damage, or an error
-        of the server · 503 the server is stopping · 507 the disk is full
+        403 not allowed · 404 not there · 405 no such method · 409 somebody was quicker · 429 too much at once ·
+        500 damage, or an error of the server · 503 the server is stopping · 507 the disk is full
       content: {application/json: {schema: {$ref: '#/components/schemas/Refusal'}}}
 
   schemas:
@@ -557,6 +777,11 @@ components:
       description: |
         The revision that the key must still have; 0 if it must not exist. Otherwise nothing is done, and the answer
         is 409.
+
+    Ttl:
+      type: string
+      description: A time to live, after which the keys are deleted unless their lease is renewed.
+      examples: [30s, 1h30m, 7d]
 
     KeyName:
       type: object
@@ -723,6 +948,85 @@ components:
       required: [revision]
       properties:
         revision: {type: integer}
+        lease: {type: integer, description: The lease that was granted for a `ttl`.}
+
+    Outcome:
+      type: object
+      required: [succeeded, results]
+      properties:
+        succeeded: {type: boolean, description: Whether all conditions held.}
+        revision: {type: integer, description: The revision of the change. Missing if nothing changed.}
+        results:
+          type: array
+          description: One for each operation that was run.
+          items:
+            type: object
+            properties:
+              deleted: {type: integer, description: How many keys a delete has deleted.}
+              found: {type: boolean, description: Whether a get has found its key.}
+              revision: {type: integer}
+              version: {type: integer}
+              lease: {type: integer}
+              value_bytes: {type: integer}
+              value: {type: string}
+              value_base64: {type: string}
+              value_omitted: {type: boolean, description: The values of all gets have 1 MiB at most.}
+
+    Granted:
+      type: object
+      required: [lease, ttl_ms]
+      properties:
+        lease: {type: integer}
+        ttl_ms: {type: integer}
+
+    Revocation:
+      type: object
+      required: [keys]
+      properties:
+        keys: {type: integer, description: 'How many keys were deleted, 1,024 at most.'}
+        more: {type: boolean, description: The lease has more keys. Revoke it again.}
+
+    ImportPlan:
+      type: object
+      required: [format, at_revision, created, changed, unchanged, items]
+      properties:
+        format: {type: string}
+        lines_skipped: {type: integer, description: The lines with text above the header of a table.}
+        at_revision: {type: integer}
+        created: {type: integer}
+        changed: {type: integer, description: Keys that would get another value or lose their lease.}
+        unchanged: {type: integer, description: Keys that would be written again with the same value.}
+        items:
+          type: array
+          items:
+            allOf:
+              - $ref: '#/components/schemas/KeyName'
+              - type: object
+                required: [kind]
+                properties:
+                  kind: {type: string, enum: [changed, created, unchanged]}
+                  value: {type: string}
+                  value_base64: {type: string}
+                  value_cut: {type: boolean}
+                  now: {$ref: '#/components/schemas/Event'}
+
+    Imported:
+      type: object
+      required: [keys, format]
+      properties:
+        revision: {type: integer, description: The revision to undo. Missing if the file has no keys.}
+        keys: {type: integer}
+        format: {type: string}
+
+    ExportSize:
+      type: object
+      required: [revision, keys, value_bytes, leased, longest_bytes]
+      properties:
+        revision: {type: integer}
+        keys: {type: integer}
+        value_bytes: {type: integer}
+        leased: {type: integer, description: How many keys have a lease. Leases are not exported.}
+        longest_bytes: {type: integer, description: The length of the longest value.}
 
     History:
       type: object

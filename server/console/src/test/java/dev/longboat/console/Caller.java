@@ -12,6 +12,7 @@ import dev.longboat.web.Request;
 import dev.longboat.web.Turns;
 import dev.longboat.web.Visitor;
 import dev.longboat.web.WebThreads;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -111,6 +112,16 @@ record Caller(OpenConsole console, ConnectionBudget connectionBudget, Map<String
 
     Told send(String method, String path, byte[] body) {
         return Told.of(ask(method, path, Map.of(), body));
+    }
+
+    /// Sends a value or a file, with the parameters of an address.
+    Told upload(String method, String path, String body, Object... namesAndValues) {
+        return Told.of(ask(method, path, fields(namesAndValues), body.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /// Commits a transaction, in whose JSON apostrophes stand for quotes.
+    Told transact(String json) {
+        return upload("POST", "/transaction", json.replace('\'', '"'));
     }
 
     /// Follows a stream until it has told so many events, or is quiet.

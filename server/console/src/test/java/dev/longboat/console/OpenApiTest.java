@@ -52,6 +52,7 @@ final class OpenApiTest {
             "Leader/properties/leader",
             "Access/properties/more",
             "Audit/properties/next",
+            "Revocation/properties/more",
             "Refusal/properties/applied");
 
     private final ApiSchema schema = ApiSchema.read();
@@ -98,6 +99,7 @@ final class OpenApiTest {
         long then = console.store.revision();
         change(root, then);
         people(root);
+        program(root);
         conflicts(root);
         console.resources.statistics().noteBackups(BackupStatus.UNKNOWN.withTaken(OptionalLong.of(1)));
         OptionalLong lastChange = lastChange();
@@ -176,6 +178,25 @@ final class OpenApiTest {
         send(root, "PUT", "/value", "key", "changed", "value", "4");
         send(root, "PUT", "/value", "key_base64", "/w==", "value", "4");
         send(root, "POST", "/undo", "revision", reverted);
+    }
+
+    /// Uses the routes that are made for programs.
+    private void program(Caller root) {
+        checked("PUT", "/value/raw", root.upload("PUT", "/value/raw", "v", "key", "p/a", "ttl", "1h"));
+        console.store.put(Key.of("p/long"), new byte[(1 << 20) + 1]);
+        checked("POST", "/transaction", root.transact("""
+                {'then': [{'op': 'get', 'key': 'p/a'}, {'op': 'get', 'key_base64': '/y8x'},
+                          {'op': 'get', 'key': 'p/long'}, {'op': 'delete', 'key': 'p/long'}]}"""));
+        long lease = send(root, "POST", "/lease", "ttl", "1h").number("/lease");
+        send(root, "POST", "/lease/renew", "lease", lease);
+        send(root, "DELETE", "/lease", "lease", lease);
+        String table = "A title\nkey,value\np/a," + "x".repeat(300);
+        for (String file : List.of(table, "{\"key\": \"p/b\", \"value_base64\": \"/w==\"}")) {
+            checked("POST", "/import/preview", root.upload("POST", "/import/preview", file));
+            checked("POST", "/import", root.upload("POST", "/import", file));
+        }
+        get(root, "/export/preview");
+        checked("DELETE", "/value/raw", root.upload("DELETE", "/value/raw", "", "key", "p/a"));
     }
 
     /// Makes a role with every kind of range, makes a token and revokes it, and tries to log in.

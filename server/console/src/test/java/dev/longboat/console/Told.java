@@ -1,7 +1,10 @@
 package dev.longboat.console;
 
 import dev.longboat.web.Answer;
+import java.io.ByteArrayOutputStream;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -10,8 +13,40 @@ record Told(int status, Map<String, String> headers, byte[] body) {
     static final JsonMapper JSON = JsonMapper.builder().build();
 
     static Told of(Answer answer) {
+        if (answer instanceof Answer.Download download) {
+            return of(download, () -> {});
+        }
         Answer.Bytes bytes = (Answer.Bytes) answer;
         return new Told(bytes.status(), bytes.headers(), bytes.body());
+    }
+
+    /// Takes a whole download.
+    ///
+    /// @param afterPart runs whenever a part has come
+    static Told of(Answer.Download download, Runnable afterPart) {
+        Map<String, String> head = new HashMap<>();
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        Answer.Output output = new Answer.Output() {
+            @Override
+            public void begin(String type, Map<String, String> headers) {
+                head.putAll(headers);
+            }
+
+            @Override
+            public boolean write(byte[] part, BooleanSupplier mustEnd) {
+                body.writeBytes(part);
+                afterPart.run();
+                return true;
+            }
+        };
+        try {
+            download.writer().write(output);
+        } catch (RuntimeException e) {
+            throw e;
+        } catch (Exception e) {
+            throw new AssertionError(e);
+        }
+        return new Told(200, head, body.toByteArray());
     }
 
     JsonNode document() {

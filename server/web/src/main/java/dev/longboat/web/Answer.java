@@ -14,6 +14,28 @@ public sealed interface Answer {
     /// returns.
     record Events(Source source) implements Answer {}
 
+    /// A body of any length, which is sent while it is made. If the writer fails before it begins,
+    /// the client gets a refusal. After that it is cut off, so it never takes a part for the whole.
+    record Download(Writer writer) implements Answer {}
+
+    /// Makes a body on a virtual thread of its own.
+    @FunctionalInterface
+    interface Writer {
+        void write(Output output) throws Exception;
+    }
+
+    /// Takes a body for one client.
+    interface Output {
+        /// Sends the head of the answer, with the status 200.
+        void begin(String type, Map<String, String> headers);
+
+        /// Sends a part. Waits while the client is slow.
+        ///
+        /// @param mustEnd whether a slow client is to be cut off
+        /// @return false if the client has left, or wants no body
+        boolean write(byte[] part, BooleanSupplier mustEnd);
+    }
+
     /// Tells events on a virtual thread of its own.
     @FunctionalInterface
     interface Source {

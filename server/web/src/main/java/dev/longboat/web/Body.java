@@ -8,7 +8,6 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import java.io.ByteArrayOutputStream;
 import java.util.concurrent.atomic.AtomicLong;
-import org.jspecify.annotations.Nullable;
 
 /// The body of a request while it arrives, and the bytes that the request takes of the budget of
 /// its connection. If there are too many, the rest of the body is passed over, so that the client
@@ -25,7 +24,8 @@ final class Body {
     private ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     private int bytesMax = Site.BODY_BYTES_MAX;
     private boolean isDropped;
-    private @Nullable Failure refusal;
+    private boolean isRefused;
+    private long receivedBytes;
 
     Body(ConnectionBudget budget) {
         this.budget = budget;
@@ -50,18 +50,16 @@ final class Body {
     /// Takes the next part, which stays with its owner.
     void add(ByteBuf part) {
         int length = part.readableBytes();
+        receivedBytes += length;
         if (isDropped) {
             return;
         }
-        if (bytes.size() + length > bytesMax) {
-            refusal = Failure.of(
-                    ErrorReason.VALUE_TOO_LARGE,
-                    "the request is longer than " + bytesMax + " bytes",
-                    "bytes_max",
-                    bytesMax);
+        if (receivedBytes > bytesMax) {
+            isRefused = true;
             drop();
         } else if (!budget.tryTake((long) HEAP_SHARE * length)) {
-            refusal = budget.refusal();
+            budget.refused();
+            isRefused = true;
             drop();
         } else {
             held.addAndGet((long) HEAP_SHARE * length);
@@ -82,13 +80,24 @@ final class Body {
     ///
     /// @throws RefusedException when there was no room for it
     byte[] whole() {
-        Failure why = refusal;
-        if (why != null) {
-            throw new RefusedException(why);
+        if (isRefused) {
+            throw new RefusedException(refusal());
         }
         byte[] whole = bytes.toByteArray();
         bytes = new ByteArrayOutputStream(0);
         return whole;
+    }
+
+    /// Returns why the body was passed over. Only its whole length tells whether that is final.
+    private Failure refusal() {
+        MemoryLimit memory = new MemoryLimit(budget, HEAP_SHARE);
+        return receivedBytes > bytesMax && bytesMax <= memory.bytesMax()
+                ? Failure.of(
+                        ErrorReason.VALUE_TOO_LARGE,
+                        "the request is longer than " + bytesMax + " bytes",
+                        "bytes_max",
+                        bytesMax)
+                : memory.refusal("the request", receivedBytes);
     }
 
     /// Gives back what was taken. Nobody may need the request any more.

@@ -4,10 +4,12 @@ import dev.longboat.calls.Failures;
 import dev.longboat.grpc.Failure;
 import dev.longboat.proto.v1.ErrorReason;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.stream.Collectors;
 
 /// Makes the answers to requests that have failed: a status, and a JSON document with a reason for
 /// programs and a message for people. The reasons are those of gRPC. Immutable; holds no state.
@@ -47,6 +49,18 @@ public final class Refusal {
     /// Returns the answer to a request for something that is not there.
     public static Answer.Bytes notFound(String message) {
         return of(404, "NOT_FOUND", message);
+    }
+
+    /// Returns the answer to a request for something that is there, with a method that it lacks.
+    ///
+    /// @param methods those that it has; `GET` also stands for `HEAD`
+    public static Answer.Bytes wrongMethod(Collection<String> methods) {
+        String allowed = methods.stream()
+                .sorted()
+                .map(method -> method.equals("GET") ? "GET, HEAD" : method)
+                .collect(Collectors.joining(", "));
+        return new Answer.Bytes(
+                405, JSON, document("METHOD_NOT_ALLOWED", "only " + allowed, ""), Map.of("Allow", allowed));
     }
 
     /// Returns the answer to a request that is refused before it reaches a [Site].

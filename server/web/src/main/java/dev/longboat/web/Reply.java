@@ -17,7 +17,7 @@ import reactor.netty.http.server.HttpServerResponse;
 /// The answer to one request, on its way to the client. Whoever writes it waits while the client is
 /// slow, so the server holds one part of it at a time beyond the answer itself. Confined to the
 /// thread that answers.
-final class Reply {
+final class Reply implements Answer.Output {
     /// Answers are sent in parts of this size, and the client must take each in time.
     private static final int PART_BYTES = 64 << 10;
 
@@ -31,6 +31,7 @@ final class Reply {
     /// together, so that somebody can look at a server that has too much to do.
     static final int WITHOUT_ROOM_MAX = 64;
 
+    private static final int OK = 200;
     private static final int UNKNOWN_CALLER = 401;
     private static final int NO_CONTENT = 204;
     private static final int NOT_MODIFIED = 304;
@@ -90,7 +91,8 @@ final class Reply {
         boolean lacksRoom = isRead && length > SHORT_BYTES && length > budget.room();
         if (lacksRoom && (length > PART_BYTES || !withoutRoom.tryAcquire())) {
             // To wait for the client would keep the refused answer in memory.
-            sendAtOnce(Refusal.of(new RefusedException(budget.refusal()), true));
+            sendAtOnce(
+                    Refusal.of(new RefusedException(new MemoryLimit(budget, 1).refusal("the answer", length)), true));
             return;
         }
         budget.take(length); // It stays in memory, even if only its compressed form is sent.
@@ -122,6 +124,11 @@ final class Reply {
         begin(answer.status(), answer.type(), answer.headers());
     }
 
+    @Override
+    public void begin(String type, Map<String, String> headers) {
+        begin(OK, type, headers);
+    }
+
     /// Sends the head of the answer.
     void begin(int status, String type, Map<String, String> headers) {
         response.status(status);
@@ -139,7 +146,8 @@ final class Reply {
     ///
     /// @param mustEnd whether a slow client is to be cut off
     /// @return false if the client has left, or wants no body
-    boolean write(byte[] bytes, BooleanSupplier mustEnd) {
+    @Override
+    public boolean write(byte[] bytes, BooleanSupplier mustEnd) {
         budget.take(bytes.length);
         try {
             return transmit(bytes, mustEnd);

@@ -236,7 +236,7 @@ final class Serving {
         }
         if (!METHODS.contains(head.method())) {
             body.drop();
-            return reply -> reply.send(Refusal.of(405, "METHOD_NOT_ALLOWED", "only GET, HEAD, PUT, POST and DELETE"));
+            return reply -> reply.send(Refusal.wrongMethod(METHODS));
         }
         for (Mount mount : mounts) {
             Optional<String> path = mount.below(head.path());
@@ -266,6 +266,7 @@ final class Serving {
         switch (site.answer(request)) {
             case Answer.Bytes answer -> reply.send(answer);
             case Answer.Events(Answer.Source source) -> tell(source, reply);
+            case Answer.Download(Answer.Writer writer) -> writer.write(reply);
         }
     }
 

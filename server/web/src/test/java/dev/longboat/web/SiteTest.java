@@ -2,6 +2,7 @@ package dev.longboat.web;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.access.GuardedStore;
 import dev.longboat.engine.Caller;
@@ -73,7 +74,11 @@ final class SiteTest {
 
         @Override
         public int bodyBytesMax(String method, String path, GuardedStore store) {
-            return path.equals("/echo") ? ECHO_BYTES_MAX : Site.super.bodyBytesMax(method, path, store);
+            return switch (path) {
+                case "/echo" -> ECHO_BYTES_MAX;
+                case "/upload" -> 16 * MIB;
+                default -> Site.super.bodyBytesMax(method, path, store);
+            };
         }
     }
 
@@ -110,6 +115,16 @@ final class SiteTest {
                     }
                 });
             case "/no-events" -> new Answer.Events(sink -> emptyStream.complete(new WeakReference<>(sink)));
+            case "/download" ->
+                new Answer.Download(output -> {
+                    output.begin(TEXT, Map.of());
+                    assertThat(output.write("one ".getBytes(UTF_8), () -> false))
+                            .isTrue();
+                    if (request.query().containsKey("fails")) {
+                        throw new RefusedException(Failure.of(ErrorReason.CONFLICT, "midway"));
+                    }
+                    assertThat(output.write("two".getBytes(UTF_8), () -> false)).isTrue();
+                });
             case "/flood" -> new Answer.Events(this::flood);
             default ->
                 text(request.method() + " " + request.path() + " "
@@ -264,7 +279,24 @@ final class SiteTest {
         HttpResponse<String> full = put("/api/v1/echo", MIB);
         assertThat(full.statusCode()).isEqualTo(429);
         assertThat(full.body()).contains("OVERLOADED");
+        assertThat(put("/api/v1/echo", ECHO_BYTES_MAX + 1).body()).contains("VALUE_TOO_LARGE");
         assertThat(web.get("/").statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void bodyThatNeverFitsTheBudget_isRefusedForGood_withALimitThatFits() throws Exception {
+        for (int bytes : new int[] {6 * MIB, 17 * MIB}) {
+            HttpResponse<String> refused = put("/api/v1/upload", bytes);
+            assertThat(refused.statusCode()).isEqualTo(400);
+            assertThat(refused.body()).contains("VALUE_TOO_LARGE", "longer than 3276800 bytes");
+        }
+        assertThat(put("/api/v1/upload", 3_276_800).statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void download_arrivesWhole_orIsCutOff() throws Exception {
+        assertThat(web.get("/api/v1/download").body()).isEqualTo("one two");
+        assertThatThrownBy(() -> web.get("/api/v1/download?fails=1")).isInstanceOf(IOException.class);
     }
 
     /// Sends a body on a connection of its own. One that follows the last answer very closely is

@@ -7,7 +7,6 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.SearchBudget;
 import dev.longboat.api.Tally;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -32,10 +31,6 @@ public final class Survey implements AutoCloseable {
 
     /// How long the keys of all lists may be together, before pages have one row each.
     static final int KEY_BYTES_MAX = 1 << 20;
-
-    /// How many bytes a page may have to compare in search of a text, which can nearly fit at each
-    /// place of each key.
-    private static final long COMPARED_BYTES_MAX = 1 << 27;
 
     /// How many rows there may be of what [#tally] counts, and does not estimate.
     private static final int ROWS_MAX = 1000;
@@ -140,21 +135,16 @@ public final class Survey implements AutoCloseable {
     /// rows or none although there is a next one.
     public Page<Child.Leaf> keys(byte[] prefix, KeyFilter filter, Optional<Key> from, int limit) {
         List<Child.Leaf> found = new ArrayList<>();
-        String text = bytesAsText(filter.contains().getBytes(StandardCharsets.UTF_8));
-        long comparedBytes = 0;
+        SearchMatcher matcher = new SearchMatcher(filter.search());
         try (KeyWalk keys = filter.onlyDiffering()
                 ? new KeyWalk(readable(prefix, from), range -> comparison.changes(range, budget))
                 : walk(prefix, from, filter.withDeleted())) {
             for (boolean isFirst = true; keys.next(); isFirst = false) {
                 KeyEvent event = keys.current();
-                if (isFull(found, limit) || (!isFirst && budget.isSpent()) || comparedBytes > COMPARED_BYTES_MAX) {
+                if (isFull(found, limit) || (!isFirst && budget.isSpent()) || matcher.isSpent()) {
                     break;
                 }
-                comparedBytes += (long) event.key().size() * text.length();
-                Optional<Child.Leaf> leaf =
-                        text.isEmpty() || bytesAsText(event.key().bytes()).contains(text)
-                                ? leaf(event, filter)
-                                : Optional.empty();
+                Optional<Child.Leaf> leaf = leaf(event, filter, matcher);
                 leaf.ifPresentOrElse(found::add, budget::spend);
                 keyBytesLeft -= leaf.isPresent() ? event.key().size() : 0;
             }
@@ -167,16 +157,14 @@ public final class Survey implements AutoCloseable {
         return page.size() >= limit || (!page.isEmpty() && keyBytesLeft <= 0);
     }
 
-    /// Returns text with one character for each byte, in which bytes can be searched for.
-    private static String bytesAsText(byte[] bytes) {
-        return new String(bytes, StandardCharsets.ISO_8859_1);
-    }
-
     /// Returns a key that the walk for a filter has come to; empty if it does not belong to the
     /// list.
-    private Optional<Child.Leaf> leaf(KeyEvent event, KeyFilter filter) {
+    private Optional<Child.Leaf> leaf(KeyEvent event, KeyFilter filter, SearchMatcher matcher) {
         if (!filter.onlyDiffering()) {
-            return Optional.of(comparison.leaf(event));
+            return matcher.matches(event) ? Optional.of(comparison.leaf(event)) : Optional.empty();
+        }
+        if (!filter.search().inValues() && !matcher.matches(event)) {
+            return Optional.empty();
         }
         Optional<KeyValue> before = comparison.before(event.key());
         Optional<Since> since = Comparison.since(before, Comparison.value(event), Comparison.VALUE_BYTES_MAX);
@@ -185,6 +173,7 @@ public final class Survey implements AutoCloseable {
         }
         return before.<KeyEvent>map(KeyEvent.Put::new)
                 .or(() -> Comparison.ifRemembered(() -> lastEvent(event.key())))
+                .filter(then -> !filter.search().inValues() || matcher.matches(then))
                 .map(then -> new Child.Leaf(then, since));
     }
 

@@ -1,0 +1,88 @@
+package dev.longboat.console;
+
+import dev.longboat.api.Key;
+import dev.longboat.api.NewValue;
+import dev.longboat.api.Operation;
+import dev.longboat.calls.Limits;
+import dev.longboat.formats.DistinctKeys;
+import dev.longboat.formats.Format;
+import dev.longboat.formats.FormatException;
+import dev.longboat.formats.Pair;
+import dev.longboat.formats.PairReader;
+import dev.longboat.formats.PairSink;
+import dev.longboat.grpc.Failure;
+import dev.longboat.grpc.RefusedException;
+import dev.longboat.proto.v1.ErrorReason;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The pairs in the body of a request, all of them checked, and few enough for one revision.
+/// Immutable.
+record ImportFile(PairReader.Summary summary, List<Pair> pairs) {
+    /// What the keys and values of an import may have together.
+    static final int BYTES_MAX = 4 << 20;
+
+    /// @throws RefusedException at the first bad line, or when the file has too much
+    static ImportFile read(Question question) {
+        List<String> columns = question.text("columns")
+                .map(names -> List.of(names.split(",", -1)))
+                .orElse(List.of());
+        if (!columns.isEmpty() && columns.size() != 2) {
+            throw Json.malformed("columns names the column of keys and that of values, as in sku,price");
+        }
+        PairReader reader =
+                new PairReader(question.format(List.of(Format.values())), ByteBuffer.wrap(question.prefix()), columns);
+        Collector collector = new Collector();
+        try {
+            PairReader.Summary summary = reader.read(
+                    new ByteArrayInputStream(question.request().body()),
+                    question.text("name").orElse(""),
+                    collector);
+            return new ImportFile(summary, List.copyOf(collector.pairs));
+        } catch (FormatException e) {
+            throw Json.malformed(withParameters(e));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// Returns what is wrong. Two sentences name options of `lbclient`, which are parameters here.
+    private static String withParameters(FormatException e) {
+        String message = String.valueOf(e.getMessage());
+        return switch (e.problem()) {
+            case FORMAT_UNKNOWN -> message.replace("--format", "the parameter format");
+            case NO_HEADER -> message.replace("--columns ", "columns=");
+            default -> message;
+        };
+    }
+
+    /// Keeps pairs as long as they fit into one revision. Confined to one thread.
+    private static final class Collector implements PairSink {
+        private final List<Pair> pairs = new ArrayList<>();
+        private final DistinctKeys distinct = new DistinctKeys();
+        private long bytes;
+
+        @Override
+        public void accept(Pair pair) throws FormatException {
+            bytes += pair.key().length + pair.value().length;
+            if (pairs.size() == Limits.BULK_PUTS_MAX || bytes > BYTES_MAX) {
+                throw new RefusedException(Failure.of(
+                        ErrorReason.TRANSACTION_TOO_LARGE,
+                        "an import over HTTP has at most " + Limits.BULK_PUTS_MAX + " keys and " + (BYTES_MAX >> 20)
+                                + " MiB of keys and values; lbclient import takes any number"));
+            }
+            distinct.accept(pair);
+            pairs.add(pair);
+        }
+    }
+
+    List<Operation> puts() {
+        return pairs.stream()
+                .<Operation>map(pair -> new Operation.Put(Key.of(pair.key()), NewValue.of(pair.value())))
+                .toList();
+    }
+}

@@ -1,0 +1,163 @@
+package dev.longboat.console;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.longboat.access.DeniedException;
+import dev.longboat.access.Grant;
+import dev.longboat.access.Right;
+import dev.longboat.access.Role;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
+import dev.longboat.engine.StoreOptions;
+import dev.longboat.web.Answer;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CancellationException;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Files go into a folder at one revision or not at all, and come out of it as they were.
+final class ImportExportTest {
+    private final OpenConsole console;
+    private final Caller curl;
+
+    ImportExportTest(@TempDir Path directory) {
+        console = new OpenConsole(
+                directory,
+                StoreOptions.builder().memoryBytes(32 << 20).ballastBytes(0).build());
+        curl = console.anybody();
+    }
+
+    @AfterEach
+    void close() {
+        console.close();
+    }
+
+    private static String lines(int count) {
+        return IntStream.range(0, count).mapToObj(i -> "K" + i + "=v\n").collect(Collectors.joining());
+    }
+
+    @Test
+    void import_doesWhatItsPreviewSays_andIsUndone() {
+        console.store.put("app/same", "1");
+        console.store.put("app/zip", "old");
+        String file = "same: 1\ndb:\n  port: 007\nzip: no\n";
+
+        Told plan = curl.upload("POST", "/import/preview", file, "prefix", "app/", "name", "app.yaml");
+        assertThat(plan.document().findValuesAsString("kind")).containsExactly("changed", "created", "unchanged");
+        assertThat(plan.at("/items/0/now/value")).isEqualTo("old");
+        assertThat(plan.number("/at_revision")).isEqualTo(console.store.revision());
+
+        Told done = curl.upload("POST", "/import", file, "prefix", "app/", "unchanged_since", plan.at("/at_revision"));
+        assertThat(curl.get("/value", "key", "app/db/port").at("/value")).isEqualTo("007");
+
+        curl.send("POST", "/undo", "revision", done.number("/revision"));
+        assertThat(curl.get("/value", "key", "app/zip").at("/value")).isEqualTo("old");
+        assertThat(console.store.get("app/db/port")).isEmpty();
+    }
+
+    @Test
+    void import_thatCannotBeWhole_storesNothing() {
+        long seen = console.store.revision();
+        console.store.put("B", "theirs");
+        Map.of(
+                        "A=1\nnonsense\n",
+                        "line 2: expected NAME=VALUE",
+                        "A=1\nA=2\n",
+                        "line 2: the key 'A' is in line 1 too",
+                        "A=1\nB=2\n",
+                        "written meanwhile",
+                        "just words",
+                        "the parameter format",
+                        lines(10_001),
+                        "at most 10000 keys",
+                        "A=" + "x".repeat(ImportFile.BYTES_MAX),
+                        "4 MiB")
+                .forEach((file, message) -> assertThatThrownBy(
+                                () -> curl.upload("POST", "/import", file, "unchanged_since", seen))
+                        .hasMessageContaining(message));
+
+        assertThat(console.store.revision()).isEqualTo(seen + 1);
+    }
+
+    @Test
+    void largestImport_isOneRevision_andItsExportComesInParts() {
+        long seen = console.store.revision();
+
+        Told done = curl.upload("POST", "/import", lines(10_000), "unchanged_since", seen);
+
+        assertThat(done.number("/revision")).isEqualTo(seen + 1);
+        Told export = Told.of(download(curl), () -> console.store.put("later", "not in the export"));
+        assertThat(new String(export.body(), UTF_8).lines()).hasSize(10_000);
+        assertThat(console.store.revision()).isGreaterThan(seen + 2);
+        assertThat(curl.connectionBudget().bytesHeld()).isZero();
+    }
+
+    private static Answer.Download download(Caller caller) {
+        return (Answer.Download) caller.ask("GET", "/export", Map.of(), new byte[0]);
+    }
+
+    /// Tests invariant I2.
+    @Test
+    void exportOfThePast_isImportedByteForByte() {
+        Key odd = Key.of(new byte[] {'f', '/', (byte) 0xff});
+        console.store.put(odd, new byte[] {0, (byte) 0xfe});
+        console.store.put("f/sum", "=1+1");
+        console.store.put("other", "1");
+        String then = "r" + console.store.revision();
+        for (String format : List.of("ndjson", "json", "csv")) {
+            curl.transact("{'then': [{'op': 'delete', 'prefix': 'f/'}]}");
+
+            byte[] file = curl.get("/export", "prefix", "f/", "at", then, "format", format)
+                    .body();
+
+            assertThat(Told.of(curl.ask("POST", "/import", Map.of(), file)).number("/keys"))
+                    .isEqualTo(2);
+            assertThat(console.store.get(odd).orElseThrow().value().bytes()).containsExactly(0, 0xfe);
+            assertThat(curl.get("/value", "key", "f/sum").at("/value")).isEqualTo("=1+1");
+        }
+    }
+
+    @Test
+    void export_ofAValueThatCanNeverFit_isRefusedForGood_beforeItBegins() {
+        console.store.put(Key.of("long"), new byte[4 << 20]);
+
+        for (String path : List.of("/export", "/export/preview")) {
+            assertThatThrownBy(() -> curl.get(path)).hasMessageContaining("longer than 3276800 bytes");
+        }
+    }
+
+    /// Tests invariant I1.
+    @Test
+    void rights_holdForEveryKey_andForAsLongAsAnExportLasts() {
+        Caller root = console.root();
+        console.access.putRole(
+                root.principal(), new Role("app", List.of(new Grant(Right.WRITE, KeyRange.prefix("app/")))));
+        Caller ada = console.user(root.principal(), "ada", "app");
+        String file = "app:\n  a: 1\nsecret: 2\n";
+        List<Runnable> forbidden = List.of(
+                () -> ada.upload("POST", "/import", file),
+                () -> ada.upload("POST", "/import/preview", file),
+                () -> ada.upload("PUT", "/value/raw", "", "key", "secret"),
+                () -> ada.transact("{'if': [{'key': 'secret', 'value': '2'}]}"),
+                () -> ada.transact("{'else': [{'op': 'get', 'key': 'secret'}]}"),
+                () -> ada.get("/export"),
+                () -> ada.get("/export/preview"));
+        forbidden.forEach(call -> assertThatThrownBy(call::run)
+                .satisfiesAnyOf(
+                        thrown -> assertThat(thrown).isInstanceOf(DeniedException.class),
+                        thrown -> assertThat(thrown).hasCauseInstanceOf(DeniedException.class)));
+
+        ada.upload("POST", "/import", lines(5000), "prefix", "app/");
+
+        assertThat(ada.get("/value", "key", "app/K1").at("/by")).isEqualTo("ada");
+        assertThatThrownBy(() -> Told.of(download(root), () -> root.send("DELETE", "/session")))
+                .isInstanceOf(CancellationException.class);
+    }
+}

@@ -1,0 +1,173 @@
+package dev.longboat.console;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.longboat.api.Key;
+import dev.longboat.engine.StoreOptions;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The routes for programs: raw values, leases, transactions, and the search of values.
+final class PlainRoutesTest {
+    private final OpenConsole console;
+    private final Caller curl;
+
+    PlainRoutesTest(@TempDir Path directory) {
+        console = new OpenConsole(directory, StoreOptions.tiny());
+        curl = console.anybody();
+    }
+
+    @AfterEach
+    void close() {
+        console.close();
+    }
+
+    @Test
+    void rawValue_comesBackByteForByte_andIs404OnceDeleted() {
+        byte[] value = {0, (byte) 0xff, '{', '\n'};
+        long revision = Told.of(curl.ask("PUT", "/value/raw", Map.of("key", "k"), value))
+                .number("/revision");
+        Told read = curl.get("/value/raw", "key", "k");
+        assertThat(read.body()).isEqualTo(value);
+        assertThat(read.header("Longboat-Revision")).isEqualTo(String.valueOf(revision));
+
+        curl.upload("DELETE", "/value/raw", "", "key", "k", "if_revision", revision);
+
+        assertThat(curl.get("/value/raw", "key", "k").status()).isEqualTo(404);
+        assertThat(curl.get("/value", "key", "k").at("/deleted")).isEqualTo("true");
+        assertThat(console.resources.statistics().sets().sum()).isOne();
+        assertThat(console.resources.statistics().deletes().sum()).isOne();
+    }
+
+    @Test
+    void rawWrite_thatWouldDoSomethingElseThanMeant_isRefused() {
+        long revision = curl.upload("PUT", "/value/raw", "1", "key", "k").number("/revision");
+        Map.of(
+                        "it has revision", new Object[] {"key", "k", "if_revision", 0},
+                        "with a unit", new Object[] {"key", "k", "ttl", 30},
+                        "such as 30s", new Object[] {"key", "k", "ttl", ""},
+                        "not both", new Object[] {"key", "k", "ttl", "1h", "lease", 7},
+                        "no field value", new Object[] {"key", "k", "value", "2"},
+                        "use key_base64", new Object[] {"key", "\uFFFD"})
+                .forEach((message, query) -> assertThatThrownBy(() -> curl.upload("PUT", "/value/raw", "2", query))
+                        .hasMessageContaining(message));
+        assertThatThrownBy(() -> curl.upload("DELETE", "/value/raw", "{\"if_revision\": 1}", "key", "k"))
+                .hasMessageContaining("not in a body");
+        assertThat(console.store.revision()).isEqualTo(revision);
+    }
+
+    @Test
+    void ttl_grantsALease_thatIsRenewedSharedAndRevoked() {
+        long lease = curl.upload("PUT", "/value/raw", "1", "key", "a", "ttl", "1h30m")
+                .number("/lease");
+        curl.send("PUT", "/value", "key", "b", "value", "2", "lease", lease);
+
+        assertThat(curl.send("POST", "/lease/renew", "lease", lease).number("/ttl_ms"))
+                .isEqualTo(5_400_000);
+        assertThat(curl.send("DELETE", "/lease", "lease", lease).number("/keys"))
+                .isEqualTo(2);
+
+        assertThat(console.store.get("a")).isEmpty();
+        assertThatThrownBy(() -> curl.send("POST", "/lease/renew", "lease", lease))
+                .hasMessageContaining("there is no lease");
+    }
+
+    /// Tests invariant I5.
+    @Test
+    void transaction_takesOneSide_andNamesOnlyItsOwnRevision() {
+        console.putMany("old/", 3);
+        console.store.put("stock", "5");
+        String sale = """
+                {'if': [{'key': 'stock', 'value': '5'}, {'key': 'order', 'exists': false},
+                        {'key': 'stock', 'version': 0, 'is': 'greater'}],
+                 'then': [{'op': 'put', 'key': 'stock', 'value': '4'}, {'op': 'delete', 'prefix': 'old/'}],
+                 'else': [{'op': 'get', 'key': 'stock'}, {'op': 'get', 'key': 'order'}]}""";
+
+        Told first = curl.transact(sale);
+        Told second = curl.transact(sale);
+
+        assertThat(first.number("/revision")).isEqualTo(console.store.revision());
+        assertThat(first.at("/results")).isEqualTo("[{\"version\":2},{\"deleted\":3}]");
+        assertThat(second.at("/succeeded")).isEqualTo("false");
+        assertThat(second.at("/revision")).isEmpty();
+        assertThat(second.at("/results/0/value")).isEqualTo("4");
+        assertThat(second.at("/results/1/found")).isEqualTo("false");
+        assertThat(curl.connectionBudget().bytesHeld()).isZero();
+    }
+
+    @Test
+    void badTransaction_namesItsFault_andChangesNothing() {
+        String put = "{'op': 'put', 'key': 'a', 'value': '1'}";
+        long before = console.store.revision();
+        Map.of(
+                        "{'iff': [], 'then': [PUT]}",
+                        "not iff",
+                        "{'if': [{'key': 'a', 'exists': true}], 'if': [], 'then': [PUT]}",
+                        "each once",
+                        "{'if': {'key': 'a'}, 'then': [PUT]}",
+                        "if must be a list of objects",
+                        "{'if': [{'key': 'a'}], 'then': [PUT]}",
+                        "if[0]: a condition has one of",
+                        "{'if': [{'key': 'a', 'revision': 0, 'version': 0}]}",
+                        "a condition has one of",
+                        "{'then': [PUT, {'op': 'delete'}]}",
+                        "then[1]: the key is missing",
+                        "{'then': [{'op': 'get', 'key': 'a', 'at': 'r1'}]}",
+                        "a get has no field at",
+                        "{'then': [{'op': 'set', 'key': 'a'}]}",
+                        "op must be",
+                        "{'then': [PUT",
+                        "not JSON",
+                        "{'then': [" + "PUT,".repeat(128) + "PUT]}",
+                        "at most 128")
+                .forEach((body, message) -> assertThatThrownBy(() -> curl.transact(body.replace("PUT", put)))
+                        .hasMessageContaining(message));
+        assertThat(console.store.revision()).isEqualTo(before);
+    }
+
+    /// Tests invariant I6.
+    @Test
+    void transaction_leavesOutValuesThatDoNotFit_andKeepsAResultForEachGet() {
+        console.store.put(Key.of("zeros"), new byte[600_000]);
+        console.store.put(Key.of("text"), "x".repeat(1000).getBytes(UTF_8));
+
+        Told told = curl.transact("{'then': [{'op': 'get', 'key': 'zeros'}, {'op': 'get', 'key': 'text'}]}");
+
+        assertThat(told.at("/results/0/value_omitted")).isEqualTo("true");
+        assertThat(told.at("/results/1/value")).hasSize(1000);
+    }
+
+    @Test
+    void wrongMethod_is405_andNamesTheRightOnes() {
+        Told told = curl.send("POST", "/value", "key", "k");
+
+        assertThat(told.status()).isEqualTo(405);
+        assertThat(told.header("Allow")).isEqualTo("DELETE, GET, HEAD, PUT");
+        assertThat(curl.send("POST", "/values").status()).isEqualTo(404);
+    }
+
+    @Test
+    void search_ignoresCaseAndReadsValues_onlyWhenAskedTo() {
+        console.store.put("currency", "eur");
+        console.store.put("note", "Währung: Currency");
+        String then = "r" + console.store.revision();
+
+        assertThat(curl.get("/entries", "search", "CURRENCY").document().path("rows"))
+                .isEmpty();
+        assertThat(curl.get("/entries", "search", "CURRENCY", "ignore_case", 1)
+                        .document()
+                        .path("rows"))
+                .hasSize(1);
+        console.store.put("note", "other");
+        for (int differs = 0; differs <= 1; differs++) {
+            Told found = curl.get(
+                    "/entries", "search", "WÄHR", "ignore_case", 1, "in_values", 1, "at", then, "differs", differs);
+            assertThat(found.document().findValuesAsString("key")).containsExactly("note");
+        }
+    }
+}
