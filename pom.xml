@@ -1,6 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
-         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd"
+         child.project.url.inherit.append.path="false">
   <modelVersion>4.0.0</modelVersion>
 
   <groupId>dev.longboat</groupId>
@@ -9,12 +10,24 @@
   <packaging>pom</packaging>
   <name>Longboat</name>
   <description>A durable, multi-version key-value store: embedded library, server, cluster.</description>
+  <url>${longboat.url}</url>
   <licenses>
     <license>
       <name>Apache-2.0</name>
       <url>https://www.apache.org/licenses/LICENSE-2.0</url>
     </license>
   </licenses>
+  <developers>
+    <developer>
+      <name>${longboat.developer}</name>
+      <email>${longboat.email}</email>
+    </developer>
+  </developers>
+  <scm child.scm.connection.inherit.append.path="false" child.scm.developerConnection.inherit.append.path="false" child.scm.url.inherit.append.path="false">
+    <connection>scm:git:${longboat.scm}</connection>
+    <developerConnection>scm:git:${longboat.scm}</developerConnection>
+    <url>${longboat.url}</url>
+  </scm>
 
   <!-- Each module imports only modules above it in this list. It goes by folder, except that
        tests need testkit, raft and client earlier, and those of cli need the server. -->
@@ -45,6 +58,7 @@
     <module>replication/quorum</module>
     <module>replication/mesh</module>
     <module>packaging/picocli</module>
+    <module>packaging/alias</module>
     <module>clients/client</module>
     <module>server/transport</module>
     <module>server/grpc</module>
@@ -64,12 +78,20 @@
     <module>testing/browser</module>
     <module>testing/interop</module>
     <module>testing/releases</module>
+    <module>packaging/bom</module>
     <module>packaging/dist</module>
     <module>testing/tidy</module>
   </modules>
 
   <properties>
+    <!-- The project has no public address and names no person. Whoever publishes it sets these. -->
+    <longboat.url/>
+    <longboat.scm/>
+    <longboat.developer/>
+    <longboat.email/>
+    <!-- The client and the modules that it needs lower the first of these to 21. -->
     <maven.compiler.release>25</maven.compiler.release>
+    <maven.compiler.testRelease>25</maven.compiler.testRelease>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <errorprone.version>2.50.0</errorprone.version>
@@ -199,6 +221,7 @@
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-web</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-etcd</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-console</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.longboat</groupId><artifactId>longboat-alias</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-server</artifactId><version>${project.version}</version></dependency>
@@ -242,12 +265,12 @@
             </execution>
           </executions>
         </plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.6.4</version></plugin>
         <plugin><groupId>io.github.ascopes</groupId><artifactId>protobuf-maven-plugin</artifactId><version>5.1.8</version></plugin>
         <plugin>
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.16.0</version>
           <configuration>
-            <release>25</release>
             <parameters>true</parameters>
             <proc>full</proc>
             <annotationProcessorPaths>
@@ -359,6 +382,82 @@
       <modules>
         <module>testing/races</module>
       </modules>
+    </profile>
+    <profile>
+      <!-- For scripts/artifacts: sources, Javadoc, and poms that stand alone, with every version and property filled in. -->
+      <id>publish</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>flatten-maven-plugin</artifactId>
+            <version>1.8.0</version>
+            <configuration>
+              <flattenMode>ossrh</flattenMode>
+              <updatePomFile>true</updatePomFile>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+            </configuration>
+            <executions>
+              <execution><phase>package</phase><goals><goal>flatten</goal></goals></execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-source-plugin</artifactId>
+            <version>3.4.0</version>
+            <executions>
+              <execution><goals><goal>jar-no-fork</goal></goals></execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <version>3.12.0</version>
+            <configuration>
+              <doclint>none</doclint>
+              <quiet>true</quiet>
+              <detectOfflineLinks>false</detectOfflineLinks>
+              <additionalOptions>--no-fonts</additionalOptions>
+              <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+            </configuration>
+            <executions>
+              <execution><goals><goal>jar</goal></goals></execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- What only a publisher can add for Maven Central: who and where, and signatures. -->
+      <id>sign</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>publisher</id>
+                <goals><goal>enforce</goal></goals>
+                <configuration>
+                  <rules>
+                    <requireReleaseVersion/>
+                    <requireReleaseDeps/>
+                    <requireProperty><property>longboat.url</property><regex>.+</regex></requireProperty>
+                    <requireProperty><property>longboat.scm</property><regex>.+</regex></requireProperty>
+                    <requireProperty><property>longboat.developer</property><regex>.+</regex></requireProperty>
+                    <requireProperty><property>longboat.email</property><regex>.+</regex></requireProperty>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-gpg-plugin</artifactId>
+            <version>3.2.8</version>
+            <executions>
+              <execution><goals><goal>sign</goal></goals></execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

@@ -12,10 +12,21 @@
   <name>Longboat client</name>
   <description>The Java client.</description>
 
+  <properties>
+    <maven.compiler.release>21</maven.compiler.release>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-proto</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-text</artifactId></dependency>
+    <dependency><groupId>dev.longboat</groupId><artifactId>longboat-alias</artifactId></dependency>
+    <dependency><groupId>io.grpc</groupId><artifactId>grpc-core</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-netty</artifactId></dependency>
+    <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId></dependency>
+    <!-- All that grpc-netty names, so that a program gets our version of Netty and not its older one. -->
+    <dependency><groupId>io.netty</groupId><artifactId>netty-codec-http2</artifactId></dependency>
+    <dependency><groupId>io.netty</groupId><artifactId>netty-handler-proxy</artifactId></dependency>
+    <dependency><groupId>io.netty</groupId><artifactId>netty-transport-native-unix-common</artifactId></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>
 

@@ -53,6 +53,12 @@
           <annotationProcessorPaths combine.self="override"/>
         </configuration>
       </plugin>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <archive><manifestEntries><Automatic-Module-Name>dev.longboat.etcdproto</Automatic-Module-Name></manifestEntries></archive>
+        </configuration>
+      </plugin>
     </plugins>
   </build>
 </project>

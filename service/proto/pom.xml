@@ -13,6 +13,8 @@
   <description>All .proto files and their stubs.</description>
 
   <properties>
+    <!-- The client needs this module. -->
+    <maven.compiler.release>21</maven.compiler.release>
     <!-- The generator's Linux binary ends at 1.83.x: pinned apart from the runtime. -->
     <protoc-gen-grpc.version>1.83.1</protoc-gen-grpc.version>
   </properties>
@@ -20,6 +22,7 @@
   <dependencies>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-protobuf</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-stub</artifactId></dependency>
+    <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId></dependency>
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId></dependency>
     <dependency><groupId>com.google.api.grpc</groupId><artifactId>proto-google-common-protos</artifactId></dependency>
   </dependencies>

@@ -11,4 +11,9 @@
   <artifactId>longboat-text</artifactId>
   <name>Longboat text</name>
   <description>Reads what people write: text files, sizes, durations and paths.</description>
+
+  <properties>
+    <!-- The client needs this module. -->
+    <maven.compiler.release>21</maven.compiler.release>
+  </properties>
 </project>

@@ -108,10 +108,10 @@ final class BackupDownload {
             return answers.read(standstillMs);
         } catch (StatusException e) {
             throw calls.failure(e, Effect.READ, true);
-        } catch (TimeoutException _) {
+        } catch (TimeoutException e) {
             throw Failures.local(
                     Code.DEADLINE_EXCEEDED, "the backup stood still for " + standstillMs + " ms", Effect.READ, true);
-        } catch (InterruptedException _) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw Failures.local(Code.CANCELLED, "interrupted while taking a backup", Effect.READ, true);
         }

@@ -155,11 +155,11 @@ final class Bookmark implements ClientInterceptor {
         /// Returns nothing for the newest. Calls that read no keys ignore the header.
         private Optional<String> header() {
             return switch (wanted) {
-                case Freshness.Newest _ -> Optional.empty();
+                case Freshness.Newest unused -> Optional.empty();
                 case Freshness.Within within -> bound("age-ms", TimeUnit.MILLISECONDS.convert(within.age()));
                 case Freshness.AtLeast least -> bound("revision", least.revision());
                 // The header of a session could not follow the bookmark.
-                case Freshness.OwnWrites _ -> readsKeys(method) ? ownWrites() : Optional.empty();
+                case Freshness.OwnWrites unused -> readsKeys(method) ? ownWrites() : Optional.empty();
             };
         }
 

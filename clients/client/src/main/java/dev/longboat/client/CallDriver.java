@@ -158,9 +158,9 @@ final class CallDriver {
         }
         channel.resetConnectBackoff();
         try {
-            boolean _ = channel.awaitTermination(delayMs, TimeUnit.MILLISECONDS);
+            boolean unused = channel.awaitTermination(delayMs, TimeUnit.MILLISECONDS);
             return true;
-        } catch (InterruptedException _) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
         }
@@ -201,7 +201,7 @@ final class CallDriver {
         ClientCall<Q, R> sending = asking.newCall(call.method(), callOptions(deadline, tracer));
         cancelWith(future, sending);
         CompletableFuture<R> whole = UnaryReply.to(sending, call.request()).whole();
-        CompletableFuture<?> _ = whole.whenComplete((answer, thrown) -> {
+        CompletableFuture<?> unused = whole.whenComplete((answer, thrown) -> {
             if (thrown == null) {
                 Delivery.run(() -> complete(future, call, answer));
                 return;
@@ -227,8 +227,8 @@ final class CallDriver {
             return;
         }
         CompletableFuture<T> running = step.get();
-        CompletableFuture<?> _ = future.whenComplete((_, _) -> running.cancel(false));
-        CompletableFuture<?> _ = running.whenComplete((result, thrown) -> {
+        CompletableFuture<?> unusedCancel = future.whenComplete((answer, thrown) -> running.cancel(false));
+        CompletableFuture<?> unused = running.whenComplete((result, thrown) -> {
             if (thrown == null) {
                 future.complete(result);
             } else if (!(thrown instanceof LongboatException failure
@@ -266,7 +266,7 @@ final class CallDriver {
             return future.get();
         } catch (ExecutionException e) {
             throw e.getCause() instanceof LongboatException failure ? failure : new CompletionException(e.getCause());
-        } catch (InterruptedException _) {
+        } catch (InterruptedException e) {
             future.cancel(false);
             Thread.currentThread().interrupt();
             throw Failures.local(Code.CANCELLED, "interrupted while waiting for an answer", effect, true);
@@ -276,7 +276,7 @@ final class CallDriver {
     /// Like `thenApply`, but the call ends when the caller gives the result up.
     static <T, U> CompletableFuture<U> mapped(CompletableFuture<T> call, Function<T, U> mapping) {
         CompletableFuture<U> result = call.thenApply(mapping);
-        CompletableFuture<?> _ = endingWith(result, call);
+        CompletableFuture<?> unused = endingWith(result, call);
         return result;
     }
 
@@ -284,7 +284,7 @@ final class CallDriver {
     /// up.
     static <T, U> CompletableFuture<U> composed(CompletableFuture<T> call, Function<T, CompletableFuture<U>> next) {
         CompletableFuture<U> result = new CompletableFuture<>();
-        CompletableFuture<?> _ = endingWith(result, call)
+        CompletableFuture<?> unused = endingWith(result, call)
                 .thenCompose(first -> endingWith(result, next.apply(first)))
                 .whenComplete((value, thrown) -> {
                     if (thrown == null) {
@@ -298,13 +298,13 @@ final class CallDriver {
 
     /// Returns the call, which is cancelled if the result is completed before it.
     private static <T> CompletableFuture<T> endingWith(CompletableFuture<?> result, CompletableFuture<T> call) {
-        CompletableFuture<?> _ = result.whenComplete((_, _) -> call.cancel(false));
+        CompletableFuture<?> unused = result.whenComplete((answer, thrown) -> call.cancel(false));
         return call;
     }
 
     /// Cancels the call when the caller cancels the future, or fails it by a timeout of their own.
     static void cancelWith(CompletableFuture<?> future, ClientCall<?, ?> call) {
-        CompletableFuture<?> _ = future.whenComplete((_, thrown) -> {
+        CompletableFuture<?> unused = future.whenComplete((ignored, thrown) -> {
             if (thrown != null && !(thrown instanceof LongboatException)) {
                 call.cancel("the caller cancelled", null);
             }

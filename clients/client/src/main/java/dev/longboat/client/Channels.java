@@ -1,8 +1,10 @@
 package dev.longboat.client;
 
 import io.grpc.Deadline;
+import io.grpc.LoadBalancerRegistry;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
+import io.grpc.NameResolverRegistry;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.MetadataUtils;
 import io.netty.channel.EventLoopGroup;
@@ -27,6 +29,7 @@ final class Channels {
     ///
     /// @param threads the client's own network thread; empty if it shares those of other clients
     static NettyChannelBuilder builder(Endpoint where, ClientOptions options, Optional<EventLoopGroup> threads) {
+        GrpcProviders.complete(NameResolverRegistry.getDefaultRegistry(), LoadBalancerRegistry.getDefaultRegistry());
         NettyChannelBuilder channel = NettyChannelBuilder.forAddress(where.host(), where.port())
                 .directExecutor()
                 .disableServiceConfigLookUp()
@@ -57,7 +60,7 @@ final class Channels {
         // In a callback, the wait would be for this very thread.
         if (Delivery.isRunning() || !awaitEnd(channel, streams, threads)) {
             threads.ifPresent(own -> {
-                var _ = own.shutdownGracefully(); // It ends once it is quiet.
+                var unused = own.shutdownGracefully(); // It ends once it is quiet.
             });
         }
     }
@@ -74,7 +77,7 @@ final class Channels {
                 threads.get().shutdownGracefully(0, 1, TimeUnit.SECONDS).await(1, TimeUnit.SECONDS);
             }
             return true;
-        } catch (InterruptedException _) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
         }

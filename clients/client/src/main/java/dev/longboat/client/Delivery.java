@@ -5,18 +5,24 @@ package dev.longboat.client;
 /// that thread delivers any until they return (K9). So every method that may wait first checks for
 /// the mark. Immutable.
 final class Delivery {
-    private static final ScopedValue<Boolean> RUNNING = ScopedValue.newInstance();
-    private static final ScopedValue.Carrier MARK = ScopedValue.where(RUNNING, true);
+    /// Not a `ScopedValue`, which Java 21 has only as a preview.
+    private static final ThreadLocal<Boolean> RUNNING = ThreadLocal.withInitial(() -> false);
 
     private Delivery() {}
 
     static void run(Runnable completion) {
-        MARK.run(completion);
+        boolean nested = RUNNING.get();
+        RUNNING.set(true);
+        try {
+            completion.run();
+        } finally {
+            RUNNING.set(nested);
+        }
     }
 
     /// Returns whether this thread is delivering an answer and so must not wait.
     static boolean isRunning() {
-        return RUNNING.isBound();
+        return RUNNING.get();
     }
 
     /// Fails if this thread is delivering an answer, because a blocking call would then wait for

@@ -103,8 +103,8 @@ final class DiscoveredNodes {
 
     private void meet(Card card) {
         try {
-            links.computeIfAbsent(card, _ -> connect.apply(card.endpoint()));
-        } catch (IllegalArgumentException _) {
+            links.computeIfAbsent(card, unused -> connect.apply(card.endpoint()));
+        } catch (IllegalArgumentException e) {
             // gRPC does not take every name of a host. The other nodes get this one's reads.
         }
     }
@@ -113,7 +113,7 @@ final class DiscoveredNodes {
         try {
             return Optional.of(new Card(node.getId(), Endpoint.parse(node.getClientAddress())))
                     .filter(card -> !card.id().isEmpty());
-        } catch (IllegalArgumentException _) {
+        } catch (IllegalArgumentException e) {
             return Optional.empty(); // A node that does not answer has no address.
         }
     }

@@ -64,21 +64,21 @@ final class Encryption {
     private static Optional<String> one(Throwable thrown, String message) {
         return Optional.ofNullable(
                 switch (thrown) {
-                    case CertificateExpiredException _ ->
+                    case CertificateExpiredException unused ->
                         "the server's certificate has expired: whoever runs the server must make a new one";
-                    case CertificateNotYetValidException _ ->
+                    case CertificateNotYetValidException unused ->
                         "the server's certificate is not good yet: check the clock of this machine";
-                    case CertPathBuilderException _ ->
+                    case CertPathBuilderException unused ->
                         "no authority that this client trusts has signed the server's certificate: if the server"
                                 + " has a new one, log in with the --ca-fingerprint that its start screen shows, or"
                                 + " trust its new authority.crt";
-                    case CertificateException _
+                    case CertificateException unused
                     when message.startsWith("No ") ->
                         "the server's certificate is not for this name or address: use one that it has, or make a"
                                 + " certificate that has this one";
-                    case NotSslRecordException _ -> plaintext();
-                    case SSLException _ when message.contains(ALERT + "protocol_version") -> plaintext();
-                    case SSLException _
+                    case NotSslRecordException unused -> plaintext();
+                    case SSLException unused when message.contains(ALERT + "protocol_version") -> plaintext();
+                    case SSLException unused
                     when message.contains(ALERT) && message.contains("certificate") ->
                         "the server does not accept the client's certificate, or wants one: have one made by an"
                                 + " authority that the server trusts";

@@ -60,7 +60,7 @@ public record Endpoint(String host, int port) {
             if (suffix.startsWith(":")) {
                 return Integer.parseInt(suffix.substring(1));
             }
-        } catch (NumberFormatException _) {
+        } catch (NumberFormatException e) {
             // The exception below reports it.
         }
         throw new IllegalArgumentException("an endpoint is host:port, not " + text);

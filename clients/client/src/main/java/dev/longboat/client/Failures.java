@@ -123,14 +123,14 @@ final class Failures {
                 Encryption.fault(unavailable.getCause()).isEmpty();
             case LongboatException.ResourceExhausted exhausted ->
                 exhausted.reason().equals(ErrorReason.OVERLOADED.name());
-            case LongboatException.InvalidRequest _,
-                    LongboatException.DeadlineExceeded _,
-                    LongboatException.AnswerLost _,
-                    LongboatException.OutcomeUnknown _,
-                    LongboatException.Conflict _,
-                    LongboatException.NotPermitted _,
-                    LongboatException.ServerFault _,
-                    LongboatException.Cancelled _ -> false;
+            case LongboatException.InvalidRequest unused -> false;
+            case LongboatException.DeadlineExceeded unused -> false;
+            case LongboatException.AnswerLost unused -> false;
+            case LongboatException.OutcomeUnknown unused -> false;
+            case LongboatException.Conflict unused -> false;
+            case LongboatException.NotPermitted unused -> false;
+            case LongboatException.ServerFault unused -> false;
+            case LongboatException.Cancelled unused -> false;
         };
     }
 
@@ -198,7 +198,7 @@ final class Failures {
             if (detail.is(ErrorInfo.class)) {
                 try {
                     return detail.unpack(ErrorInfo.class);
-                } catch (InvalidProtocolBufferException _) {
+                } catch (InvalidProtocolBufferException e) {
                     return null; // Damaged details are ignored. The status is still valid.
                 }
             }

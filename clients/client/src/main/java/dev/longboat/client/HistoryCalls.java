@@ -85,7 +85,7 @@ final class HistoryCalls {
                 AdminGrpc.getCompactMethod(),
                 Effect.WRITE,
                 CompactRequest.newBuilder().setRevision(revision).build(),
-                _ -> revision);
+                unused -> revision);
     }
 
     static UnaryCall<?, ?, SweepQuery.Batch> sweep(SweepQuery query, Key from) {
@@ -96,8 +96,8 @@ final class HistoryCalls {
             case KeyRange.Between between -> request.setRange(WireEncoder.between(between));
         }
         switch (query.sweep()) {
-            case Sweep.Delete _ -> request.setDelete(true);
-            case Sweep.Purge _ -> request.setPurge(true);
+            case Sweep.Delete unused -> request.setDelete(true);
+            case Sweep.Purge unused -> request.setPurge(true);
             case Sweep.Keep(int versions) -> request.setKeepNewest(versions);
             case Sweep.Before(long revision) -> request.setBeforeRevision(revision);
         }

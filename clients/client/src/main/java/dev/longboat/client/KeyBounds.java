@@ -14,7 +14,7 @@ final class KeyBounds {
     static Key from(KeyRange selector) {
         return switch (selector) {
             case KeyRange.Prefix(Key prefix) -> prefix;
-            case KeyRange.Between(Key from, Key _) -> from;
+            case KeyRange.Between(Key from, Key unused) -> from;
         };
     }
 
@@ -22,7 +22,7 @@ final class KeyBounds {
     static Key to(KeyRange selector) {
         return switch (selector) {
             case KeyRange.Prefix(Key prefix) -> prefixEnd(prefix);
-            case KeyRange.Between(Key _, Key to) -> to;
+            case KeyRange.Between(Key unused, Key to) -> to;
         };
     }
 

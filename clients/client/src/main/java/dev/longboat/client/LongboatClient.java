@@ -367,7 +367,7 @@ public final class LongboatClient implements AutoCloseable {
     /// Tells the clients of the etcd API that the revisions before this one are compacted. Unlike
     /// [#trimTo], it leaves them readable for this client, as long as the server keeps them.
     public void compact(long revision) {
-        var _ = calls.run(HistoryCalls.compact(revision));
+        var unused = calls.run(HistoryCalls.compact(revision));
     }
 
     /// Runs one batch of a sweep. Use it instead of [#sweep] to show progress, to stop between
@@ -474,7 +474,7 @@ public final class LongboatClient implements AutoCloseable {
     ///
     /// @return the number of keys that this call has ended
     public long revoke(long id) {
-        return revoke(id, _ -> {});
+        return revoke(id, unused -> {});
     }
 
     /// Like [#revoke(long)], for a caller who wants to know how far it has come if it fails.

@@ -62,9 +62,9 @@ final class NodeMonitorDriver {
 
     private void awaitNews(long periodMs) {
         try {
-            boolean _ = news.tryAcquire(periodMs, TimeUnit.MILLISECONDS);
+            boolean unused = news.tryAcquire(periodMs, TimeUnit.MILLISECONDS);
             news.drainPermits();
-        } catch (InterruptedException _) {
+        } catch (InterruptedException e) {
             // An action of a caller has interrupted this thread, which only the client may end.
         }
     }

@@ -309,7 +309,7 @@ final class Pipeline {
             isLeft = true;
             try {
                 requests.onCompleted();
-            } catch (IllegalStateException _) {
+            } catch (IllegalStateException e) {
                 // The client has been closed meanwhile, which has cancelled the call.
             }
         }

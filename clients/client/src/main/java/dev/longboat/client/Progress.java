@@ -4,7 +4,7 @@ package dev.longboat.client;
 @FunctionalInterface
 public interface Progress {
     /// Ignores all progress.
-    Progress SILENT = (_, _) -> {};
+    Progress SILENT = (bytesDone, bytesTotal) -> {};
 
     /// Reports that `bytesDone` of `bytesTotal` have been transferred. The total is -1 if it is not
     /// known.

@@ -129,7 +129,7 @@ public final class RangeCursor implements Iterator<KeyValue>, AutoCloseable {
             answers.abandon("silent for too long", e);
             throw Failures.local(
                     Code.DEADLINE_EXCEEDED, "the range stood still for " + calls.idleMs() + " ms", Effect.READ, true);
-        } catch (InterruptedException _) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             answers.abandon("interrupted", null);
             throw Failures.local(Code.CANCELLED, "interrupted while reading a range", Effect.READ, true);

@@ -93,7 +93,7 @@ final class RenewalDriver {
         waiting = true;
         CompletableFuture<Duration> answer =
                 calls.startOnce(LeaseCalls.renew(lease.id()), Duration.ofNanos(timer.leftNanos(now)));
-        CompletableFuture<?> _ = answer.whenComplete((_, thrown) -> {
+        CompletableFuture<?> unused = answer.whenComplete((ignored, thrown) -> {
             waiting = false;
             if (thrown instanceof LongboatException failed) {
                 failure = failed;

@@ -119,7 +119,7 @@ public final class Session implements AutoCloseable {
         }
         try {
             pipeline.awaitEnd();
-        } catch (InterruptedException _) {
+        } catch (InterruptedException e) {
             pipeline.abort(Code.CANCELLED, "interrupted while closing");
             Thread.currentThread().interrupt();
         }
@@ -149,7 +149,7 @@ public final class Session implements AutoCloseable {
                                     + calls.options().deadline().toMillis() + " ms",
                             effect,
                             false);
-        } catch (InterruptedException _) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return Failures.local(
                     Code.CANCELLED, "interrupted while waiting for capacity in the session", effect, false);

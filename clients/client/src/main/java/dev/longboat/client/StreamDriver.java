@@ -66,7 +66,7 @@ final class StreamDriver<A> {
 
     /// Runs an action when no answers are left.
     void onEnd(Runnable action) {
-        CompletableFuture<?> _ = ended.thenRun(action);
+        CompletableFuture<?> unused = ended.thenRun(action);
     }
 
     /// Cancels the call unless it has ended, and lets a virtual thread drain it. Never waits.
@@ -76,7 +76,7 @@ final class StreamDriver<A> {
                 call.cancel(why, cause);
                 Deadline distant = Deadline.after(1, TimeUnit.HOURS);
                 Thread.ofVirtual().name("lb-drain").start(() -> drain(distant, distant));
-            } catch (RejectedExecutionException _) { // The network's thread has ended.
+            } catch (RejectedExecutionException e) { // The network's thread has ended.
                 finish();
             }
         }
@@ -97,9 +97,9 @@ final class StreamDriver<A> {
                     reading.unlock();
                 }
             }
-        } catch (StatusException | TimeoutException | RejectedExecutionException _) {
+        } catch (StatusException | TimeoutException | RejectedExecutionException e) {
             // The call has ended, or will not end any more.
-        } catch (InterruptedException _) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }

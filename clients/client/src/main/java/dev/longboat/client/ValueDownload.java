@@ -125,10 +125,10 @@ final class ValueDownload {
             return answers.read(calls.idleMs());
         } catch (StatusException e) {
             throw calls.failure(e, Effect.READ, true);
-        } catch (TimeoutException _) {
+        } catch (TimeoutException e) {
             throw Failures.local(
                     Code.DEADLINE_EXCEEDED, "the value stood still for " + calls.idleMs() + " ms", Effect.READ, true);
-        } catch (InterruptedException _) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw Failures.local(Code.CANCELLED, "interrupted while reading a value", Effect.READ, true);
         }

@@ -54,13 +54,13 @@ final class ValueUpload {
             return WireDecoder.set(answer);
         } catch (StatusException e) {
             throw failure(e);
-        } catch (TimeoutException _) {
+        } catch (TimeoutException e) {
             throw Failures.local(
                     Code.DEADLINE_EXCEEDED,
                     "the server took nothing for " + calls.idleMs() + " ms",
                     Effect.WRITE,
                     committing);
-        } catch (InterruptedException _) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw Failures.local(Code.CANCELLED, "interrupted while sending a value", Effect.WRITE, committing);
         } finally {

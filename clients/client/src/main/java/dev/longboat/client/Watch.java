@@ -171,7 +171,7 @@ public final class Watch implements Iterator<WatchBatch>, AutoCloseable {
             answers.abandon("silent for too long", e);
             throw Failures.local(
                     Code.UNAVAILABLE, "the watch said nothing for " + calls.idleMs() + " ms", Effect.READ, true);
-        } catch (InterruptedException _) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             answers.abandon("interrupted", null);
             throw Failures.local(Code.CANCELLED, "interrupted while watching", Effect.READ, true);

@@ -78,7 +78,7 @@ final class WireEncoder {
     static ReadView view(View view) {
         ReadView.Builder wire = ReadView.newBuilder().setRevision(view.revision());
         return switch (view.bound()) {
-            case View.Unbounded _ -> wire.build();
+            case View.Unbounded unused -> wire.build();
             case View.OrdinalMax(long ordinal) -> wire.setOrdinalMax(ordinal).build();
             case View.StampMax(long stampMs) -> wire.setStampMsMax(stampMs).build();
         };

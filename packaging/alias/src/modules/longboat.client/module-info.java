@@ -1,0 +1,5 @@
+/// The name that the client had on the module path in the first two releases. New programs require
+/// `dev.longboat.client`.
+module longboat.client {
+    requires transitive dev.longboat.client;
+}
