@@ -96,6 +96,9 @@ public final class Watch implements AutoCloseable {
     /// The pass over older revisions, while the next ones are too old for the feed.
     private final AtomicReference<@Nullable CatchUp> catchUp = new AtomicReference<>();
 
+    /// A revision that the store had before the rows in the current pass were copied.
+    private long copiedAfter;
+
     /// Stands for whoever reads this watch, and perhaps others.
     private Object owner = this;
 
@@ -320,6 +323,12 @@ public final class Watch implements AutoCloseable {
                     ? new CatchUp(watcher, next, through, bytesMax)
                     : CatchUp.inParts(watcher, next, nextSubRevision, nextSubRevision == 0 ? through : next, bytesMax);
             catchUp.set(pass);
+            if (!backlog.hasSorted()) {
+                copiedAfter = read.revision();
+            }
+        }
+        if (!read.owner().hasRemovedAfter(copiedAfter)) {
+            reader.trustCopies();
         }
         return pass == null ? recent(reader, revision) : past(reader, pass, read.set());
     }
@@ -379,9 +388,11 @@ public final class Watch implements AutoCloseable {
         List<WatchEvent> events = new ArrayList<>();
         long bytes = 0;
         for (ChangedKeys each : changed) {
-            List<byte[]> keys = nextSubRevision == 0 ? each.storedKeys() : each.after(lastKey);
-            for (int i = 0; i < keys.size(); i++) {
-                Optional<WatchReader.Told> told = reader.told(keys.get(i), each.revision());
+            List<byte[]> keys = each.storedKeys();
+            int first =
+                    nextSubRevision == 0 ? 0 : keys.size() - each.after(lastKey).size();
+            for (int i = first; i < keys.size(); i++) {
+                Optional<WatchReader.Told> told = reader.told(each, i);
                 if (told.isEmpty()) {
                     continue;
                 }

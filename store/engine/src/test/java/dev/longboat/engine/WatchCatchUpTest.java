@@ -2,10 +2,13 @@ package dev.longboat.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Operation;
+import dev.longboat.api.StoreStatistics;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.WatchBatch;
+import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
 import dev.longboat.engine.internal.lsm.ChangedKeys;
 import dev.longboat.engine.internal.lsm.CountedRows;
@@ -81,7 +84,11 @@ final class WatchCatchUpTest {
             try (Watch watch = store.watch(EVERYTHING)) {
                 for (boolean more = true; more; ) {
                     try (WatchBatch batch = poll.apply(watch)) {
-                        batch.events().forEach(event -> reported.add(event.revision() + " " + event.key()));
+                        for (WatchEvent event : batch.events()) {
+                            assertThat(((WatchEvent.Put) event).now().value().text())
+                                    .isEqualTo("v");
+                            reported.add(event.revision() + " " + event.key());
+                        }
                         more = batch.more();
                     }
                 }
@@ -141,6 +148,51 @@ final class WatchCatchUpTest {
         double few = rowsForEachChange(CHANGES, keys);
 
         assertThat(rowsForEachChange(Effort.of(15, 100) * CHANGES, keys)).isLessThan(Math.min(2 * few, 8));
+    }
+
+    /// A lookup for each event would be a random read of the disk in a large store.
+    @Test
+    void sortedChanges_areReportedWithoutLookups() throws IOException {
+        try (History history = new History(MEMORY_BYTES).write(2 * CHANGES, Integer.MAX_VALUE, KEYS_EACH)) {
+            history.store.parts.settle();
+            long before = blocksAskedFor(history.store);
+
+            history.follow(Watch::poll);
+
+            assertThat(blocksAskedFor(history.store) - before).isLessThan(history.changes.size() / 2);
+        }
+    }
+
+    private static long blocksAskedFor(Store store) {
+        StoreStatistics statistics = store.statistics();
+        return statistics.blockHits() + statistics.blockMisses();
+    }
+
+    /// The purge comes before the watch, or after each of the polls that sort.
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 6})
+    void purgedKey_isReportedOnlyAsItsEnd(int pollsBefore) {
+        try (History history = new History(MEMORY_BYTES).write(CHANGES, CHANGES, KEYS_EACH)) {
+            Key purged = Key.of(history.changes.get(CHANGES / 2).split(" ", -1)[1]);
+            List<WatchEvent> events = new ArrayList<>();
+            try (Watch watch = history.store.watch(EVERYTHING)) {
+                boolean more = true;
+                for (int polls = 0; more; polls++) {
+                    if (polls == pollsBefore) {
+                        history.store.commit(Transaction.of(new Operation.Purge(KeyRange.only(purged))));
+                    }
+                    try (WatchBatch batch = watch.poll()) {
+                        events.addAll(batch.events());
+                        more = batch.more();
+                    }
+                }
+            }
+            assertThat(events)
+                    .hasSize(CHANGES)
+                    .filteredOn(event -> event.key().equals(purged))
+                    .singleElement()
+                    .isInstanceOf(WatchEvent.Deleted.class);
+        }
     }
 
     @Test

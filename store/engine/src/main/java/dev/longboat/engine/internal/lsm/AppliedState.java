@@ -23,6 +23,7 @@ import dev.longboat.rows.EntryCodec;
 import dev.longboat.rows.LeaseRows;
 import dev.longboat.rows.Reach;
 import dev.longboat.rows.Stored;
+import dev.longboat.rows.StoredKeys;
 import dev.longboat.rows.TrimState;
 import dev.longboat.rows.UploadMaps;
 import java.io.IOException;
@@ -76,6 +77,10 @@ public final class AppliedState {
     /// The last applied note. Only the thread that applies entries uses it.
     private volatile String note;
 
+    /// The revision of the last removal from data since the store was opened. It is set before
+    /// [#revision].
+    private volatile long lastRemoval;
+
     /// Set before [#current] is released for good, so that [#hold] stops trying.
     private volatile boolean closed;
 
@@ -105,6 +110,11 @@ public final class AppliedState {
     /// Returns the revision of the newest change that is visible.
     public long revision() {
         return revision;
+    }
+
+    /// Whether changes of data may have been removed after a revision that a read has seen.
+    public boolean hasRemovedAfter(long seen) {
+        return lastRemoval > seen;
     }
 
     /// Returns the index of the last entry that was applied.
@@ -296,6 +306,9 @@ public final class AppliedState {
             byte[] storedKey = effect.storedKey();
             Change change = effect.change();
             memtable.add(storedKey, change);
+            if (change instanceof Change.Removal && StoredKeys.isData(storedKey)) {
+                lastRemoval = change.at().revision();
+            }
             if (LeaseRows.isLease(storedKey)) {
                 leases.apply(storedKey, change);
             } else if (DeadlineRows.isKey(storedKey)) {

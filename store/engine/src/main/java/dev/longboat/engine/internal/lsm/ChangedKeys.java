@@ -7,9 +7,15 @@ import java.util.List;
 /// The keys of a range that one revision may have changed. Immutable.
 ///
 /// @param storedKeys the keys in the order of their changes, which must not be changed
-public record ChangedKeys(long revision, List<byte[]> storedKeys) {
+/// @param rows for each key a copy of its row, or an empty array; an empty list if there are none
+public record ChangedKeys(long revision, List<byte[]> storedKeys, List<byte[]> rows) {
     public ChangedKeys {
         storedKeys = List.copyOf(storedKeys);
+        rows = List.copyOf(rows);
+    }
+
+    public ChangedKeys(long revision, List<byte[]> storedKeys) {
+        this(revision, storedKeys, List.of());
     }
 
     /// Returns those of a revision's keys that lie in a range of stored keys.

@@ -25,6 +25,10 @@ public final class Backlog implements AutoCloseable {
     /// No sort is tried for revisions up to this one, because one has failed.
     private long failedThrough;
 
+    /// Whether a sort takes copies of rows along. It does not after one has failed, perhaps for
+    /// lack of space.
+    private boolean copiesRows = true;
+
     public Backlog(Watcher watcher, SpaceGuard space) {
         this.watcher = watcher;
         this.space = space;
@@ -46,7 +50,8 @@ public final class Backlog implements AutoCloseable {
             } catch (UncheckedIOException _) {
                 // The rows have all that the file had.
             }
-            failedThrough = sorted.through();
+            failedThrough = copiesRows ? failedThrough : sorted.through();
+            copiesRows = false;
             close();
         }
         boolean done = pass.step(set, rowsMax);
@@ -56,10 +61,9 @@ public final class Backlog implements AutoCloseable {
 
     private void beginSort(CatchUp pass) {
         isLong = false;
+        ChangeScan scan = new ChangeScan(watcher, pass.from(), copiesRows);
         try {
-            space.scratch()
-                    .open()
-                    .ifPresent(file -> sort.set(new ExternalSort(file, new ChangeScan(watcher, pass.from()), pass)));
+            space.scratch().open().ifPresent(file -> sort.set(new ExternalSort(file, scan, pass)));
         } catch (IOException _) {
             // The next pass tries again, which costs next to nothing.
         }
@@ -71,6 +75,11 @@ public final class Backlog implements AutoCloseable {
         if (sorted != null && upTo >= sorted.through()) {
             close();
         }
+    }
+
+    /// Whether the next pass gets changes that an earlier one has found.
+    public boolean hasSorted() {
+        return sort.get() != null;
     }
 
     /// Whether it keeps a temporary file while the store needs the room.

@@ -12,13 +12,14 @@ import java.util.zip.CRC32C;
 ///
 /// ```
 /// chunk   offset u64 · length u32 · crc32c u32 of the chunk before, or zeros · changes
-/// change  revision u64 · sub-revision u32 · length of the key u32 · stored key
+/// change  revision u64 · sub-revision u32 · length of the key u32 · of the row u32 · key · row
 /// ```
 ///
 /// Failures of the file are thrown as [UncheckedIOException], which tells them from those of the
 /// store's own files. Confined to one thread at a time.
 final class Bucket {
     private static final int HEAD_BYTES = Long.BYTES + 2 * Integer.BYTES;
+    private static final int CHANGE_HEAD_BYTES = Long.BYTES + 3 * Integer.BYTES;
     private static final ByteBuffer NO_BUFFER = ByteBuffer.allocate(0);
 
     /// Where a chunk is. Immutable.
@@ -64,8 +65,8 @@ final class Bucket {
         return newest;
     }
 
-    void add(long revision, int subRevision, byte[] storedKey) {
-        int bytes = HEAD_BYTES + storedKey.length;
+    void add(long revision, int subRevision, byte[] storedKey, byte[] row) {
+        int bytes = CHANGE_HEAD_BYTES + storedKey.length + row.length;
         if (buffer.remaining() < bytes) {
             flush();
             buffer = ByteBuffer.allocate(Math.max(chunkBytes, HEAD_BYTES + bytes))
@@ -73,13 +74,14 @@ final class Bucket {
                     .putInt(newest.length())
                     .putInt(newest.crc32c());
         }
-        buffer.putLong(revision).putInt(subRevision).putInt(storedKey.length).put(storedKey);
+        buffer.putLong(revision).putInt(subRevision).putInt(storedKey.length).putInt(row.length);
+        buffer.put(storedKey).put(row);
         if (!buffer.hasRemaining()) {
             flush();
         }
         first = Math.min(first, revision);
         last = Math.max(last, revision);
-        passBytes += CatchUp.bytes(storedKey);
+        passBytes += CatchUp.bytes(storedKey, row);
     }
 
     /// Writes what is buffered, and gives back its memory.
@@ -112,9 +114,10 @@ final class Bucket {
             long revision = bytes.getLong();
             int subRevision = bytes.getInt();
             byte[] storedKey = new byte[bytes.getInt()];
-            bytes.get(storedKey);
+            byte[] row = new byte[bytes.getInt()];
+            bytes.get(storedKey).get(row);
             if (revision <= sink.through()) {
-                sink.add(revision, subRevision, storedKey);
+                sink.add(revision, subRevision, storedKey, row);
             }
         }
         return before;

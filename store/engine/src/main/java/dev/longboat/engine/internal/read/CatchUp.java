@@ -21,7 +21,7 @@ public final class CatchUp {
     /// The number of rows that are passed one by one before the cursor seeks its target.
     private static final int STEPS_MAX = 8;
 
-    private static final int KEY_OVERHEAD_BYTES = 80;
+    private static final int KEY_OVERHEAD_BYTES = 104;
 
     /// What a part of a revision may take however little memory there is, as each costs a pass.
     private static final long PART_BYTES_MIN = 128 << 10;
@@ -30,8 +30,16 @@ public final class CatchUp {
     private final long from;
     private final long bytesMax;
 
+    /// A changed key, and a [RowCopy].
+    @SuppressWarnings("ArrayRecordComponent") // It is never compared.
+    private record Found(byte[] storedKey, byte[] row) {
+        int bytes() {
+            return CatchUp.bytes(storedKey, row);
+        }
+    }
+
     /// The keys by their revision and their place within it.
-    private final NavigableMap<Long, NavigableMap<Integer, byte[]>> found = new TreeMap<>();
+    private final NavigableMap<Long, NavigableMap<Integer, Found>> found = new TreeMap<>();
 
     private long revisionBytesMax = Long.MAX_VALUE;
     private int fromSubRevision;
@@ -41,6 +49,7 @@ public final class CatchUp {
     private boolean begun;
     private boolean overflowed;
     private boolean done;
+    private boolean keepsRows;
 
     private final ChangeScan.Sink sink = new ChangeScan.Sink() {
         @Override
@@ -49,15 +58,15 @@ public final class CatchUp {
         }
 
         @Override
-        public void add(long revision, int subRevision, byte[] storedKey) {
-            keep(revision, subRevision, storedKey);
+        public void add(long revision, int subRevision, byte[] storedKey, byte[] row) {
+            keep(revision, subRevision, new Found(storedKey, keepsRows ? row : RowCopy.NONE));
         }
     };
 
     /// @param from the first revision whose keys are wanted
     /// @param through the last revision whose keys are wanted, which is already visible
     public CatchUp(Watcher watcher, long from, long through, long bytesMax) {
-        this.scan = new ChangeScan(watcher, from);
+        this.scan = new ChangeScan(watcher, from, false);
         this.from = from;
         this.through = through;
         this.bytesMax = bytesMax;
@@ -94,9 +103,9 @@ public final class CatchUp {
         return bytesMax;
     }
 
-    /// Returns the memory that a pass needs for one change of this key.
-    static int bytes(byte[] storedKey) {
-        return KEY_OVERHEAD_BYTES + storedKey.length;
+    /// Returns the memory that a pass needs for one change.
+    static int bytes(byte[] storedKey, byte[] row) {
+        return KEY_OVERHEAD_BYTES + storedKey.length + row.length;
     }
 
     /// Whether it has looked at rows.
@@ -124,8 +133,10 @@ public final class CatchUp {
 
     /// Completes the pass without the rows.
     ///
+    /// @param withRows whether there is memory for the copies of their rows
     /// @param changes gives a sink all changes from the first revision of the pass up to `last`
-    void fill(long last, Consumer<ChangeScan.Sink> changes) {
+    void fill(long last, boolean withRows, Consumer<ChangeScan.Sink> changes) {
+        keepsRows = withRows;
         through = Math.min(through, last);
         changes.accept(sink);
         done = true;
@@ -147,25 +158,25 @@ public final class CatchUp {
         return order < 0 || (order == 0 && rows.revision() > toRevision);
     }
 
-    private void keep(long changed, int subRevision, byte[] storedKey) {
+    private void keep(long changed, int subRevision, Found change) {
         if (changed < from
                 || (changed == from && subRevision < fromSubRevision)
                 || (changed == through && subRevision >= cut.orElse(Integer.MAX_VALUE))) {
             return;
         }
-        if (found.computeIfAbsent(changed, _ -> new TreeMap<>()).put(subRevision, storedKey) == null) {
-            bytes += bytes(storedKey);
+        if (found.computeIfAbsent(changed, _ -> new TreeMap<>()).put(subRevision, change) == null) {
+            bytes += change.bytes();
         }
         overflowed |= bytes > bytesMax;
         while (bytes > bytesMax && found.size() > 1) {
-            Map.Entry<Long, NavigableMap<Integer, byte[]>> last = found.pollLastEntry();
-            last.getValue().values().forEach(each -> bytes -= bytes(each));
+            Map.Entry<Long, NavigableMap<Integer, Found>> last = found.pollLastEntry();
+            last.getValue().values().forEach(each -> bytes -= each.bytes());
             through = last.getKey() - 1;
             cut = OptionalInt.empty();
         }
         while (bytes > revisionBytesMax) {
-            Map.Entry<Integer, byte[]> last = found.lastEntry().getValue().pollLastEntry();
-            bytes -= bytes(last.getValue());
+            Map.Entry<Integer, Found> last = found.lastEntry().getValue().pollLastEntry();
+            bytes -= last.getValue().bytes();
             through = found.lastKey();
             cut = OptionalInt.of(last.getKey());
         }
@@ -182,7 +193,13 @@ public final class CatchUp {
         return found.entrySet().stream()
                 .limit(revisionsMax)
                 .map(each -> new ChangedKeys(
-                        each.getKey(), List.copyOf(each.getValue().values())))
+                        each.getKey(),
+                        each.getValue().values().stream().map(Found::storedKey).toList(),
+                        keepsRows
+                                ? each.getValue().values().stream()
+                                        .map(Found::row)
+                                        .toList()
+                                : List.of()))
                 .toList();
     }
 

@@ -1,7 +1,9 @@
 package dev.longboat.engine.internal.read;
 
 import dev.longboat.engine.internal.lsm.Watcher;
+import dev.longboat.rows.Change;
 import dev.longboat.rows.RowSource;
+import dev.longboat.rows.StoredKeys;
 import dev.longboat.rows.VersionReader;
 import dev.longboat.table.Interest;
 import dev.longboat.table.RowCursor;
@@ -22,19 +24,29 @@ final class ChangeScan {
         /// Takes a change.
         ///
         /// @param storedKey in an array that must not be changed
-        void add(long revision, int subRevision, byte[] storedKey);
+        /// @param row a [RowCopy]
+        void add(long revision, int subRevision, byte[] storedKey, byte[] row);
     }
 
     private final byte[] to;
     private final long from;
+    private final boolean copiesRows;
 
     /// The key at which the scan continues.
     private byte[] key;
 
     private long revision = Long.MAX_VALUE;
 
+    /// Whether the next row is the newest one of [#key].
+    private boolean isAtNewest = true;
+
+    /// Whether the rows of [#key] are copied, which its newest row decides.
+    private boolean copiesKey;
+
     /// @param from the first revision whose changes are wanted
-    ChangeScan(Watcher watcher, long from) {
+    /// @param copiesRows whether changes come with their rows, for data that never had a removal
+    ChangeScan(Watcher watcher, long from, boolean copiesRows) {
+        this.copiesRows = copiesRows;
         this.key = watcher.from();
         this.to = watcher.to();
         this.from = from;
@@ -54,6 +66,7 @@ final class ChangeScan {
             for (int looked = 0; rows.valid() && Arrays.compareUnsigned(rows.key(), to) < 0; looked++) {
                 if (!Arrays.equals(key, rows.key())) {
                     key = rows.key().clone();
+                    isAtNewest = true;
                 }
                 if (looked == rowsMax) {
                     revision = rows.revision();
@@ -66,12 +79,20 @@ final class ChangeScan {
     }
 
     private void look(RowCursor rows, Sink sink) throws IOException {
+        if (isAtNewest) {
+            isAtNewest = false;
+            copiesKey = copiesRows
+                    && StoredKeys.isData(key)
+                    && VersionReader.changeAt(rows).at().removalRevision() == 0;
+        }
         if (rows.revision() > sink.through()) {
             CatchUp.skip(rows, key, sink.through());
         } else if (rows.revision() < from) {
             CatchUp.skip(rows, Arrays.copyOf(key, key.length + 1), Long.MAX_VALUE);
         } else {
-            sink.add(rows.revision(), VersionReader.changeAt(rows).at().subRevision(), key);
+            Change change = VersionReader.changeAt(rows);
+            byte[] row = copiesKey ? RowCopy.of(rows, change) : RowCopy.NONE;
+            sink.add(rows.revision(), change.at().subRevision(), key, row);
             rows.next();
         }
     }

@@ -66,16 +66,17 @@ final class ExternalSort implements AutoCloseable {
         }
         Bucket bucket = buckets.peekFirst();
         if (bucket == null) {
-            pass.fill(through, _ -> {});
+            pass.fill(through, false, _ -> {});
             return true;
         }
         long bytesMax = Math.max(pass.bytesMax(), BUCKETS_MIN * CHUNK_BYTES_MIN);
-        if (bucket.passBytes() > bytesMax && bucket.first() < bucket.last()) {
+        boolean fits = bucket.passBytes() <= bytesMax;
+        if (!fits && bucket.first() < bucket.last()) {
             distribution = new Distribution(bucket.first(), bucket.last(), pass.bytesMax());
             unread = bucket.newest();
             return false;
         }
-        pass.fill(bucket.last(), sink -> {
+        pass.fill(bucket.last(), fits, sink -> {
             for (Bucket.Chunk chunk = bucket.newest(); chunk.length() > 0; ) {
                 chunk = bucket.read(chunk, sink);
             }
@@ -133,9 +134,9 @@ final class ExternalSort implements AutoCloseable {
         }
 
         @Override
-        public void add(long revision, int subRevision, byte[] storedKey) {
+        public void add(long revision, int subRevision, byte[] storedKey, byte[] row) {
             long revisionsEach = (last - first) / parts.size() + 1;
-            parts.get((int) ((revision - first) / revisionsEach)).add(revision, subRevision, storedKey);
+            parts.get((int) ((revision - first) / revisionsEach)).add(revision, subRevision, storedKey, row);
         }
     }
 }

@@ -5,6 +5,7 @@ import dev.longboat.api.KeyValue;
 import dev.longboat.api.View;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.engine.internal.lsm.ChangedKeys;
 import dev.longboat.engine.internal.lsm.CountedRows;
 import dev.longboat.engine.internal.lsm.TableSet;
 import dev.longboat.engine.internal.lsm.ValueReader;
@@ -39,6 +40,7 @@ public final class WatchReader {
     private final ValueReader values;
     private final WatchQuery request;
     private long rowsRead;
+    private boolean trustsCopies;
 
     /// @param began the store's revision when the read began
     public WatchReader(TableSet set, Reach reach, long began, ValueReader values, WatchQuery request) {
@@ -58,9 +60,21 @@ public final class WatchReader {
         return rowsRead;
     }
 
-    /// Returns the event of a key at a revision, which must not be below the horizon.
-    public Optional<Told> told(byte[] storedKey, long revision) throws IOException {
-        Optional<Change> change = visible(storedKey, revision);
+    /// Says that nothing was removed since rows were copied. A [RowCopy] then needs no lookup,
+    /// unless newer versions may hide it.
+    public void trustCopies() {
+        trustsCopies = !reach.limitsVersions();
+    }
+
+    /// Returns the event of one key of a revision, which must not be below the horizon.
+    ///
+    /// @param index the place of the key among the changed ones
+    public Optional<Told> told(ChangedKeys changed, int index) throws IOException {
+        byte[] storedKey = changed.storedKeys().get(index);
+        byte[] row = trustsCopies && !changed.rows().isEmpty() ? changed.rows().get(index) : RowCopy.NONE;
+        Optional<Change> change = row.length == 0
+                ? visible(storedKey, changed.revision())
+                : Optional.of(RowCopy.decode(changed.revision(), row));
         return change.isEmpty()
                 ? Optional.empty()
                 : event(storedKey, change.get())
