@@ -70,13 +70,14 @@ races: ## let Lincheck interleave the threads of what they share, minutes; COUNT
 	@COUNT='$(or $(COUNT),5)' scripts/races
 
 bench: build ## the three experiments beside the peers, briefly: minutes; figures, plots and a page in OUT=target/bench
-	@bin/lbbench all --out $(OUT) $(ARGS)
+	@scripts/etcd-tool etcd >/dev/null || true; bin/lbbench all --out $(OUT) $(ARGS)
 
 bench-etcd: build ## measure the etcd API beside etcd 3.5.16 with etcd's own benchmark, which it installs; some minutes and 5 GB of disk
 	@bin/lbbench etcd-api --etcd "$$(scripts/etcd-tool etcd)/etcd" --benchmark "$$(scripts/etcd-tool etcd-tests)/benchmark" $(ARGS)
 
-report: build ## the same in full, an hour and a half and 45 GB of disk; ended, it goes on where it was
-	@bin/lbbench all --full --out $(or $(REPORT),target/report) --page docs/report.md $(ARGS)
+report: build ## measure the marked figures of the docs and fill them in, 23 minutes; ended, it goes on where it was; ARGS=--full is longer
+	@scripts/etcd-tool etcd >/dev/null || true; bin/lbbench all --report --out $(or $(REPORT),target/report) \
+		--page docs/report.md --page docs/performance.md --page README.md $(ARGS)
 
 jmh: build ## the microbenchmarks; make jmh ARGS=TableBench
 	@scripts/jmh $(ARGS)

@@ -43,11 +43,13 @@ final class ClusterExperiment implements Callable<Integer> {
             Workload workload = load.applied(store);
             try (StoresUnderTest started = StoresUnderTest.open(warm.contestants(), workload, warm.line())) {
                 started.work(warm.contestants(), workload, Duration.ofMillis(Math.round(trafficSeconds * 1000)));
+                System.out.println("\nFresh, after " + trafficSeconds + " s of traffic each.");
                 for (int clients : load.clients(1, 32)) {
                     fresh.measure(started, workload.withReadPercent(0).withClients(clients));
                 }
                 if (!freshOnly) {
                     started.settle(warm.contestants(), workload, load.settle());
+                    System.out.println("\nWarm.");
                     for (int percent : load.reads(0, 100)) {
                         for (int clients : load.clients(1, 32, 64)) {
                             warm.measure(
