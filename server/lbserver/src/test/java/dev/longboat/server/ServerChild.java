@@ -61,17 +61,21 @@ final class ServerChild implements AutoCloseable {
 
     /// Starts a server and waits until it is ready.
     static ServerChild start(Machine machine, Path directory, String... options) throws IOException {
-        ServerChild child = launch(machine, directory, options);
-        BufferedReader out = child.process.inputReader();
+        return launch(machine, directory, options).ready();
+    }
+
+    /// Waits until the server is ready.
+    ServerChild ready() throws IOException {
+        BufferedReader out = process.inputReader();
         for (String line = out.readLine(); line != null; line = out.readLine()) {
-            child.screen.add(line);
+            screen.add(line);
             Matcher ready = READY.matcher(line);
             if (ready.matches()) {
-                child.port = Integer.parseInt(ready.group(1));
-                return child;
+                port = Integer.parseInt(ready.group(1));
+                return this;
             }
         }
-        throw new IOException("the server ended: " + child.log());
+        throw new IOException("the server ended: " + log());
     }
 
     /// Starts a server and does not wait.
@@ -87,6 +91,11 @@ final class ServerChild implements AutoCloseable {
     /// Starts a server that knows only the host names of a file, and does not wait.
     static ServerChild launchWithHosts(Path hosts, Path directory, String... options) throws IOException {
         return launch(Machine.USUAL, Map.of("JDK_JAVA_OPTIONS", "-Djdk.net.hosts.file=" + hosts), directory, options);
+    }
+
+    /// Starts a server that takes this for the name of its operating system, and does not wait.
+    static ServerChild launchOn(String system, Path directory) throws IOException {
+        return launch(Machine.USUAL, Map.of("JDK_JAVA_OPTIONS", "'-Dos.name=" + system + "'"), directory);
     }
 
     private static ServerChild launch(Machine machine, Map<String, String> variables, Path directory, String... options)

@@ -89,7 +89,7 @@ final class PlatformTest {
         LinuxDisk disk = new LinuxDisk(root, true, new Platform(system));
         List<ThrowingCallable> calls = List.of(
                 new LinuxDisk(root.resolve("new"), true, new Platform(system))::createRoot,
-                () -> DataDirectory.open(disk, Clock.system(), Randomness.system()),
+                () -> DataDirectory.identityOn(disk),
                 () -> disk.lock("LOCK"),
                 () -> disk.create("f", WriteMode.BUFFERED),
                 () -> disk.createDirectory("d"),

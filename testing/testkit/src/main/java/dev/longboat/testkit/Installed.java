@@ -23,12 +23,25 @@ public final class Installed {
         return find(name, cache + "/longboat/tools/" + condaPackage + "/bin", "scripts/tool " + condaPackage);
     }
 
+    /// Does the same as [#program] for a file or directory that a package of Debian puts in a fixed
+    /// place.
+    public static Path file(String path, String debianPackage) {
+        if (!Files.exists(Path.of(path))) {
+            throw missing(path, "Debian: apt-get install " + debianPackage);
+        }
+        return Path.of(path);
+    }
+
+    private static TestAbortedException missing(String name, String remedy) {
+        return new TestAbortedException("not run: there is no " + name + " (" + remedy + ")");
+    }
+
     private static Path find(String name, String firstPlaces, String remedy) {
         String places = firstPlaces + ":" + System.getenv().getOrDefault("PATH", "");
         return Stream.of(places.split(":"))
                 .map(place -> Path.of(place, name))
                 .filter(Files::isExecutable)
                 .findFirst()
-                .orElseThrow(() -> new TestAbortedException("not run: there is no " + name + " (" + remedy + ")"));
+                .orElseThrow(() -> missing(name, remedy));
     }
 }

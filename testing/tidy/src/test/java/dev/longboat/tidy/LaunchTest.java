@@ -102,6 +102,21 @@ final class LaunchTest {
         assertThat(shell.run(environment, "bin/lbserver").output()).contains("<-Xmx1024m>");
     }
 
+    @Test
+    void server_onMacOs_asksSysctlForTheMemory() throws Exception {
+        mockSystem("");
+        Files.delete(shell.root().resolve("proc/meminfo"));
+        Files.delete(shell.root().resolve("proc/self/cgroup"));
+        shell.program("mac/sysctl", "#!/bin/sh\n[ \"$*\" = '-n hw.memsize' ] && echo 6442450944\n");
+        Map<String, String> own = Map.of(
+                "JAVA_HOME",
+                environment.getOrDefault("JAVA_HOME", ""),
+                "PATH",
+                shell.root() + "/mac:" + System.getenv("PATH"));
+
+        assertThat(shell.run(own, "bin/lbserver").output()).contains("<-Xmx1536m>");
+    }
+
     /// Points the copy of the launcher at files of the test, on a machine of 24 GiB.
     private void mockSystem(String groups) throws IOException {
         String launcher = Files.readString(shell.root().resolve("scripts/launch"));

@@ -57,13 +57,18 @@ final class LintTest {
                 .contains("neverDeclared");
     }
 
-    /// TypeScript also reports on unchecked files that a checked one imports.
+    /// TypeScript also reports on unchecked files that a checked one imports. The example needs
+    /// its libraries and generated types, so `FirstProgramsTest` checks it.
     @Test
     void javaScriptSources_haveRightTypes(@TempDir Path directory) throws Exception {
         Path mistake = Files.writeString(directory.resolve("mistake.js"), "export const twice = (n) => 2 * n;\n");
 
         List<String> findings = run(
-                checked(file -> isJavaScript(file) && !file.isTest(), mistake),
+                checked(
+                        file -> isJavaScript(file)
+                                && !file.isTest()
+                                && !file.path().startsWith("examples/"),
+                        mistake),
                 tool("tsc"),
                 "--allowJs --checkJs --strict --noEmit --skipLibCheck --skipDefaultLibCheck --target es2023 --module preserve"
                         .split(" "));
