@@ -10,9 +10,9 @@ rounds = --rounds $(ROUNDS) $(if $(SEED),--seed $(SEED)) $(if $(AGAINST),--again
 history = ROOM=server TEST=ServerHistoryTest COUNT='$(ROUNDS)' SEED='$(SEED)' BASE='$(BASE)' scripts/sim
 
 # What the runnable files are made from. Directories are among them, so that a deletion counts too.
-sources := $(shell find pom.xml .mvn */*/pom.xml */*/src/main examples/pom.xml examples/src/main scripts/build -not -name '.*.sw?' 2>/dev/null)
+sources := $(shell find pom.xml .mvn */*/pom.xml */*/src/main examples/pom.xml examples/src/main packaging/alias/src scripts/build -not -name '.*.sw?' 2>/dev/null)
 
-.PHONY: build run test test-long test-etcd console-test bench report jmh sim mutants museum fuzz demo demo-cluster demo-sites demo-kubernetes bench-etcd check lab races stress golden fmt dist test-packages test-containers install uninstall compat clean help
+.PHONY: build run test test-long test-etcd console-test bench report jmh sim mutants museum fuzz demo demo-cluster demo-sites demo-kubernetes bench-etcd check lab races stress golden fmt dist test-packages test-containers install uninstall artifacts install-maven compat clean help
 .DEFAULT_GOAL := build
 
 build: target/built ## compile everything and make bin/ runnable (the default)
@@ -111,6 +111,12 @@ install: build ## install lbserver and lbclient with their own Java runtime; PRE
 
 uninstall: ## remove what make install has put below PREFIX, and no data
 	@scripts/install --remove
+
+artifacts: ## stage the Java libraries, with sources and Javadoc, in target/maven and as a bundle for Maven Central
+	@scripts/artifacts stage $(ARGS)
+
+install-maven: ## put the Java libraries, with sources and Javadoc, into your local Maven repository
+	@scripts/artifacts install $(ARGS)
 
 compat: ## put the Java API of the first release, with its libraries, into target/lib-compat
 	@scripts/compat
