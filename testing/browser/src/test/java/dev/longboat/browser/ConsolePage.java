@@ -3,6 +3,7 @@ package dev.longboat.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -91,6 +92,11 @@ final class ConsolePage {
     /// Puts a text into a field, in the place of what is there.
     void type(String selector, CharSequence text) {
         soon(() -> driver.findElement(By.cssSelector(selector)).sendKeys(Keys.chord(Keys.CONTROL, "a"), text));
+    }
+
+    /// Chooses a file in the field for that.
+    void choose(Path file) {
+        soon(() -> driver.findElement(By.cssSelector("input[type=file]")).sendKeys(file.toString()));
     }
 
     /// Presses keys, wherever the focus is.

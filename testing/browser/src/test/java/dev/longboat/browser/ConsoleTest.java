@@ -7,6 +7,7 @@ import dev.longboat.client.LongboatClient;
 import dev.longboat.client.Operation;
 import dev.longboat.client.Transaction;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,7 +18,7 @@ final class ConsoleTest {
     private static final int KEYS = 6;
 
     @Test
-    void deletedFolder_isBroughtBackInABrowser(@TempDir Path directory) throws IOException {
+    void folder_isFilledDeletedAndBroughtBackInABrowser(@TempDir Path directory) throws IOException {
         Browser.requireInstalled();
         try (Workplace workplace = Workplace.on(directory.resolve("data"));
                 LongboatClient client = workplace.server().client()) {
@@ -27,11 +28,21 @@ final class ConsoleTest {
             page.sees("h1", "Nothing is stored yet");
             assertThat(inspection.faults()).isEmpty();
 
-            for (int i = 0; i < KEYS; i++) {
-                client.put("harbour/" + i, "a boat");
-            }
+            page.click("New key");
+            page.type("[name=key]", "harbour/0");
+            page.type("dialog textarea", "a boat");
+            page.click("Create");
+            page.sees("pre.value", "a boat");
+            page.click("harbour");
+            page.click("Import");
+            page.choose(Files.writeString(directory.resolve("boats.yaml"), "0: a\n1: b\n2: c\n3: d\n4: e\n5: f\n"));
+            page.click("Import 6 keys");
+            page.sees(".receipt", "Imported 6 keys");
+            page.open("overview");
             client.commit(Transaction.of(new Operation.DeleteRange(KeyRange.prefix("harbour/"))));
             page.sees("td", "Somebody deleted 6 keys");
+            page.open("browse?prefix=harbour/");
+            page.sees(".empty", "The last keys were deleted");
             page.click("See before");
             page.sees(".folder .title", "6 keys");
             page.click("Bring this folder back");

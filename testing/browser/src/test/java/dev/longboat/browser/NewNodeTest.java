@@ -28,12 +28,12 @@ final class NewNodeTest {
     }
 
     @Test
-    void overview_namesItsNode_andTheSliderSpansOneHour() {
+    void overview_namesItsNode_andTheSliderSpansFiveMinutes() {
         write();
         page.open("overview");
 
         page.sees(".verdict p", "oslo · Longboat");
-        soon(() -> assertThat(page.span()).hasHours(1));
+        soon(() -> assertThat(page.span()).hasMinutes(5));
     }
 
     @Test

@@ -30,6 +30,9 @@ const address = (path, question) => `/api/v1${path}?${new URLSearchParams(named(
 /** Where a browser finds the bytes of a value, to keep them in a file. */
 export const rawAddress = (key, at) => address('/value/raw', { key, at });
 
+/** Where it finds the keys of a folder as a file. */
+export const exportAddress = (/** @type {object} */ question) => address('/export', question);
+
 const pause = (milliseconds) => new Promise((done) => setTimeout(done, milliseconds));
 
 /** The fields that do not travel as they are: the one with the id of a lease, and those that end so and hold bytes. */
@@ -55,14 +58,17 @@ function revive(name, value, { source } = {}) {
 /** Reviving takes several times as long as reading, and most documents have nothing to revive. */
 const parse = (json) => JSON.parse(json, codedField.test(json) ? revive : undefined);
 
-/** Asks once. Returns the document and the status of HTTP, which is 0 if our server did not answer. */
-async function ask(method, path, question = {}, signal) {
-  const isRead = method === 'GET';
+/**
+ * Asks once. Returns the document and the status of HTTP, which is 0 if our server did not answer. If the question has
+ * a `body`, that is sent as it is, and the rest stands in the address.
+ */
+async function ask(method, path, { body, ...question } = {}, signal) {
+  const isInAddress = method === 'GET' || Boolean(body);
   try {
-    const answer = await fetch(isRead ? address(path, question) : `/api/v1${path}`, {
+    const answer = await fetch(isInAddress ? address(path, question) : `/api/v1${path}`, {
       method,
-      headers: { 'Content-Type': 'application/json', 'X-Longboat': 'console' },
-      body: isRead ? undefined : JSON.stringify(named(question)),
+      headers: { 'Content-Type': body ? 'application/octet-stream' : 'application/json', 'X-Longboat': 'console' },
+      body: isInAddress ? body : JSON.stringify(named(question)),
       signal,
     });
     const isDocument = answer.headers.get('Content-Type')?.startsWith('application/json');

@@ -74,3 +74,7 @@ export function brief(string, most = 240) {
   if (string.length <= most) return visible(string);
   return `${visible(string.slice(0, most).replace(/[\ud800-\udbff]$/, ''))}…`;
 }
+
+/** Like `brief`, for a key or a folder. Blanks at either end of each of its names are shown as ␣. */
+export const briefName = (/** @type {string} */ name) =>
+  brief(name).replace(/(?<=^|\/)\p{Zs}+|\p{Zs}+(?=\/|$)/gu, (blanks) => '␣'.repeat(blanks.length));

@@ -3,6 +3,9 @@ import { away, guest, login, useAnswer } from './api.js';
 import { go, linkTo, useAddress } from './address.js';
 import { text } from './strings.js';
 import { Button, Dialog, Failed } from './parts/basics.js';
+import { NewKey } from './parts/create.js';
+import { Export } from './parts/exporting.js';
+import { Import } from './parts/importing.js';
 import { Menu } from './parts/menu.js';
 import { Palette } from './parts/palette.js';
 import { Receipt } from './parts/receipt.js';
@@ -68,7 +71,10 @@ function Console() {
       <main id="main" tabindex="-1" class=${error ? undefined : name}>
         ${error ? html`<${Unreadable} error=${error} />` : html`<${Screen} address=${address} moment=${moment} />`}
       </main>
-      <${Receipt} />
+      <${Receipt} screen=${name} />
+      ${address.dialog === 'new' && !address.at && html`<${NewKey} address=${address} />`}
+      ${address.dialog === 'import' && !address.at && html`<${Import} address=${address} />`}
+      ${address.dialog === 'export' && !error && html`<${Export} address=${address} />`}
       ${address.revert && address.at && !error && html`<${Revert} address=${address} />`}
       ${overlay === 'palette' && html`<${Palette} address=${address} screens=${menu} onClose=${close} />`}
       ${overlay === 'keys' && html`<${Shortcuts} onClose=${close} />`}

@@ -1,5 +1,5 @@
 import { classes, html, useEffect, useRef } from '../view.js';
-import { brief } from '../bytes.js';
+import { briefName } from '../bytes.js';
 import { nameStart } from '../paths.js';
 import { text } from '../strings.js';
 import * as format from '../format.js';
@@ -61,7 +61,7 @@ export function KeyName({ name, from = 0 }) {
   const start = from < name.length ? from : 0;
   const last = Math.max(nameStart(name), start);
   return html`
-    <span class="key"><span class="quiet">${brief(name.slice(start, last))}</span><span>${brief(name.slice(last))}</span></span>`;
+    <span class="key"><span class="quiet">${briefName(name.slice(start, last))}</span><span>${briefName(name.slice(last))}</span></span>`;
 }
 
 /** Nothing here, and what to do about it. `isScreen` if there is no other heading. */
@@ -111,10 +111,11 @@ export function useModal(dialog) {
   }, []);
 }
 
-export function Dialog({ title, wide, onClose, children }) {
+/** `isSticky` if a click beside it must not close it, because what was typed would be lost. */
+export function Dialog({ title, wide, isSticky, onClose, children }) {
   const dialog = useRef();
   useModal(dialog);
-  const closeOutside = (event) => event.target === dialog.current && dialog.current.close();
+  const closeOutside = (event) => !isSticky && event.target === dialog.current && dialog.current.close();
   return html`
     <dialog ref=${dialog} class=${classes(wide && 'wide')} aria-label=${title} onClose=${onClose} onClick=${closeOutside}>
       <div class="sheet">${children}</div>

@@ -13,7 +13,7 @@ export function Palette({ address, screens, onClose }) {
   const [typed, setTyped] = useState('');
   const [chosen, setChosen] = useState(0);
   const isLong = typed.length > 1;
-  const found = usePages(isLong && '/entries', { search: typed, at: address.at });
+  const found = usePages(isLong && '/entries', { search: typed, ignore_case: 1, at: address.at });
   const keys = isLong && found.answer.isCurrent ? found.rows : [];
   const at = typed && parseMoment(typed);
 

@@ -6,6 +6,10 @@ import { Button, explained, Icon } from './basics.js';
 
 let show;
 
+/** How long a receipt stays: a minute if it offers Undo or has much to read. A failure stays until it is closed. */
+const lifetime = (/** @type {{ undo?: number, message: string }} */ { undo, message }) =>
+  (undo || message.length > 80 ? 60_000 : 10_000);
+
 /** Tells what has just been done, or an `error`. `undo` is the revision that did it, if it can be taken back. */
 export const tell = (receipt) => show?.(receipt);
 
@@ -18,14 +22,20 @@ export async function attempt(act) {
   }
 }
 
-/** The newest receipt, at the foot of the page. */
-export function Receipt() {
+/** The newest receipt, at the foot of the page. It goes with its `screen`, unless it offers Undo. */
+export function Receipt({ screen }) {
   const [receipt, setReceipt] = useState();
   useEffect(() => {
     show = setReceipt;
   }, []);
+  useEffect(() => setReceipt((shown) => (shown?.undo || shown?.isBusy ? shown : undefined)), [screen]);
+  useEffect(() => {
+    if (!receipt || receipt.error || receipt.isBusy) return undefined;
+    const timer = setTimeout(() => setReceipt((shown) => (shown === receipt ? undefined : shown)), lifetime(receipt));
+    return () => clearTimeout(timer);
+  }, [receipt]);
   const undo = async () => {
-    const begun = { ...receipt, undo: undefined }; // one click is enough
+    const begun = { ...receipt, undo: undefined, isBusy: true }; // one click is enough
     const end = (next) => setReceipt((shown) => (shown === begun ? next : shown)); // unless there is a newer one
     setReceipt(begun);
     try {

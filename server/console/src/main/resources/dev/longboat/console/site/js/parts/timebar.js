@@ -8,7 +8,7 @@ import { Button, Icon } from './basics.js';
 import { bars, Track } from './track.js';
 
 const hour = 3_600_000;
-const spans = Object.entries({ '1h': 1, '8h': 8, '2d': 48, '7d': 168, '30d': 720, '1y': 8760 });
+const spans = Object.entries({ '5m': 1 / 12, '15m': 1 / 4, '1h': 1, '8h': 8, '2d': 48, '7d': 168, '30d': 720, '1y': 8760 });
 const usualMax = 48 * hour;
 
 /**
@@ -21,7 +21,7 @@ export function TimeBar({ address, moment, isAway, isPartial, scope, follows, fo
   const usual = useUsualZoom(moment);
   const chosen = spans.findIndex(([name]) => name === address.span);
   const zoom = Math.max(chosen < 0 ? usual : chosen, zoomReaching(Date.now() - time));
-  const span = spans[zoom][1] * hour;
+  const span = Math.round(spans[zoom][1] * hour);
   const to = Math.ceil(Date.now() / (span / bars)) * (span / bars); // steady while a bar fills
   const range = { from_ms: to - span, to_ms: to, parts: bars };
   const isPart = Boolean(scope.key || scope.prefix);

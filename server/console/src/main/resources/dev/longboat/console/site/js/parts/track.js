@@ -138,7 +138,9 @@ function Bars({ whole, part }) {
 
 function Axis({ from, span, left }) {
   const most = isNarrow() ? 5 : 9;
-  const step = [1 / 6, 1, 6, 24, 120, 240, 1440, 2880].map((hours) => hours * hour).find((length) => span / length <= most);
+  const step = [1 / 60, 1 / 12, 1 / 6, 1, 6, 24, 120, 240, 1440, 2880]
+    .map((hours) => Math.round(hours * hour))
+    .find((length) => span / length <= most);
   const shift = new Date(from).getTimezoneOffset() * 60_000;
   const ticks = [];
   for (let tick = Math.ceil((from - shift) / step) * step + shift; tick < from + span; tick += step) ticks.push(tick);

@@ -1,6 +1,7 @@
 import { html, useState } from '../view.js';
 import { get, put } from '../api.js';
 import { brief, isText } from '../bytes.js';
+import { isBrokenJson } from '../json.js';
 import { text } from '../strings.js';
 import { Button, explained } from '../parts/basics.js';
 import { tell } from '../parts/receipt.js';
@@ -45,6 +46,8 @@ export function Editor({ version: found, onDone }) {
   const [error, setError] = useState();
   const [isBusy, setBusy] = useState(false);
   const mine = value.replaceAll('\n', breakOf(version.value));
+  const isBroken = isBrokenJson(value, version.value);
+  const action = theirs ? text.value.replace : isBroken ? text.value.saveAnyway : text.value.save;
 
   const type = (event) => {
     const draft = { version, value: event.target.value };
@@ -82,11 +85,11 @@ export function Editor({ version: found, onDone }) {
 
   return html`
     <div class="tools">
-      <${Button} kind="main" disabled=${isBusy} onClick=${save}>${theirs ? text.value.replace : text.value.save}</>
+      <${Button} kind="main" disabled=${isBusy} onClick=${save}>${action}</>
       <${Button} disabled=${isBusy} onClick=${() => leave(drafts.get(key))}>${text.cancel}</>
       ${error
         ? html`<span class="refused" role="alert">${explained(error)}</span>`
-        : html`<span class="quiet">${text.value.careful}</span>`}
+        : html`<span class=${isBroken ? 'refused' : 'quiet'} role="status">${isBroken ? text.value.brokenJson : text.value.careful}</span>`}
     </div>
     ${theirs && html`
       <p class="notice since changed" role="alert">${text.value.conflict(theirs)}</p>

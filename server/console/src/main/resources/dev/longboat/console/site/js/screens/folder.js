@@ -1,13 +1,15 @@
 import { classes, html } from '../view.js';
-import { useExact } from '../api.js';
+import { useAnswer, useExact } from '../api.js';
 import { go, linkTo } from '../address.js';
-import { brief } from '../bytes.js';
+import { briefName } from '../bytes.js';
 import { foldersOf, nameStart } from '../paths.js';
 import { text } from '../strings.js';
 import * as format from '../format.js';
-import { Answered, Done, Empty, Icon, KeyName, Search, Waiting } from '../parts/basics.js';
+import { Answered, Button, Done, Empty, Icon, KeyName, Search, Waiting } from '../parts/basics.js';
+import { openDialog, WriteButtons } from '../parts/form.js';
 import { VirtualList } from '../parts/list.js';
 import { usePages } from '../parts/pages.js';
+import { justBefore } from '../parts/track.js';
 import { preview } from '../parts/value.js';
 
 /** Where one is; each folder is a link. The last name is that of a key, or what a prefix has behind its last slash. */
@@ -18,15 +20,15 @@ export function Path({ path, isKey }) {
       <a href=${linkTo('browse')}>${text.browse.all}</a>
       ${foldersOf(path.slice(0, start)).map((prefix) => html`
         <${Icon} name="open" />
-        <a href=${linkTo('browse', { prefix })}>${brief(prefix.slice(nameStart(prefix), -1)) || '/'}</a>`)}
-      ${start < path.length && html`<${Icon} name="open" /><span>${brief(path.slice(start))}</span>`}
+        <a href=${linkTo('browse', { prefix })}>${briefName(prefix.slice(nameStart(prefix), -1)) || '/'}</a>`)}
+      ${start < path.length && html`<${Icon} name="open" /><span>${briefName(path.slice(start))}</span>`}
     </h1>`;
 }
 
 /** Every key under a prefix with its value, as many pages as one scrolls through. */
-export function Folder({ address }) {
+export function Folder({ address, moment }) {
   const { prefix = '', at, search, deleted, differs } = address;
-  const question = { prefix, at, search, deleted, differs: at ? differs : undefined };
+  const question = { prefix, at, search, ignore_case: 1, in_values: 1, deleted, differs: at ? differs : undefined };
   const { answer, rows, more, rewind } = usePages('/entries', question, { every: at ? undefined : 2000 });
   const exact = useExact('/entries', question, answer);
   const filter = at ? 'differs' : 'deleted';
@@ -34,6 +36,7 @@ export function Folder({ address }) {
   const list = () => {
     if (rows.length > 0) return html`<${Entries} rows=${rows} onTop=${rewind} onEnd=${more} from=${prefix.length} />`;
     if (more) return html`<${Waiting} />`;
+    if (!search && !at) return html`<${Emptied} prefix=${prefix} moment=${moment} />`;
     return html`<${Empty} title=${search ? text.browse.notFound(search) : text.browse.empty}>${text.browse.emptyHint(at)}</>`;
   };
   return html`
@@ -50,9 +53,25 @@ export function Folder({ address }) {
           ${at ? text.browse.onlyDiffering : text.browse.showDeleted}
         </label>
         <a class="button" href=${linkTo('watch', { prefix })}>${text.browse.watch}</a>
+        ${!at && html`<${WriteButtons} />`}
+        <${Button} onClick=${() => openDialog('export')}>${text.exporting.open}</>
       </div>
       <${Answered} of=${answer}>${list}</>
     </section>`;
+}
+
+/**
+ * A folder without keys. If it had some, the moment before the newest delete among the first of them is offered.
+ * @param {{ prefix: string, moment?: { oldest: number } }} props
+ */
+function Emptied({ prefix, moment }) {
+  const rows = useAnswer('/entries', { prefix, deleted: 1 }, { every: 5000 }).data?.rows ?? [];
+  const [last] = rows.filter((row) => row.deleted).sort((one, other) => other.revision - one.revision);
+  return html`
+    <${Empty} title=${text.browse.empty}>${last && html`
+      <p>${text.browse.emptied} <${Done} what=${last} /></p>
+      <a class="button" href=${linkTo('browse', { prefix, at: justBefore(last, moment) })}>${text.overview.before}</a>`}
+    </>`;
 }
 
 const Entries = ({ rows, onTop, onEnd, from }) => html`

@@ -7,6 +7,7 @@ import * as format from '../format.js';
 import { Answered, Empty, Failed, Figure, Legend, When } from '../parts/basics.js';
 import { Chart } from '../parts/chart.js';
 import { Command, commandLine } from '../parts/command.js';
+import { WriteButtons } from '../parts/form.js';
 import { justBefore } from '../parts/track.js';
 import { Dot, standing, verdict } from './cluster.js';
 
@@ -28,6 +29,7 @@ export function Overview({ address, moment }) {
 const FirstKey = () => html`
   <${Empty} title=${text.overview.empty} isScreen>
     <p>${text.overview.emptyHint}</p>
+    <div class="tools"><${WriteButtons} /></div>
     <${Command} line=${commandLine('set', 'greeting', 'hello, sea')} />
   </>`;
 

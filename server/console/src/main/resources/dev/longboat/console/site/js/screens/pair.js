@@ -3,8 +3,9 @@ import { remove, useAnswer } from '../api.js';
 import { go, linkTo } from '../address.js';
 import { text } from '../strings.js';
 import * as format from '../format.js';
-import { Answered, Button, Choice, Done } from '../parts/basics.js';
+import { Answered, Button, Choice, Done, Empty } from '../parts/basics.js';
 import { Command, keyCommand } from '../parts/command.js';
+import { openDialog } from '../parts/form.js';
 import { attempt, tell } from '../parts/receipt.js';
 import { Value } from '../parts/value.js';
 import { drafted, Editor, isEditable } from './editor.js';
@@ -16,6 +17,7 @@ export function Pair({ address }) {
   const answer = useAnswer('/value', { key, at }, { every: at ? undefined : 2000 });
   const [edited, setEdited] = useState(drafted(key));
   const isEditing = edited && !at;
+  if (!isEditing && answer.error?.status === 404) return html`<${Missing} name=${key} at=${at} />`;
   return html`
     <section class="pair">
       <div class="title"><${Path} path=${key} isKey /></div>
@@ -30,6 +32,15 @@ export function Pair({ address }) {
         <${Command} line=${commandFor(version, at)} />`}</>
     </section>`;
 }
+
+const Create = () => html`<${Button} kind="main" icon="more" onClick=${() => openDialog('new')}>${text.create.open}</>`;
+
+/** @param {{ name: string, at?: string }} props */
+const Missing = ({ name, at }) => html`
+  <section class="pair">
+    <div class="title"><${Path} path=${name} isKey /></div>
+    <${Empty} title=${at ? text.failures[404] : text.create.missing}>${!at && html`<div class="tools"><${Create} /></div>`}</>
+  </section>`;
 
 function commandFor({ key, at_revision: read, value_omitted: isLong }, at) {
   const moment = at ? ['--rev', read] : [];
@@ -50,6 +61,7 @@ function Tools({ version, at, as = 'auto', onEdit }) {
         onChoose=${(type) => go({ as: type === 'auto' ? '' : type }, { soft: true })} />
       <a class="button" href=${linkTo('history', { key })}>${text.screens.history}</a>
       ${!at && onEdit && isEditable(version) && html`<${Button} onClick=${onEdit}>${text.value.edit}</>`}
+      ${!at && deleted && html`<${Create} />`}
       ${!at && !deleted && html`<${Button} kind="danger" onClick=${end}>${text.value.remove}</>`}
     </div>`;
 }

@@ -1,7 +1,7 @@
 import { classes, html, useEffect, useState } from '../view.js';
 import { useAnswer, useExact } from '../api.js';
 import { linkTo } from '../address.js';
-import { brief, toAddress } from '../bytes.js';
+import { brief, briefName, toAddress } from '../bytes.js';
 import { foldersOf, nameStart } from '../paths.js';
 import { text } from '../strings.js';
 import * as format from '../format.js';
@@ -81,7 +81,7 @@ function Branch({ row, isOpen, isChosen, onToggle, deleted, isPast }) {
           <${Icon} name="open" />
         </button>`}
       <a href=${linkTo('browse', { key, prefix, deleted })} aria-current=${isChosen ? 'true' : undefined} onKeyDown=${fold}>
-        ${more ? text.browse.more : brief(name.slice(nameStart(name)))}
+        ${more ? text.browse.more : briefName(name.slice(nameStart(name)))}
       </a>
       ${isPast && differs > 0 && html`<i class="dot differs" title=${text.browse.differs(differs, differs >= differsMax)} />`}
       ${keys !== undefined && html`
