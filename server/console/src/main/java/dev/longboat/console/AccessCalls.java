@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -43,12 +44,17 @@ record AccessCalls(Access access) {
     /// A role.
     ///
     /// @param admin whether it allows everything
-    private record Role(String name, boolean admin, List<Range> ranges) {
-        static Role of(dev.longboat.access.Role role) {
+    /// @param writeOnly what it allows to write without reading, in the etcd API alone
+    private record Role(String name, boolean admin, List<Range> ranges, Optional<List<Range>> writeOnly) {
+        static Role of(dev.longboat.access.Role role, Map<String, List<KeyRange>> writeOnly) {
+            List<Range> written = writeOnly.getOrDefault(role.name(), List.of()).stream()
+                    .map(keys -> Range.of(new Grant(Right.WRITE, keys)))
+                    .toList();
             return new Role(
                     role.name(),
                     Rights.of(role.grants()).allowOnAll(Right.ADMIN),
-                    role.grants().stream().map(Range::of).toList());
+                    role.grants().stream().map(Range::of).toList(),
+                    written.isEmpty() ? Optional.empty() : Optional.of(written));
         }
     }
 
@@ -99,12 +105,13 @@ record AccessCalls(Access access) {
 
     Object people(Question question) {
         Principal by = question.store().principal();
+        Map<String, List<KeyRange>> writeOnly = access.writeOnly(by);
         Rows tokens = Rows.main();
         boolean isWhole =
                 access.tokens(by, Optional.empty()).stream().map(Token::of).allMatch(tokens::add);
         return new People(
                 access.users(by).stream().map(User::of).toList(),
-                access.roles(by).stream().map(Role::of).toList(),
+                access.roles(by).stream().map(role -> Role.of(role, writeOnly)).toList(),
                 tokens,
                 Json.ifTrue(!isWhole));
     }

@@ -1344,6 +1344,9 @@ components:
                     prefix: {type: string}
                     from: {type: string}
                     to: {type: string, description: The key before which it ends; missing for the end.}
+              write_only:
+                $ref: '#/components/schemas/Access/properties/roles/items/properties/ranges'
+                description: What it allows to write without reading. This counts in the etcd API alone.
         tokens:
           type: array
           items:

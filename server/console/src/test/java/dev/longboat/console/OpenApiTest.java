@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.longboat.access.Grant;
+import dev.longboat.access.Permission;
 import dev.longboat.access.Right;
 import dev.longboat.access.Role;
 import dev.longboat.access.UnauthenticatedException;
@@ -208,6 +209,10 @@ final class OpenApiTest {
                         List.of(
                                 new Grant(Right.READ, KeyRange.only(Key.of("a"))),
                                 new Grant(Right.WRITE, KeyRange.between("b", "d")))));
+        console.access
+                .accounts()
+                .grantPermission(
+                        root.principal(), "dev", new Permission(Permission.Kind.WRITE_ONLY, KeyRange.prefix("log/")));
         String id = console.access
                 .createToken(root.principal(), Optional.empty(), "for a job", 0)
                 .about()

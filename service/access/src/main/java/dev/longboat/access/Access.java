@@ -15,11 +15,14 @@ import dev.longboat.engine.Store;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// Users, roles and tokens of a store, in memory and in its keyspace `ACCESS`. APIs ask it for the
 /// store of each caller.
@@ -356,6 +359,17 @@ public final class Access implements Authenticator, AutoCloseable {
     /// Like [#putRole(Principal, Role)], but the change is refused unless the present role, or its
     /// absence, is what the caller expects.
     public boolean putRole(Principal by, Role role, Predicate<Optional<Role>> expected) {
+        return changeRole(by, role, expected, PeopleChange::putRole);
+    }
+
+    /// Like [#putRole(Principal, Role, Predicate)], for grants that were worked out from those
+    /// before. A [Role] does not show what only writes, so that stays.
+    public boolean changeGrants(Principal by, Role role, Predicate<Optional<Role>> expected) {
+        return changeRole(by, role, expected, PeopleChange::changeGrants);
+    }
+
+    private boolean changeRole(
+            Principal by, Role role, Predicate<Optional<Role>> expected, BiFunction<People, Role, PeopleChange> how) {
         requireAdmin(by, "change roles");
         checkName("role", role.name());
         role.grants().forEach(grant -> checkGrantable(grant.keys()));
@@ -363,7 +377,7 @@ public final class Access implements Authenticator, AutoCloseable {
             if (!expected.test(Optional.ofNullable(people.roles().get(role.name())))) {
                 throw RefusedChangeException.changed("role", role.name());
             }
-            return PeopleChange.putRole(people, role);
+            return how.apply(people, role);
         });
         List<String> grants = role.grants().stream()
                 .map(grant -> grant.right().verb() + " " + grant.keys())
@@ -385,6 +399,14 @@ public final class Access implements Authenticator, AutoCloseable {
         requireAdmin(by, "see all roles");
         register.catchUp();
         return List.copyOf(register.known().people().roles().values());
+    }
+
+    /// Returns the keys that each role allows to write without reading them, by its name.
+    public Map<String, List<KeyRange>> writeOnly(Principal by) {
+        requireAdmin(by, "see all roles");
+        register.catchUp();
+        return register.known().people().storedRoles().values().stream()
+                .collect(Collectors.toUnmodifiableMap(StoredRole::name, StoredRole::writeOnly));
     }
 
     /// Makes a token for a program.

@@ -144,6 +144,13 @@ record PeopleChange(List<Operation> operations, boolean result, Optional<Boolean
         return putAnyRole(people, StoredRole.of(role));
     }
 
+    /// Like [#putRole], but what the role allows to write without reading stays.
+    static PeopleChange changeGrants(People people, Role role) {
+        requireNotRoot(role.name());
+        StoredRole before = people.storedRoles().getOrDefault(role.name(), StoredRole.of(role));
+        return putAnyRole(people, new StoredRole(role.name(), role.grants(), before.writeOnly()));
+    }
+
     /// Like [#putRole], also for `root`, which allows everything whatever is stored of it.
     static PeopleChange putAnyRole(People people, StoredRole role) {
         boolean isNew = !people.roles().containsKey(role.name());

@@ -149,6 +149,9 @@ final class AccountsTest extends AccessGround {
         assertThatThrownBy(() -> ada.withWriteOnly().get(KEY)).isInstanceOf(DeniedException.class);
         assertThatThrownBy(() -> ada.commit(PUT)).isInstanceOf(DeniedException.class);
 
+        access.changeGrants(root, new Role("logger", List.of()), _ -> true);
+        assertThat(access.writeOnly(root)).containsEntry("logger", List.of(permission.keys()));
+
         access.putRole(root, new Role("logger", List.of()));
         assertThatThrownBy(() -> certified("ada").withWriteOnly().commit(PUT)).isInstanceOf(DeniedException.class);
     }

@@ -156,12 +156,11 @@ public final class AccessService implements BindableService {
     }
 
     private PutRoleResponse putRole(Principal by, PutRoleRequest request) {
-        boolean created = access.putRole(
-                by,
-                AccessMessages.role(request.getRole()),
-                expected(
-                        request.getOnlyNew(),
-                        request.hasSeen() ? Optional.of(AccessMessages.role(request.getSeen())) : Optional.empty()));
+        var role = AccessMessages.role(request.getRole());
+        boolean created = request.hasSeen()
+                ? access.changeGrants(
+                        by, role, expected(request.getOnlyNew(), Optional.of(AccessMessages.role(request.getSeen()))))
+                : access.putRole(by, role, expected(request.getOnlyNew(), Optional.empty()));
         return PutRoleResponse.newBuilder().setCreated(created).build();
     }
 

@@ -63,6 +63,8 @@ const Role = ({ row: role }) => html`
     ${['read', 'write', 'admin'].map((right, column) => html`
       <td data-head=${text.access.heads.roles[column + 1]}>
         ${role.ranges.filter(({ may }) => may === right).map((range) => html`<span class="range">${keysOf(range)}</span>`)}
+        ${right === 'write' && role.write_only?.map((range) => html`
+          <span class="range">${keysOf(range)} (${text.access.writeOnly})</span>`)}
       </td>`)}
   </tr>`;
 

@@ -391,6 +391,7 @@ export default {
       audit: ['When', 'Who', 'What', 'On', 'From', ''],
     },
     password: 'with a password',
+    writeOnly: 'etcd API, without reading',
     noPassword: 'with a token or a certificate',
     admin: 'manages the server',
     everything: 'all keys',

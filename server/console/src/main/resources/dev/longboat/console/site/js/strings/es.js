@@ -404,6 +404,7 @@ export default {
       audit: ['Cuándo', 'Quién', 'Qué', 'Sobre', 'Desde', ''],
     },
     password: 'con contraseña',
+    writeOnly: 'API de etcd, sin lectura',
     noPassword: 'con un token o un certificado',
     admin: 'administra el servidor',
     everything: 'todas las claves',

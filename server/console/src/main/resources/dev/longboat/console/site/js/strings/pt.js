@@ -401,6 +401,7 @@ export default {
       audit: ['Quando', 'Quem', 'O quê', 'Em', 'De onde', ''],
     },
     password: 'com senha',
+    writeOnly: 'API do etcd, sem leitura',
     noPassword: 'com um token ou um certificado',
     admin: 'administra o servidor',
     everything: 'todas as chaves',
