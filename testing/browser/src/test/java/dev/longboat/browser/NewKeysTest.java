@@ -96,7 +96,8 @@ final class NewKeysTest {
         page.click("Import");
         page.choose(Files.writeString(directory.resolve("bad.env"), "A=1\nnonsense\n"));
         page.sees("dialog .refused", "line 2: expected NAME=VALUE");
-        page.choose(Files.writeString(directory.resolve("prices.csv"), "key;value\r\nrope;1.10\r\noar;007\r\n", UTF_16));
+        page.choose(
+                Files.writeString(directory.resolve("prices.csv"), "key;value\r\nrope;1.10\r\noar;007\r\n", UTF_16));
         page.sees(".plan-item.changed", "9 → 1.10");
         inspect("import");
 
@@ -120,7 +121,8 @@ final class NewKeysTest {
                 .browser()
                 .driver()
                 .executeCdpCommand(
-                        "Browser.setDownloadBehavior", Map.of("behavior", "allow", "downloadPath", downloads.toString()));
+                        "Browser.setDownloadBehavior",
+                        Map.of("behavior", "allow", "downloadPath", downloads.toString()));
         page.open("browse?prefix=shop/&at=r" + imported);
         page.click("Export");
         page.sees("dialog p", "2 keys");
