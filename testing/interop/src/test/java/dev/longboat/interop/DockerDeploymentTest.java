@@ -15,11 +15,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /// Runs the commands, variables and health check of the Dockerfile and of the Compose file.
+@Timeout(1200)
 final class DockerDeploymentTest {
     private static final String HEALTHY = "Healthy. One more node may fail.";
 
@@ -47,7 +49,7 @@ final class DockerDeploymentTest {
         assertThat(first.stop()).isZero();
 
         Container second = healthy(run("81d5c0aa67f3", Map.of(), "--compression", "zstd"));
-        second.shell("echo " + password + " | lbclient login --password-file -; seq 1000 | lbclient set long --file -");
+        second.shell("echo " + password + " | lbclient login --password-file -; lbclient set long \"$(seq 1000)\"");
         assertThat(second.shell("lbclient get greeting")).isEqualTo("hello");
         assertThat(second.log()).doesNotContain("has the password");
     }

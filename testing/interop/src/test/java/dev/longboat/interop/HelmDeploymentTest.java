@@ -15,6 +15,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -22,6 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// Installs the chart with Helm in a real API server, and runs the pods that it describes.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Timeout(1200)
 final class HelmDeploymentTest {
     private static final String CHART = ContainerFilesTest.CHART.toString();
     private static final String ONE_MAY_FAIL = "Healthy. One more node may fail.";
