@@ -74,7 +74,7 @@ record Container(Child process, String address, List<String> environment, Path l
         return findInit().orElseThrow(() -> new IOException("the container does not run; see " + logFile));
     }
 
-    /// Until `unshare` takes over, the children are those of the script that prepares the container.
+    /// Until `unshare` takes over, the children belong to the script that prepares the container.
     private Optional<ProcessHandle> findInit() {
         return ProcessHandle.of(process.pid())
                 .filter(parent -> parent.info().command().orElse("").endsWith("/unshare"))
