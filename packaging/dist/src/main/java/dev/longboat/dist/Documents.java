@@ -37,8 +37,9 @@ public final class Documents {
     static void writeCommandPages(Path share, String version) throws IOException {
         for (CommandSpec program : List.of(LbServer.grammar(), LbClient.grammar(Words.ENGLISH))) {
             String name = program.name();
+            String bash = AutoComplete.bash(name, program.commandLine()).replaceFirst("^#!.*\n", "");
             write(share.resolve("man/man1"), name + ".1", ManPage.of(program, version));
-            write(share.resolve("bash-completion/completions"), name, AutoComplete.bash(name, program.commandLine()));
+            write(share.resolve("bash-completion/completions"), name, bash);
             write(share.resolve("fish/vendor_completions.d"), name + ".fish", FishCompletion.of(program));
         }
     }

@@ -2,6 +2,7 @@ package dev.longboat.dist;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longboat.server.LbServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,6 +61,18 @@ final class DocumentsTest {
         assertThat(share.resolve("fish/vendor_completions.d/lbclient.fish"))
                 .content()
                 .contains("-a import");
+    }
+
+    @Test
+    void sampleConfiguration_namesOnlySettingsOfTheServer() throws IOException {
+        String sample = Files.readString(Checkout.root().resolve("packaging/debian/longboat.yaml"));
+
+        assertThat(Pattern.compile("(?m)^#?([a-z-]+): ")
+                        .matcher(sample)
+                        .results()
+                        .map(line -> "--" + line.group(1)))
+                .contains("--data", "--secure")
+                .isSubsetOf(LbServer.grammar().optionsMap().keySet());
     }
 
     @Test
