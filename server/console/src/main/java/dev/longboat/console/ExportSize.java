@@ -22,6 +22,9 @@ record ExportSize(long revision, long keys, long valueBytes, long leased, long l
     /// The memory that a byte of a value takes on its way: as it is, as text, and in the buffer.
     private static final int HEAP_SHARE = 6;
 
+    /// The memory of the buffers, which an export holds however short its values are.
+    private static final int BUFFER_BYTES = 256 << 10;
+
     /// Looks at every key, and at no value. May block on disk.
     ///
     /// @throws RefusedException when a value is too long for an export
@@ -65,12 +68,12 @@ record ExportSize(long revision, long keys, long valueBytes, long leased, long l
         }
     }
 
-    /// Takes the memory that writing the longest value needs, and returns how much that is.
+    /// Takes the memory that the export needs for its longest value, and returns how much that is.
     ///
     /// @throws RefusedException when the connection has no room
     long reserve(ConnectionBudget budget) {
         checkCanFit(budget);
-        long bytes = HEAP_SHARE * longestBytes;
+        long bytes = BUFFER_BYTES + HEAP_SHARE * longestBytes;
         if (!budget.tryTake(bytes)) {
             throw new RefusedException(budget.refusal());
         }

@@ -26,7 +26,7 @@ import java.util.OptionalLong;
 
 /// What a caller asks the API for. Immutable.
 ///
-/// @param parameters by their names; in the address for the calls of [#QUERIES], else in a JSON body
+/// @param parameters by their names; from the address or a JSON body, as the tables below say
 record Question(Request request, Map<String, String> parameters) {
     private static final String BASE64 = "_base64";
     private static final int MANY_FOLDERS = 20;
@@ -218,7 +218,7 @@ record Question(Request request, Map<String, String> parameters) {
         }
     }
 
-    /// Returns a length of time. An empty text is refused, because the caller has meant to name one.
+    /// Returns a length of time. An empty text is refused, because the caller has meant one.
     Optional<Duration> duration(String name) {
         return Optional.ofNullable(parameters.get(name))
                 .map(text -> Durations.parse(text)
