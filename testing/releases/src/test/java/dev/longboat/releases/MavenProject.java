@@ -16,10 +16,11 @@ import java.util.stream.Stream;
 /// A user's Maven project outside the checkout, built by the machine's own Maven. Its program is
 /// the class `demo.Main`. Immutable.
 ///
-/// @param directory where the project is; its local repository is beside it
-/// @param jdk       the JDK that builds and runs it
-/// @param staged    the Maven repository that has Longboat's artifacts
-record MavenProject(Path directory, Path jdk, Path staged) {
+/// @param directory  where the project is
+/// @param jdk        the JDK that compiles and runs it
+/// @param release    the version of that JDK, such as 21
+/// @param repository the local Maven repository, which has Longboat's artifacts
+record MavenProject(Path directory, Path jdk, int release, Path repository) {
     /// The ways to start a program, each with its options for `java`.
     enum Start {
         CLASS_PATH("-cp target/classes:target/dependency/* demo.Main"),
@@ -30,6 +31,18 @@ record MavenProject(Path directory, Path jdk, Path staged) {
 
         Start(String options) {
             this.options = options;
+        }
+    }
+
+    /// Makes a local repository with the staged artifacts. It shares all other libraries with the
+    /// user's own, into which nothing of Longboat gets.
+    static void makeRepository(Path repository, Path staged) throws IOException {
+        Files.createDirectories(repository.resolve("dev"));
+        output(new ProcessBuilder("cp", "-R", staged.resolve("dev/longboat").toString(), "dev/"), repository);
+        try (Stream<Path> groups = Files.list(Path.of(System.getProperty("user.home"), ".m2", "repository"))) {
+            for (Path group : groups.filter(each -> !each.endsWith("dev")).toList()) {
+                Files.createSymbolicLink(repository.resolve(group.getFileName()), group);
+            }
         }
     }
 
@@ -55,22 +68,19 @@ record MavenProject(Path directory, Path jdk, Path staged) {
     ///
     /// @param dependencies the elements `dependencyManagement` and `dependencies`
     String build(String dependencies) throws IOException {
-        Path fetched = Path.of(System.getProperty("user.home"), ".m2", "repository");
         try (InputStream pom = Objects.requireNonNull(MavenProject.class.getResourceAsStream("project.xml"))) {
-            write(
-                    "pom.xml",
-                    new String(pom.readAllBytes(), UTF_8)
-                            .replace("@DEPENDENCIES@", dependencies)
-                            .replace("@STAGED@", staged.toUri().toString())
-                            .replace("@FETCHED@", fetched.toUri().toString()));
+            write("pom.xml", new String(pom.readAllBytes(), UTF_8).replace("@DEPENDENCIES@", dependencies));
         }
         ProcessBuilder maven = new ProcessBuilder(
                 Installed.program("mvn", "maven").toString(),
                 "-B",
                 "-ntp",
-                "-Dmaven.repo.local=" + directory.resolveSibling("repository"),
+                "-Dmaven.repo.local=" + repository,
+                "-Dmaven.compiler.executable=" + jdk.resolve("bin/javac"),
+                "-Dmaven.compiler.release=" + release,
                 "package");
-        maven.environment().put("JAVA_HOME", jdk.toString());
+        // Maven itself runs on the JDK that has fetched this build's libraries, with its trust store.
+        maven.environment().put("JAVA_HOME", System.getProperty("java.home"));
         maven.environment().put("MAVEN_OPTS", "-XX:TieredStopAtLevel=1");
         return output(maven, directory);
     }

@@ -53,6 +53,7 @@ final class MavenProjectsTest {
             Path copy = Files.createDirectory(scratch.resolve("checkout"));
             MavenProject.output(new ProcessBuilder("sh", "-c", copyAndMake, "sh", copy.toString(), PUBLISHER), ROOT);
         }
+        MavenProject.makeRepository(scratch.resolve("repository"), staged());
     }
 
     @Test
@@ -87,7 +88,7 @@ final class MavenProjectsTest {
 
     @Test
     void embeddedStore_runsTheReadmesLines() throws IOException {
-        MavenProject project = project("embedded", JDK);
+        MavenProject project = project("embedded");
         String lines = block("README.md", "java", "Store.open");
         int body = lines.indexOf("try (");
         project.writeMain(lines.substring(0, body), printing(lines.substring(body)));
@@ -102,7 +103,7 @@ final class MavenProjectsTest {
 
     @Test
     void client_onJava21_runsTheReadmesLines_withAndWithoutTls_underBothModuleNames() throws IOException {
-        MavenProject project = project("client", java21());
+        MavenProject project = new MavenProject(scratch.resolve("client"), java21(), 21, scratch.resolve("repository"));
         String lines = block("README.md", "java", "Store.open");
         project.writeMain(
                 "import dev.longboat.client.*; import java.nio.file.*;",
@@ -146,7 +147,7 @@ final class MavenProjectsTest {
 
     @Test
     void junitExtension_withTheBom_runsTheManualsTest() throws IOException {
-        MavenProject project = project("junit", JDK);
+        MavenProject project = project("junit");
         project.write("src/test/java/GreetingTest.java", """
                 import static java.nio.charset.StandardCharsets.UTF_8;
                 import dev.longboat.junit.EtcdExtension;
@@ -169,7 +170,7 @@ final class MavenProjectsTest {
 
     @Test
     void quorum_opens() throws IOException {
-        MavenProject project = project("quorum", JDK);
+        MavenProject project = project("quorum");
         project.writeMain("import dev.longboat.quorum.*;", """
                 try (Quorum quorum = Quorum.open(java.nio.file.Path.of("data"), "a", "a=localhost:" + args[0])) {
                     quorum.store().put("colour", "green");
@@ -190,8 +191,8 @@ final class MavenProjectsTest {
                 .allMatch(jar -> jar.contains(version));
     }
 
-    private static MavenProject project(String name, Path jdk) {
-        return new MavenProject(scratch.resolve(name), jdk, staged());
+    private static MavenProject project(String name) {
+        return new MavenProject(scratch.resolve(name), JDK, Runtime.version().feature(), scratch.resolve("repository"));
     }
 
     private static Path staged() {

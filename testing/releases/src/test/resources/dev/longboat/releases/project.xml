@@ -7,20 +7,11 @@
   <version>1</version>
 
   <properties>
-    <maven.compiler.release>${java.specification.version}</maven.compiler.release>
+    <maven.compiler.fork>true</maven.compiler.fork>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
 
   @DEPENDENCIES@
-
-  <!-- The local repository is a temporary one. What the user's own has already is copied from there. -->
-  <repositories>
-    <repository><id>staged</id><url>@STAGED@</url></repository>
-    <repository><id>fetched</id><url>@FETCHED@</url></repository>
-  </repositories>
-  <pluginRepositories>
-    <pluginRepository><id>fetched</id><url>@FETCHED@</url></pluginRepository>
-  </pluginRepositories>
 
   <build>
     <plugins>
