@@ -79,7 +79,7 @@ record MavenProject(Path directory, Path jdk, int release, Path repository) {
                 "-Dmaven.compiler.executable=" + jdk.resolve("bin/javac"),
                 "-Dmaven.compiler.release=" + release,
                 "package");
-        // Maven itself runs on the JDK that has fetched this build's libraries, with its trust store.
+        // Maven itself runs on this build's JDK, whose trust store is known to fit.
         maven.environment().put("JAVA_HOME", System.getProperty("java.home"));
         maven.environment().put("MAVEN_OPTS", "-XX:TieredStopAtLevel=1");
         return output(maven, directory);
