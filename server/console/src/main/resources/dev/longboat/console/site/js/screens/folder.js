@@ -53,8 +53,10 @@ export function Folder({ address, moment }) {
           ${at ? text.browse.onlyDiffering : text.browse.showDeleted}
         </label>
         <a class="button" href=${linkTo('watch', { prefix })}>${text.browse.watch}</a>
-        ${!at && html`<${WriteButtons} />`}
-        <${Button} onClick=${() => openDialog('export')}>${text.exporting.open}</>
+        <div class="tools">
+          ${!at && html`<${WriteButtons} />`}
+          <${Button} onClick=${() => openDialog('export')}>${text.exporting.open}</>
+        </div>
       </div>
       <${Answered} of=${answer}>${list}</>
     </section>`;
