@@ -13,6 +13,7 @@
   <description>Keeps longboat.client, the module name of the client in the first releases, working.</description>
 
   <build>
+    <outputDirectory>${project.build.directory}/modules/longboat.client</outputDirectory>
     <plugins>
       <plugin>
         <!-- The compiler plugin takes only one module at a time. -->
@@ -21,7 +22,7 @@
         <executions>
           <execution>
             <id>descriptor</id>
-            <phase>prepare-package</phase>
+            <phase>compile</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
               <executable>${java.home}/bin/javac</executable>
@@ -29,10 +30,6 @@
             </configuration>
           </execution>
         </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration><classesDirectory>${project.build.directory}/modules/longboat.client</classesDirectory></configuration>
       </plugin>
     </plugins>
   </build>
