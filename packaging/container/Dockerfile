@@ -35,9 +35,9 @@ WORKDIR /data
 VOLUME /data
 EXPOSE 50051 8080
 
-# The second attempt is for a server without TLS.
+# Plaintext is tried only where there may be no TLS, because the server warns of a client that speaks the wrong one.
 HEALTHCHECK --interval=10s --timeout=5s --start-period=1m \
-    CMD ["sh", "-c", "url=127.0.0.1:$LB_HTTP_PORT/health/ready; curl -fsk https://$url || curl -fs http://$url || exit 1"]
+    CMD ["sh", "-c", "url=127.0.0.1:$LB_HTTP_PORT/health/ready; [ $LB_SECURE != true ] && [ ! $LB_TLS_CERT ] && curl -fs http://$url || curl -fsk https://$url || exit 1"]
 
 # The launcher ends in exec, so the server is process 1 and gets the signals.
 ENTRYPOINT ["lbserver"]

@@ -2,6 +2,7 @@ package dev.longboat.interop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.longboat.rig.Child;
 import dev.longboat.rig.Ports;
@@ -39,10 +40,12 @@ final class HelmDeploymentTest {
     @BeforeAll
     void startKubernetes(@TempDir Path shared) throws IOException {
         int port = Ports.free();
+        Path log = shared.resolve("lbserver.log");
         storage = Program.ours("lbserver")
                 .with("--data=" + shared.resolve("data"), "--port=0", "--http-port=off", "--ballast=0")
                 .with("--etcd-port=" + port)
-                .start(shared.resolve("lbserver.log"));
+                .start(log);
+        await().atMost(Container.WAIT).until(() -> Files.readString(log).contains("ready on"));
         plane = new ControlPlane(shared);
         plane.startApiServer("--etcd-servers=http://127.0.0.1:" + port);
         kubectl = Program.script("kube").with(shared.toString(), "kubectl", "--namespace=shop");
