@@ -44,12 +44,13 @@ final class DockerDeploymentTest {
         String login = find("(lbclient login longboat://root@localhost:50051 .*)", first.log());
         assertThat(first.log()).contains("https://localhost:8080/");
 
-        first.shell("unset LONGBOAT_CA LONGBOAT_URL; echo " + password + " | " + login + " --password-file -;"
-                + " lbclient set greeting hello");
+        first.eventually(() -> first.shell("unset LONGBOAT_CA LONGBOAT_URL; echo " + password + " | " + login
+                + " --password-file -;" + " lbclient set greeting hello"));
         assertThat(first.stop()).isZero();
 
         Container second = healthy(run("81d5c0aa67f3", Map.of(), "--compression", "zstd"));
-        second.shell("echo " + password + " | lbclient login --password-file -; lbclient set long \"$(seq 1000)\"");
+        second.eventually(() -> second.shell(
+                "echo " + password + " | lbclient login --password-file -; lbclient set long \"$(seq 1000)\""));
         assertThat(second.shell("lbclient get greeting")).isEqualTo("hello");
         assertThat(second.log()).doesNotContain("has the password");
     }
