@@ -1,5 +1,5 @@
 import { html } from '../view.js';
-import { go } from '../address.js';
+import { go, here } from '../address.js';
 import { text } from '../strings.js';
 import * as format from '../format.js';
 import { Button, explained } from './basics.js';
@@ -16,7 +16,8 @@ const fileMax = 16 * 1_048_576; // the longest body of a request
 /** @param {'new' | 'import' | 'export'} dialog */
 export const openDialog = (dialog) => go({ dialog }, { soft: true });
 
-export const closeDialog = () => go({ dialog: undefined }, { soft: true });
+/** A dialog also reports its end when the address has closed it. A late write could then undo a click on a link. */
+export const closeDialog = () => Object(here()).dialog && go({ dialog: undefined }, { soft: true });
 
 /**
  * Closes the dialog, and shows the key or the folder that it has written.
