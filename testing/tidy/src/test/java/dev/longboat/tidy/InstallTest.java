@@ -55,6 +55,32 @@ final class InstallTest {
     }
 
     @Test
+    void storeAmongTheInstalledFiles_stopsAnUpgradeAndARemoval() throws Exception {
+        Map<String, String> environment = Map.of("PREFIX", prefix.toString(), "DESTDIR", "");
+        install("1", environment);
+        shell.write("my prefix/lib/longboat/bin/data/MANIFEST", "a store");
+        List<String> before = files();
+
+        for (String argument : List.of(shell.root() + "/tree-1", "--remove")) {
+            Shell.Ended ended = shell.run(environment, "scripts/install", argument);
+            assertThat(ended.code()).isEqualTo(1);
+            assertThat(ended.output()).contains("bin/data/MANIFEST is not from make install");
+            assertThat(files()).isEqualTo(before);
+        }
+    }
+
+    @Test
+    void checkoutInThePlaceOfAnInstallation_isNotRemoved() throws Exception {
+        shell.write("my prefix/lib/longboat/scripts/launch", "a source");
+
+        Shell.Ended ended =
+                shell.run(Map.of("PREFIX", prefix.toString(), "DESTDIR", ""), "scripts/install", "--remove");
+
+        assertThat(ended.code()).isEqualTo(1);
+        assertThat(files()).containsExactly("lib/longboat/scripts/launch");
+    }
+
+    @Test
     void failedInstall_keepsTheOlderOne() throws Exception {
         Map<String, String> environment = Map.of("PREFIX", prefix.toString(), "DESTDIR", "");
         install("1", environment);
