@@ -4,6 +4,7 @@ import dev.longboat.client.Endpoint;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -24,9 +25,9 @@ final class ServerChain extends X509ExtendedTrustManager {
     private ServerChain() {}
 
     /// Returns the certificates of a server, its own first and that of its authority last. Empty if
-    /// it does not speak TLS.
+    /// its answer shows that it does not speak TLS.
     ///
-    /// @throws IOException if the server cannot be reached
+    /// @throws IOException if the server cannot be reached, or ends the handshake early
     static List<X509Certificate> of(Endpoint server, Duration patience) throws IOException {
         ServerChain chain = new ServerChain();
         int millis = Math.clamp(patience.toMillis(), 1, Integer.MAX_VALUE);
@@ -42,12 +43,23 @@ final class ServerChain extends X509ExtendedTrustManager {
                 socket.setSSLParameters(parameters);
                 socket.startHandshake();
             }
-        } catch (SSLException _) {
-            return chain.shown; // It may have shown them and then refused a client without a certificate.
+        } catch (SSLException e) {
+            // It may have shown them and then refused a client without a certificate.
+            if (chain.shown.isEmpty() && !isPlaintext(e)) {
+                throw new SocketException("the TLS handshake with " + server + " has failed", e);
+            }
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this Java has no TLS", e);
         }
         return chain.shown;
+    }
+
+    /// Whether the server has answered with something else than TLS, or with the alert that a
+    /// Longboat without TLS sends. A handshake that merely ends, as when it takes the server too
+    /// long, shows nothing. Java tells these cases apart only in its messages.
+    private static boolean isPlaintext(SSLException failure) {
+        String message = String.valueOf(failure.getMessage());
+        return message.contains("unrecognized SSL message") || message.contains("alert: protocol_version");
     }
 
     @Override
