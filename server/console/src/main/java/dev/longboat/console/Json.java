@@ -46,7 +46,7 @@ final class Json {
     /// @param json empty for no fields
     /// @throws RefusedException when it is anything else
     static Map<String, String> fields(byte[] json) {
-        return json.length == 0 ? Map.of() : object(json, Json::fields);
+        return json.length == 0 ? Map.of() : object(json, parser -> fields(parser, true));
     }
 
     /// Reads a body that is one object.
@@ -68,7 +68,9 @@ final class Json {
     }
 
     /// Like the other `fields`, from behind the opening brace of an object to its closing one.
-    static Map<String, String> fields(JsonParser parser) {
+    ///
+    /// @param mayRepeat whether the last of two fields with one name counts, or both are refused
+    static Map<String, String> fields(JsonParser parser, boolean mayRepeat) {
         Map<String, String> fields = new HashMap<>();
         for (int count = 1; parser.nextToken() == JsonToken.PROPERTY_NAME; count++) {
             if (count > FIELDS_MAX) {
@@ -79,8 +81,8 @@ final class Json {
             if (!value.isScalarValue()) {
                 throw malformed("the field " + name + " must be a text, a number or a truth value");
             }
-            if (value != JsonToken.VALUE_NULL) {
-                fields.put(name, parser.getString());
+            if (value != JsonToken.VALUE_NULL && fields.put(name, parser.getString()) != null && !mayRepeat) {
+                throw malformed("the field " + name + " comes twice in one object");
             }
         }
         return Map.copyOf(fields);

@@ -73,7 +73,7 @@ final class TransactionBody {
                         "count_max",
                         Limits.TRANSACTION_STEPS_MAX));
             }
-            items.add(new Question(question.request(), Json.fields(parser)));
+            items.add(new Question(question.request(), Json.fields(parser, false)));
         }
         if (parser.currentToken() != JsonToken.END_ARRAY) {
             throw Json.malformed(name + " must be a list of objects");

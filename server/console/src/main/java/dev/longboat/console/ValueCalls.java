@@ -137,6 +137,9 @@ final class ValueCalls {
 
     /// Writes the body of the request as it is.
     static Object putRaw(Question question) {
+        if (question.has("lease") && question.text("lease").isEmpty()) {
+            throw Json.malformed("lease is empty; give its id, or leave it out for a permanent key");
+        }
         return put(question, question.request().body());
     }
 

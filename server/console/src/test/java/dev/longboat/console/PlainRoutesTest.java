@@ -51,6 +51,7 @@ final class PlainRoutesTest {
                         "it has revision", new Object[] {"key", "k", "if_revision", 0},
                         "with a unit", new Object[] {"key", "k", "ttl", 30},
                         "such as 30s", new Object[] {"key", "k", "ttl", ""},
+                        "lease is empty", new Object[] {"key", "k", "lease", ""},
                         "not both", new Object[] {"key", "k", "ttl", "1h", "lease", 7},
                         "no field value", new Object[] {"key", "k", "value", "2"},
                         "use key_base64", new Object[] {"key", "\uFFFD"})
@@ -128,6 +129,16 @@ final class PlainRoutesTest {
                 .forEach((body, message) -> assertThatThrownBy(() -> curl.transact(body.replace("PUT", put)))
                         .hasMessageContaining(message));
         assertThat(console.store.revision()).isEqualTo(before);
+    }
+
+    @Test
+    void twoConditionsInOneObject_areRefused() {
+        String body = """
+                {'if': [{'key': 'a', 'exists': true, 'key': 'b', 'exists': false}],
+                 'then': [{'op': 'put', 'key': 'c', 'value': '1'}]}""";
+
+        assertThatThrownBy(() -> curl.transact(body)).hasMessageContaining("key comes twice");
+        assertThat(console.store.get("c")).isEmpty();
     }
 
     /// Tests invariant I6.
