@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 
@@ -17,10 +18,10 @@ import org.apache.commons.csv.CSVParser;
 /// @param dialect      how a row is parsed
 /// @param header       the names of the columns in lower case, with `key` and `value` for the two
 ///     that are read; a column that is not used has an empty name
-/// @param hasHeader    whether the file has the header itself
+/// @param written      those names as the file has them, in lower case; none if it has no header
 /// @param linesBefore  the lines before the first row of data
 /// @param linesSkipped the lines with text above the header
-record CsvLayout(CSVFormat dialect, List<String> header, boolean hasHeader, int linesBefore, int linesSkipped) {
+record CsvLayout(CSVFormat dialect, List<String> header, List<String> written, int linesBefore, int linesSkipped) {
     static final String KEY = "key";
     static final String VALUE = "value";
     static final String BASE64 = "_base64";
@@ -60,11 +61,15 @@ record CsvLayout(CSVFormat dialect, List<String> header, boolean hasHeader, int 
                             !isNumbered && QUOTED.matcher(line).replaceAll("_").contains(separator + " "));
                     List<String> cells = cells(dialect, line);
                     if (isNumbered) {
-                        return Optional.of(new CsvLayout(dialect, numbered(cells, columns), false, i, skipped));
+                        return Optional.of(new CsvLayout(dialect, numbered(cells, columns), List.of(), i, skipped));
                     }
                     Optional<List<String>> header = header(cells, columns, i + 1);
                     if (header.isPresent()) {
-                        return Optional.of(new CsvLayout(dialect, header.get(), true, i + 1, skipped));
+                        List<String> written = cells.stream()
+                                .limit(header.get().size())
+                                .map(CsvLayout::normalized)
+                                .toList();
+                        return Optional.of(new CsvLayout(dialect, header.get(), written, i + 1, skipped));
                     }
                 }
                 skipped++;
@@ -100,6 +105,14 @@ record CsvLayout(CSVFormat dialect, List<String> header, boolean hasHeader, int 
         } catch (IOException | UncheckedIOException _) {
             return List.of();
         }
+    }
+
+    /// Whether a row is the header once more, as in files that were joined.
+    boolean isHeader(List<String> cells) {
+        return !written.isEmpty()
+                && cells.size() >= written.size()
+                && IntStream.range(0, written.size())
+                        .allMatch(i -> normalized(cells.get(i)).equals(written.get(i)));
     }
 
     static String normalized(String name) {

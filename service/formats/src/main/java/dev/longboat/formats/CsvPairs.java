@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import org.apache.commons.csv.CSVException;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
@@ -60,7 +59,7 @@ final class CsvPairs {
             throw new FormatException(line, Problem.CELL_MISSING);
         } else if (cells.size() > header.size() && !isBlank(cells.subList(header.size(), cells.size()))) {
             throw new FormatException(line, Problem.CELL_EXTRA, layout.dialect().getDelimiterString());
-        } else if (layout.hasHeader() && repeatsHeader(cells)) {
+        } else if (layout.isHeader(cells)) {
             throw new FormatException(line, Problem.HEADER_TWICE);
         }
         byte[] value = bytes(cells, CsvLayout.VALUE, line);
@@ -72,12 +71,6 @@ final class CsvPairs {
 
     private static boolean isBlank(List<String> cells) {
         return cells.stream().allMatch(String::isBlank);
-    }
-
-    private boolean repeatsHeader(List<String> cells) {
-        List<String> header = layout.header();
-        return cells.size() >= header.size()
-                && IntStream.range(0, header.size()).allMatch(i -> cells.get(i).equalsIgnoreCase(header.get(i)));
     }
 
     private byte[] bytes(List<String> cells, String column, long line) throws FormatException {

@@ -174,6 +174,7 @@ final class PairReaderTest {
         refuses("a.csv", "key,value\na,1\nb,\"2\nc,3\n", 3, Problem.QUOTE);
         refuses("a.csv", "key,value\n,1\n", 2, Problem.KEY_EMPTY);
         refuses("a.csv", "key,value\nKey,Value\n", 2, Problem.HEADER_TWICE);
+        refuses("a.csv", "name;valor\na;1\nName;Valor\n", 3, Problem.HEADER_TWICE);
         refuses("a.csv", "key,value,Value\n", 1, Problem.COLUMN_TWICE);
         refuses("a.csv", "key,value_bytes,value\na,3,\n", 2, Problem.VALUE_OMITTED);
         refuses("a.xlsx", "", 0, Problem.WORKBOOK);
