@@ -2,4 +2,7 @@
 /// `dev.longboat.client`.
 module longboat.client {
     requires transitive dev.longboat.client;
+
+    // It was an automatic module, which also lets a program read the stubs and gRPC.
+    requires transitive longboat.proto;
 }

@@ -1,0 +1,2 @@
+/// Stands in for the gRPC stubs while the client's alias is compiled, and is not packed.
+module longboat.proto {}
