@@ -18,8 +18,9 @@
 /// Logins are in `contexts.yaml`, which only the user may read. `cert` writes
 /// certificates and keys.
 ///
-/// **Threads.** Only the main thread, besides the network threads of the client. Ctrl-C interrupts
-/// it in a shell, and any signal that ends the process does while a `ShutdownGuard` is open.
+/// **Threads.** Only the main thread, besides the network threads of the client and one that
+/// commits a batch of an import. Ctrl-C interrupts the main thread in a shell, and any signal that
+/// ends the process does while a `ShutdownGuard` is open.
 ///
 /// **Invariants.**
 /// - L1. Standard output carries only data. All messages go to standard error.

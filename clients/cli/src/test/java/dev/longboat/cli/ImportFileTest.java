@@ -101,6 +101,18 @@ final class ImportFileTest {
     }
 
     @Test
+    void interrupt_whileABatchIsCommitted_namesThatBatchToo() {
+        served.afterTransaction(Thread.currentThread()::interrupt);
+
+        int code = importing(lines(10_002));
+
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(code).isEqualTo(6);
+        assertThat(served.err()).contains("after 10000 of 10002 keys: it was interrupted", "lbclient undo 2\n");
+        assertThat(store.statistics().keys()).isEqualTo(10_000);
+    }
+
+    @Test
     void dryRun_listsAndChangesNothing() {
         assertThat(importing("{\"key\": 1, \"value\": 1.10}", "--format", "json-tree", "--dry-run", "-o", "json"))
                 .isZero();

@@ -8,10 +8,14 @@ import dev.longboat.client.Operation;
 import dev.longboat.client.Value;
 import dev.longboat.formats.Pair;
 import dev.longboat.formats.PairSink;
+import java.io.InterruptedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 
-/// Commits pairs in as few revisions as the server allows. Confined to the main thread.
+/// Commits pairs in as few revisions as the server allows. An interrupt stops it between two
+/// batches, so that it knows every revision that it has made. Confined to the main thread.
 final class BatchWriter implements PairSink {
     private static final int KEYS_MAX = 10_000;
 
@@ -40,7 +44,7 @@ final class BatchWriter implements PairSink {
     }
 
     @Override
-    public void accept(Pair pair) {
+    public void accept(Pair pair) throws InterruptedIOException {
         int bytes = pair.key().length + pair.value().length;
         if (batch.size() >= keysMax || batchBytes + bytes > BYTES_MAX) {
             flush();
@@ -50,11 +54,14 @@ final class BatchWriter implements PairSink {
     }
 
     /// Commits the pairs that wait.
-    void flush() {
+    void flush() throws InterruptedIOException {
         while (!batch.isEmpty()) {
+            if (Thread.currentThread().isInterrupted()) {
+                throw new InterruptedIOException();
+            }
             List<Operation.Put> puts = batch.subList(0, Math.min(keysMax, batch.size()));
             try {
-                revisions.add(commit(puts));
+                revisions.add(commitUninterruptibly(puts));
                 keysStored += puts.size();
                 puts.clear();
                 progress.copied(keysStored);
@@ -68,6 +75,16 @@ final class BatchWriter implements PairSink {
             }
         }
         batchBytes = 0;
+    }
+
+    /// Commits on another thread, because an interrupt would cancel the call and lose its answer.
+    private long commitUninterruptibly(List<Operation.Put> puts) {
+        try {
+            return CompletableFuture.supplyAsync(() -> commit(puts), Thread::startVirtualThread)
+                    .join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
     }
 
     /// A single value may be too long for a request, and is streamed then.

@@ -7,6 +7,7 @@ import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.PathConverter;
 import dev.longboat.cli.process.ProcessEnvironment;
+import dev.longboat.cli.process.ShutdownGuard;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.verbs.options.RevisionRanges;
@@ -18,7 +19,9 @@ import dev.longboat.formats.FormatException;
 import dev.longboat.formats.PairReader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,7 +44,8 @@ final class FileImport {
 
     /// @param source a path, or `-` for standard input
     /// @param format empty if the name or the content shall tell it
-    static void run(Call call, String source, Key prefix, Optional<Format> format, List<String> columns, boolean dryRun)
+    static ExitCode run(
+            Call call, String source, Key prefix, Optional<Format> format, List<String> columns, boolean dryRun)
             throws IOException {
         try (PairSpool spool = new PairSpool()) {
             FileImport file = new FileImport(call, spool);
@@ -51,8 +55,11 @@ final class FileImport {
             }
             if (dryRun) {
                 file.preview();
-            } else {
-                file.store();
+                return ExitCode.OK;
+            }
+            // What was stored is reported within the guard, because a signal ends the process after it.
+            try (ShutdownGuard _ = new ShutdownGuard()) {
+                return file.store();
             }
         }
     }
@@ -118,8 +125,17 @@ final class FileImport {
         }
     }
 
-    private void store() throws IOException {
-        RevisionRanges revisions = commit();
+    private ExitCode store() throws IOException {
+        try {
+            report(commit());
+            return ExitCode.OK;
+        } catch (ImportException e) {
+            call.here().say(e.phrase());
+            return e.code();
+        }
+    }
+
+    private void report(RevisionRanges revisions) throws IOException {
         facts.number("keys_copied", spool.count()).bytes("bytes", spool.bytes());
         if (revisions.count() > 1) {
             facts.text("revisions", revisions.toString());
@@ -144,16 +160,20 @@ final class FileImport {
                 if (writer.keysStored() == 0) {
                     throw e;
                 }
+                throw new ImportException(ExitCode.of(e), stopped(writer, String.valueOf(e.getMessage())));
+            } catch (InterruptedIOException | ClosedByInterruptException _) {
                 throw new ImportException(
-                        ExitCode.of(e),
-                        Phrase.of(
-                                "the import has stopped after %d of %d keys: %s. Repeat it, or take those back:"
-                                        + " lbclient undo %s",
-                                writer.keysStored(),
-                                spool.count(),
-                                String.valueOf(e.getMessage()),
-                                writer.revisions()));
+                        ExitCode.UNAVAILABLE,
+                        writer.keysStored() == 0
+                                ? Phrase.of("interrupted; nothing was changed")
+                                : stopped(writer, Phrase.of("it was interrupted")));
             }
         }
+    }
+
+    private Phrase stopped(BatchWriter writer, Object cause) {
+        return Phrase.of(
+                "the import has stopped after %d of %d keys: %s. Repeat it, or take those back: lbclient undo %s",
+                writer.keysStored(), spool.count(), cause, writer.revisions());
     }
 }

@@ -78,10 +78,9 @@ public final class ImportVerb implements Verb {
         try {
             if (EtcdSourceOptions.isEtcd(source)) {
                 fromEtcd(call);
-            } else {
-                fromFile(call);
+                return ExitCode.OK;
             }
-            return ExitCode.OK;
+            return fromFile(call);
         } catch (ImportException e) {
             call.here().say(e.phrase());
             return e.code();
@@ -97,7 +96,7 @@ public final class ImportVerb implements Verb {
         }
     }
 
-    private void fromFile(Call call) throws IOException {
+    private ExitCode fromFile(Call call) throws IOException {
         if (source.isEmpty() || source.matches("(?s)\\w+://.*")) {
             throw new UsageException("the source must be a file, a directory, - or etcd://[USER@]HOST[:PORT]");
         } else if (replace || etcd.isGiven()) {
@@ -109,6 +108,6 @@ public final class ImportVerb implements Verb {
         if (columns != null && !(areTwo && (format == null || format == Format.CSV))) {
             throw new UsageException("--columns needs two columns of a CSV file, such as sku,price or 1,2");
         }
-        FileImport.run(call, source, call.key(prefix), Optional.ofNullable(format), names, dryRun);
+        return FileImport.run(call, source, call.key(prefix), Optional.ofNullable(format), names, dryRun);
     }
 }
