@@ -21,7 +21,8 @@ final class EnvPairs {
 
     static void read(Input input) throws IOException {
         EnvPairs file = new EnvPairs(input);
-        for (String text = file.next(); text != null; text = file.next()) {
+        for (String read = file.next(); read != null; read = file.next()) {
+            String text = Input.withoutMark(read);
             long first = file.line;
             if (!isBlankOrComment(text)) {
                 input.beginPair(first);

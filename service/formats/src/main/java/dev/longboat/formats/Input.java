@@ -55,6 +55,11 @@ final class Input extends Reader {
         beginPair(line);
     }
 
+    /// Drops a byte order mark before a line, where it stays when files are concatenated.
+    static String withoutMark(String line) {
+        return line.startsWith("\ufeff") ? line.substring(1) : line;
+    }
+
     static byte[] utf8(String text, long line) throws FormatException {
         if (text.codePoints().anyMatch(code -> Character.getType(code) == Character.SURROGATE)) {
             throw new FormatException(line, Problem.SURROGATE);

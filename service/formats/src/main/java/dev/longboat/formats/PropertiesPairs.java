@@ -18,7 +18,8 @@ final class PropertiesPairs {
         StringBuilder entry = new StringBuilder();
         long line = 0;
         long first = 1;
-        for (String text = lines.readLine(); text != null; text = lines.readLine()) {
+        for (String read = lines.readLine(); read != null; read = lines.readLine()) {
+            String text = entry.isEmpty() ? Input.withoutMark(read) : read;
             line++;
             if (!entry.isEmpty() || !COMMENT.matcher(text).lookingAt()) {
                 entry.append(text).append('\n');

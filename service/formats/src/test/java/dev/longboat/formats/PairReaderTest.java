@@ -89,6 +89,13 @@ final class PairReaderTest {
         refuses("a.env", "A=1\nA=2\n", 2, Problem.KEY_TWICE);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"a.env", "a.properties"})
+    void concatenatedFiles_haveNoByteOrderMarkInAKey(String name) throws IOException {
+        assertThat(read(name, "\ufeffA=1\r\n\ufeffB=2\r\n\ufeff# third\r\nC=\ufeff\r\n"))
+                .containsExactly("A=1", "B=2", "C=\ufeff");
+    }
+
     @Test
     void properties_areThoseOfTheJdk() throws IOException {
         assertThat(read("a.properties", "! no \\\na.b : \\u00e9\\\n   #c\nd\\ e f\\\\\n\ng=\\"))
