@@ -97,6 +97,7 @@ record Question(Request request, Map<String, String> parameters) {
         }
         if (isInAddress && !isRead) {
             checkIsText(request.query());
+            checkIsNoForm(request);
         }
         if (route.equals("POST /transaction")) {
             return new Question(request, Map.of()); // Its body is not flat.
@@ -104,6 +105,13 @@ record Question(Request request, Map<String, String> parameters) {
         Question question = new Question(request, isInAddress ? request.query() : Json.fields(request.body()));
         question.checkNothingIsIgnored(route, (isInAddress ? QUERIES : FIELDS).getOrDefault(route, List.of()));
         return question;
+    }
+
+    /// Refuses what `curl -F` sends, whose boundaries and headers would be stored with the file.
+    private static void checkIsNoForm(Request request) {
+        if (request.header("content-type").orElse("").startsWith("multipart/form-data")) {
+            throw Json.malformed("the body must be the file itself, not a form; with curl, use --data-binary @FILE");
+        }
     }
 
     /// Refuses a key in an address whose decoding has replaced bytes that are not UTF-8 (I2).

@@ -87,6 +87,18 @@ final class ImportExportTest {
     }
 
     @Test
+    void form_isRefused_andNotStoredWithItsBoundaries() {
+        Caller form = curl.with("content-type", "multipart/form-data; boundary=b");
+        String body = "--b\r\n\r\na=1\r\n--b--\r\n";
+
+        assertThatThrownBy(() -> form.upload("POST", "/import", body, "format", "properties"))
+                .hasMessageContaining("--data-binary");
+        assertThatThrownBy(() -> form.upload("PUT", "/value/raw", body, "key", "a"))
+                .hasMessageContaining("--data-binary");
+        assertThat(console.store.statistics().keys()).isZero();
+    }
+
+    @Test
     void largestImport_isOneRevision_andItsExportComesInParts() {
         long seen = console.store.revision();
 

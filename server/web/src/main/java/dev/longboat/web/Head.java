@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 import reactor.netty.http.server.HttpServerRequest;
 
 /// The decoded head of a request. Immutable.
@@ -19,6 +20,7 @@ import reactor.netty.http.server.HttpServerRequest;
 record Head(String method, String path, Map<String, String> query, Map<String, String> headers) {
     private static final int PARAMETERS_MAX = 100;
     private static final int HEADERS_MAX = 200;
+    private static final Pattern RAW_BYTE = Pattern.compile("[\\x80-\\xff]");
 
     /// Reads the head of a request.
     ///
@@ -35,8 +37,8 @@ record Head(String method, String path, Map<String, String> query, Map<String, S
         }
         String method = request.method().name();
         try {
-            QueryStringDecoder address =
-                    new QueryStringDecoder(request.uri(), StandardCharsets.UTF_8, true, PARAMETERS_MAX, true);
+            QueryStringDecoder address = new QueryStringDecoder(
+                    percentEncoded(request.uri()), StandardCharsets.UTF_8, true, PARAMETERS_MAX, true);
             Map<String, String> query = new HashMap<>();
             address.parameters().forEach((name, values) -> query.put(name, values.getLast()));
             return new Head(
@@ -45,6 +47,13 @@ record Head(String method, String path, Map<String, String> query, Map<String, S
             throw new RefusedException(Failure.of(
                     ErrorReason.MESSAGE_MALFORMED, "the address of the request cannot be decoded: " + e.getMessage()));
         }
+    }
+
+    /// Encodes the bytes beyond ASCII, which curl sends as they are in a query. Netty gives each as a
+    /// character of Latin-1, and so they would not be decoded as UTF-8.
+    private static String percentEncoded(String address) {
+        return RAW_BYTE.matcher(address)
+                .replaceAll(raw -> "%" + Integer.toHexString(raw.group().charAt(0)));
     }
 
     /// Returns a header; an empty text if it is missing.

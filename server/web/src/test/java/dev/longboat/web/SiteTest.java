@@ -1,5 +1,6 @@
 package dev.longboat.web;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -159,6 +160,15 @@ final class SiteTest {
         assertThat(echo.headers().firstValue("X-Own")).contains("yes");
         assertThat(echo.headers().firstValue("X-Content-Type-Options")).contains("nosniff");
         assertThat(web.budget().bytesHeld()).isZero();
+    }
+
+    @Test
+    void query_thatIsNotPercentEncoded_isUtf8Too() throws Exception {
+        String sent = new String("año€à".getBytes(UTF_8), ISO_8859_1);
+
+        assertThat(web.say(
+                        "GET /api/v1/value?key=" + sent + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n"))
+                .endsWith("GET /value " + sent);
     }
 
     /// Tests invariant W4.
