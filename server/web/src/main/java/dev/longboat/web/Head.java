@@ -49,8 +49,8 @@ record Head(String method, String path, Map<String, String> query, Map<String, S
         }
     }
 
-    /// Encodes the bytes beyond ASCII, which curl sends as they are in a query. Netty gives each as a
-    /// character of Latin-1, and so they would not be decoded as UTF-8.
+    /// Encodes the bytes beyond ASCII, which curl sends as they are in a query. Netty gives each as
+    /// a character of Latin-1, and so they would not be decoded as UTF-8.
     private static String percentEncoded(String address) {
         return RAW_BYTE.matcher(address)
                 .replaceAll(raw -> "%" + Integer.toHexString(raw.group().charAt(0)));

@@ -57,7 +57,7 @@ final class FileImport {
                 file.preview();
                 return ExitCode.OK;
             }
-            // What was stored is reported within the guard, because a signal ends the process after it.
+            // The report is within the guard, because a signal ends the process after it.
             try (ShutdownGuard _ = new ShutdownGuard()) {
                 return file.store();
             }
