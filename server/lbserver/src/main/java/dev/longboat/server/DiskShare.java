@@ -48,11 +48,9 @@ final class DiskShare {
     static StoreOptions.Builder options(long diskBytes) {
         StoreOptions usual = StoreOptions.defaults();
         long ballastBytes = ballastBytes(diskBytes);
-        long zeroAheadBytes = Math.max(MIB / 4, diskBytes / 256) & -BLOCK_BYTES;
         return usual.toBuilder()
                 .segmentBytes((int) (Math.max(SEGMENT_BYTES_MIN, ballastBytes / 2) & -BLOCK_BYTES))
                 .tableBytesMax(Math.max(MIB, ballastBytes / 8))
-                .replayBytesMax(Math.clamp(diskBytes / 64, MIB, usual.replayBytesMax()))
-                .zeroAheadBytes((int) Math.min(usual.zeroAheadBytes(), zeroAheadBytes));
+                .replayBytesMax(Math.clamp(diskBytes / 64, MIB, usual.replayBytesMax()));
     }
 }

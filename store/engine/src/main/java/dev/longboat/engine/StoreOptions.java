@@ -213,7 +213,7 @@ public final class StoreOptions {
         private long memoryBytes = 512L << 20;
         private int segmentBytes = 128 << 20;
         private int frameBytesMax = 8 << 20;
-        private int zeroAheadBytes = 4 << 20;
+        private int zeroAheadBytes = JournalOptions.defaults().zeroAheadBytes();
         private int inlineValueBytesMax = 512;
         private int extentBytes = 1 << 20;
         private int memtableRowsMax = 32 << 10;
@@ -281,7 +281,8 @@ public final class StoreOptions {
         }
 
         /// How many bytes of zeros the journal writes ahead of small writes, a multiple of 4,096
-        /// and at most a segment; 0 for none.
+        /// and at most a segment; 0 for none. One commit waits for all of them, so more is quicker on
+        /// average and slower in the worst case.
         public Builder zeroAheadBytes(int bytes) {
             zeroAheadBytes = bytes;
             return this;
