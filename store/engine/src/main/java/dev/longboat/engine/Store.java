@@ -640,7 +640,8 @@ public final class Store implements AutoCloseable {
     ///
     /// @param signal is called when there are events again after a batch whose `WatchBatch.more`
     ///     was false, and when the store fails or is closed. It may also be called without need,
-    ///     and before this method returns. It runs on a thread of the store and must be quick
+    ///     and before this method returns. It must be quick, because it runs on a thread of the
+    ///     store, or on the one that commits
     /// @throws RevisionException as for [#watch(WatchQuery)]
     public Watch watch(WatchQuery request, Runnable signal) {
         checkOpen();

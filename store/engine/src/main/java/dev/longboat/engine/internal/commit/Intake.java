@@ -8,6 +8,7 @@ import dev.longboat.journal.Pointer;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /// Takes in callers' writes. A write whose caller does not wait for the answer needs [WriteBudget],
 /// and is refused when there is none. A write whose caller waits needs none. Once a write has been
@@ -43,7 +44,8 @@ public record Intake(
         Caller caller = threads.get();
         Copies copies = new Copies(caller);
         if (largeValues.fit(TransactionSize.of(transaction))) {
-            return writer.await(propose(largeValues.compressed(transaction, copies), caller, 0));
+            Transaction compressed = largeValues.compressed(transaction, copies);
+            return writer.await(propose(compressed, caller, 0, writer::proposeOrCarryOut));
         }
         return writer.await(propose(new Ready(largeValues.upload(transaction, caller, copies), 0), caller));
     }
@@ -71,7 +73,7 @@ public record Intake(
             Transaction compressed = largeValues.compressed(transaction, copies);
             long bytes = roomFor(caller, size.heapBytes());
             return writeBudget.tryTake(bytes)
-                    ? given(copies.releasedAfter(propose(compressed, caller, bytes)))
+                    ? given(copies.releasedAfter(propose(compressed, caller, bytes, writer::propose)))
                     : CompletableFuture.failedFuture(writeBudget.refusal());
         } catch (RuntimeException e) {
             copies.release();
@@ -122,17 +124,17 @@ public record Intake(
     /// Proposes a prepared transaction, which decides its place among the others. The future
     /// completes on the store-journal thread.
     public CompletableFuture<Commit> propose(Ready ready, Caller caller) {
-        CompletableFuture<Commit> done = propose(ready.fitting().transaction(), caller, ready.bytes());
+        CompletableFuture<Commit> done = propose(ready.fitting().transaction(), caller, ready.bytes(), writer::propose);
         return ready.fitting().uploads().isEmpty()
                 ? done
                 : done.whenComplete((_, _) -> ready.fitting().close());
     }
 
-    private CompletableFuture<Commit> propose(Transaction transaction, Caller caller, long bytes) {
+    private CompletableFuture<Commit> propose(Transaction transaction, Caller caller, long bytes, Consumer<Proposal> proposing) {
         CompletableFuture<Commit> done = new CompletableFuture<>();
         // This is asked first, because the proposal makes the writer busy.
         boolean mustWait = !writer.isIdle();
-        writer.propose(new Proposal.Transact(transaction, caller, bytes, done));
+        proposing.accept(new Proposal.Transact(transaction, caller, bytes, done));
         if (mustWait) {
             prefetcher.look(transaction, done);
         }

@@ -15,6 +15,12 @@ public interface Writer extends AutoCloseable {
     /// a [dev.longboat.api.StoreException]. Never blocks on disk.
     void propose(Proposal proposal);
 
+    /// Like [#propose], for a caller who waits for the answer anyway. The calling thread may carry
+    /// the proposal out itself, and then blocks on disk.
+    default void proposeOrCarryOut(Proposal proposal) {
+        propose(proposal);
+    }
+
     /// Like [#propose], but for the store's own housekeeping. Such a proposal does not wait behind
     /// those of callers.
     default void proposeOwn(Proposal proposal) {

@@ -4,15 +4,21 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.StoreException;
 import dev.longboat.disk.Clock;
+import dev.longboat.engine.internal.base.Failures;
 import dev.longboat.engine.internal.base.StoreHealth;
 import dev.longboat.engine.internal.base.Threads;
 import dev.longboat.engine.internal.base.WriteBudget;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /// Runs a [Committer] on the store-journal thread. Callers only add to a queue. What collects there
 /// while one batch is synced becomes the next batch.
+///
+/// While that thread has nothing to do, a caller who would only wait for it takes its place for one
+/// step. This spares a lone writer two switches between threads. So whatever is confined to the
+/// store-journal thread belongs to the holder of the `turn`.
 ///
 /// Safe for concurrent use.
 public final class WriterDriver implements Writer {
@@ -22,8 +28,13 @@ public final class WriterDriver implements Writer {
     private final Committer committer;
     private final StoreHealth health;
     private final WriteBudget writeBudget;
-    private final Clock clock;
     private final Thread thread;
+
+    /// Held by the thread that may use the committer and [#waiting]. The store-journal thread lends
+    /// it only while it is idle, and keeps it when it ends.
+    private final ReentrantLock turn = new ReentrantLock();
+
+    private final CommitQueue waiting;
 
     /// Callers' proposals that have not been taken yet.
     @GuardedBy("this")
@@ -36,14 +47,14 @@ public final class WriterDriver implements Writer {
     @GuardedBy("this")
     private boolean closing;
 
-    /// Whether the thread waits for work, and none has come. Written under the lock.
+    /// Whether the thread waits for work, and none has come. Set only under the lock.
     private volatile boolean isIdle;
 
     public WriterDriver(Committer committer, StoreHealth health, WriteBudget writeBudget, Clock clock) {
         this.committer = committer;
         this.health = health;
         this.writeBudget = writeBudget;
-        this.clock = clock;
+        this.waiting = new CommitQueue(clock);
         this.thread = new Thread(this::run, "store-journal");
         thread.setDaemon(true);
     }
@@ -62,6 +73,45 @@ public final class WriterDriver implements Writer {
     }
 
     @Override
+    public void proposeOrCarryOut(Proposal proposal) {
+        if (!tryBorrowTurn()) {
+            propose(proposal);
+            return;
+        }
+        try {
+            waiting.add(proposal);
+            step();
+        } catch (Throwable e) { // As on the store-journal thread: the store cannot go on.
+            health.fail(e);
+            proposal.fail(Failures.ofWrite(e));
+        } finally {
+            if (!waiting.isEmpty() || health.hasFailed()) {
+                wake();
+            }
+            turn.unlock();
+        }
+    }
+
+    /// Takes the turn if nobody else has anything to commit. A virtual thread would keep its carrier
+    /// while the disk works, and an interrupt would have the journal's file opened again.
+    private boolean tryBorrowTurn() {
+        Thread caller = Thread.currentThread();
+        if (!isIdle() || caller.isVirtual() || caller.isInterrupted() || !turn.tryLock()) {
+            return false;
+        }
+        if (!isIdle || health.hasFailed()) {
+            turn.unlock();
+            return false;
+        }
+        return true;
+    }
+
+    private synchronized void wake() {
+        isIdle = false;
+        notifyAll();
+    }
+
+    @Override
     public void proposeOwn(Proposal proposal) {
         StoreException refusal = offer(proposal, true);
         if (refusal != null) {
@@ -77,8 +127,7 @@ public final class WriterDriver implements Writer {
             return health.asException().orElseThrow();
         }
         if (came.isEmpty() && ownCame.isEmpty()) {
-            isIdle = false;
-            notifyAll();
+            wake();
         }
         (own ? ownCame : came).addLast(proposal);
         return null;
@@ -86,12 +135,12 @@ public final class WriterDriver implements Writer {
 
     @Override
     public boolean isIdle() {
-        return isIdle;
+        return isIdle && !turn.isLocked();
     }
 
     @Override
     public boolean isOwnThread() {
-        return thread.equals(Thread.currentThread());
+        return turn.isHeldByCurrentThread();
     }
 
     @Override
@@ -103,24 +152,24 @@ public final class WriterDriver implements Writer {
     }
 
     private void run() {
-        CommitQueue waiting = new CommitQueue(clock);
+        turn.lock();
         try {
-            while (take(waiting)) {
-                step(waiting);
+            while (take()) {
+                step();
             }
             committer.end();
         } catch (Throwable e) { // The outermost catch of the thread: the store cannot go on without it.
             health.fail(e);
         }
         if (health.hasFailed()) {
-            takeWhatCame(waiting);
+            takeWhatCame();
             writeBudget.release(waiting.bytes());
             waiting.fail(health.asException().orElseThrow());
         }
         health.everybodyTold();
     }
 
-    private void step(CommitQueue waiting) {
+    private void step() {
         long before = waiting.bytes();
         try {
             committer.step(waiting);
@@ -132,32 +181,47 @@ public final class WriterDriver implements Writer {
     /// Takes all new proposals. Waits for some if there is nothing else to do.
     ///
     /// @return false when the thread should end
-    private boolean take(CommitQueue waiting) throws InterruptedException {
+    private boolean take() throws InterruptedException {
         while (!health.hasFailed()) {
-            long pause = waiting.isEmpty() ? IDLE_MILLIS : waiting.millisToRest();
-            boolean ending;
-            synchronized (this) {
-                if (pause > 0 && came.isEmpty() && ownCame.isEmpty() && !closing) {
-                    isIdle = waiting.isEmpty();
-                    wait(pause);
-                    isIdle = false;
-                }
-                ending = closing;
-            }
-            takeWhatCame(waiting);
+            boolean ending = awaitWork();
+            takeWhatCame();
             if (waiting.isEmpty()) {
                 if (ending) {
                     return false;
                 }
                 committer.idle();
             } else if (ending || waiting.millisToRest() == 0) {
-                return true;
+                return !health.hasFailed();
             }
         }
         return false;
     }
 
-    private void takeWhatCame(CommitQueue waiting) {
+    /// Waits a while unless there is work, and lends the turn meanwhile if nothing waits for one.
+    ///
+    /// @return whether the store is being closed
+    private boolean awaitWork() throws InterruptedException {
+        long pause = waiting.isEmpty() ? IDLE_MILLIS : waiting.millisToRest();
+        try {
+            synchronized (this) {
+                if (pause > 0 && came.isEmpty() && ownCame.isEmpty() && !closing) {
+                    isIdle = waiting.isEmpty();
+                    if (isIdle) {
+                        turn.unlock();
+                    }
+                    wait(pause);
+                }
+                return closing;
+            }
+        } finally {
+            isIdle = false;
+            if (!turn.isHeldByCurrentThread()) {
+                turn.lock(); // Outside the monitor, so that others can propose meanwhile.
+            }
+        }
+    }
+
+    private void takeWhatCame() {
         Deque<Proposal> callers;
         Deque<Proposal> own;
         synchronized (this) {
@@ -177,7 +241,7 @@ public final class WriterDriver implements Writer {
     public void close() {
         synchronized (this) {
             closing = true;
-            notifyAll();
+            wake();
         }
         Threads.join(thread);
     }

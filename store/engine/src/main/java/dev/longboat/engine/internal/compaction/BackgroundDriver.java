@@ -56,18 +56,21 @@ public final class BackgroundDriver implements Background {
     @Override
     public synchronized void await(BooleanSupplier reached) throws DiskFullException {
         boolean interrupted = false;
-        while (!closing && !health.hasFailed() && !reached.getAsBoolean()) {
-            if (flush.isStuck()) {
-                throw new DiskFullException("memtables cannot be flushed");
+        try {
+            while (!closing && !health.hasFailed() && !reached.getAsBoolean()) {
+                if (flush.isStuck()) {
+                    throw new DiskFullException("memtables cannot be flushed");
+                }
+                try {
+                    wait(WAIT_MILLIS);
+                } catch (InterruptedException _) {
+                    interrupted = true;
+                }
             }
-            try {
-                wait(WAIT_MILLIS);
-            } catch (InterruptedException _) {
-                interrupted = true;
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
             }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
         }
     }
 
