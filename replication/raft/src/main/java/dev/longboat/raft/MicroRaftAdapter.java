@@ -212,6 +212,12 @@ final class MicroRaftAdapter {
                 .build();
     }
 
+    /// Whether a message only tells of a commit or that the leader lives. MicroRaft numbers those
+    /// whose answer it waits for, because they bring entries or confirm a read.
+    static boolean needsNoAnswer(RaftMessage message) {
+        return message instanceof AppendEntriesRequest append && append.getFlowControlSequenceNumber() == 0;
+    }
+
     /// Translates a message of MicroRaft. Where it would send a snapshot, the backlog may still
     /// have the entries. So [FollowerTracker] decides in both cases what is sent.
     static Message.RaftRpc outgoing(NodeId to, RaftMessage message, FollowerTracker followers) throws IOException {

@@ -59,6 +59,7 @@ final class Raft implements Transport {
     private final MicroRaftScheduler scheduler;
     private final MicroRaftStorage storage;
     private final RaftNodeImpl node;
+    private final CommitNotices notices;
 
     /// The appends that MicroRaft wants to send, by their receivers. See [#dispatch()].
     private final Map<NodeId, RaftMessage> held = new TreeMap<>();
@@ -78,6 +79,7 @@ final class Raft implements Transport {
         this.log = log;
         this.directory = directory;
         this.messageBytes = messageBytes;
+        this.notices = new CommitNotices(sender);
         this.scheduler = new MicroRaftScheduler(sender);
         this.storage = new MicroRaftStorage(log, directory, failStop, this::sendHeld);
         this.node = (RaftNodeImpl) RaftNode.newBuilder()
@@ -153,7 +155,7 @@ final class Raft implements Transport {
 
     /// How long it is until something becomes due; at most a heartbeat.
     long millisToNext() {
-        return Math.min(scheduler.millisToNext(), held.isEmpty() ? Long.MAX_VALUE : ReadQuorum.REST_MILLIS);
+        return Math.min(scheduler.millisToNext(), held.isEmpty() ? Long.MAX_VALUE : CommitNotices.LINGER_MILLIS);
     }
 
     /// Handles a message that brings no entries.
@@ -220,11 +222,17 @@ final class Raft implements Transport {
 
     /// Commits the last entry of the journal. The future fails when the lead is lost.
     CompletableFuture<?> commit(ReplicaEntry entry) throws IOException {
+        notices.proposed();
         CompletableFuture<?> applied = begun(node.replicate(entry));
         if (log.last().index() != entry.index()) {
             throw new IllegalStateException("MicroRaft has not taken entry " + entry.index() + ": " + applied);
         }
         return applied;
+    }
+
+    /// Notes that a follower waits for commits, because it has forwarded requests.
+    void noteForwarded(NodeId from) {
+        notices.forwarded(from);
     }
 
     /// Commits other members, who differ from the present ones by one node.
@@ -264,7 +272,8 @@ final class Raft implements Transport {
         held.values().removeIf(message -> !leadsIn(message.getTerm()) || message.getTerm() == silentTerm);
         for (Iterator<Map.Entry<NodeId, RaftMessage>> all = held.entrySet().iterator(); all.hasNext(); ) {
             Map.Entry<NodeId, RaftMessage> each = all.next();
-            if (!followers().maySpare(each.getKey())) {
+            boolean lingers = MicroRaftAdapter.needsNoAnswer(each.getValue()) && notices.mayWait(each.getKey());
+            if (!lingers && !followers().maySpare(each.getKey())) {
                 sender.send(each.getKey(), MicroRaftAdapter.outgoing(each.getKey(), each.getValue(), followers()));
                 all.remove();
             }

@@ -180,7 +180,10 @@ final class RaftReplica implements Closeable {
             case Message.SnapshotReply reply -> followerRole.take(from, reply);
             case Message.OpenSession wanted -> forwardServer.open(from, wanted);
             case Message.SessionOpened opened -> forwarding.take(opened);
-            case Message.ForwardBatch items -> forwardServer.take(from, items);
+            case Message.ForwardBatch items -> {
+                raft.noteForwarded(from);
+                forwardServer.take(from, items);
+            }
             case Message.ForwardReplies answers -> forwarding.take(answers);
         }
     }
