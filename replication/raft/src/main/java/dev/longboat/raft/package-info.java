@@ -6,7 +6,7 @@
 ///   [MicroRaftStorage] and the [MicroRaftAdapter]. No other type knows the library.
 /// - *Log replication.* The [RaftLog] is the journal of the store. The [FollowerTracker] has each
 ///   follower's progress and [WriteCapacity]. The [StallDetector] notices a large entry that too
-///   few of them take.
+///   few of them take. [CommitNotices] lets the news of a commit wait for the next entry.
 /// - *Snapshots.* A node that lags too far runs a [SnapshotFetch] from the leader's
 ///   [SnapshotSources], after a [SnapshotBackoff] if its disk is too full.
 /// - *ReadIndex.* Linearizable reads wait in the [ReadIndexQueue] for the [ReadQuorum].
