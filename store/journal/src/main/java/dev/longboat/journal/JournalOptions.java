@@ -30,10 +30,10 @@ public record JournalOptions(int segmentBytes, int frameBytesMax, int zeroAheadB
         }
     }
 
-    /// Segments of 128 MiB, frames of up to 8 MiB, zeros 256 KiB ahead, and 256 segments open for
+    /// Segments of 128 MiB, frames of up to 8 MiB, zeros 128 KiB ahead, and 256 segments open for
     /// reading.
     public static JournalOptions defaults() {
-        return new JournalOptions(128 << 20, 8 << 20, 256 << 10, 256);
+        return new JournalOptions(128 << 20, 8 << 20, 128 << 10, 256);
     }
 
     public JournalOptions withSegmentBytes(int bytes) {

@@ -41,7 +41,7 @@ class JournalValuesTest {
     @Test
     void options_thatCannotWork_areRefused() {
         JournalOptions defaults = JournalOptions.defaults();
-        assertThat(defaults).isEqualTo(new JournalOptions(128 << 20, 8 << 20, 256 << 10, 256));
+        assertThat(defaults).isEqualTo(new JournalOptions(128 << 20, 8 << 20, 128 << 10, 256));
         assertThatThrownBy(() -> defaults.withSegmentBytes(1000)).hasMessageStartingWith("segmentBytes is 1000");
         assertThatThrownBy(() -> defaults.withSegmentBytes((128 << 20) + 1)).hasMessageContaining("multiples of 4096");
         assertThatThrownBy(() -> defaults.withZeroAheadBytes(-1)).hasMessageStartingWith("zeroAheadBytes is -1");
