@@ -130,7 +130,8 @@ public record Intake(
                 : done.whenComplete((_, _) -> ready.fitting().close());
     }
 
-    private CompletableFuture<Commit> propose(Transaction transaction, Caller caller, long bytes, Consumer<Proposal> proposing) {
+    private CompletableFuture<Commit> propose(
+            Transaction transaction, Caller caller, long bytes, Consumer<Proposal> proposing) {
         CompletableFuture<Commit> done = new CompletableFuture<>();
         // This is asked first, because the proposal makes the writer busy.
         boolean mustWait = !writer.isIdle();
