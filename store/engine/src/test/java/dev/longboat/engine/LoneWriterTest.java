@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -57,7 +58,7 @@ final class LoneWriterTest {
         });
         String key = "";
         for (int i = 0; !isDone.get(); i++) {
-            Thread.yield();
+            LockSupport.parkNanos(1);
             key = "key/" + i;
             store.put(key, "value");
         }
@@ -101,7 +102,7 @@ final class LoneWriterTest {
         String key = putUntilOwnWrite(() -> {
             closing.start();
             while (closing.getState() == Thread.State.RUNNABLE) {
-                Thread.yield();
+                LockSupport.parkNanos(1);
             }
         });
 
@@ -157,7 +158,7 @@ final class LoneWriterTest {
             try (Watch watch = store.watch(WatchQuery.key("watched"), signal)) {
                 assertThat(watch.poll().more()).isFalse();
                 isWatching.set(true);
-                Thread.yield();
+                LockSupport.parkNanos(1);
                 store.put("watched", "value");
                 isWatching.set(false);
             }

@@ -200,6 +200,7 @@ public final class WriterDriver implements Writer {
     /// Waits a while unless there is work, and lends the turn meanwhile if nothing waits for one.
     ///
     /// @return whether the store is being closed
+    @SuppressWarnings("WaitNotInLoop") // the loop is in take
     private boolean awaitWork() throws InterruptedException {
         long pause = waiting.isEmpty() ? IDLE_MILLIS : waiting.millisToRest();
         try {
