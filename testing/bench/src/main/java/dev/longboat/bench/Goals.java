@@ -48,8 +48,10 @@ final class Goals {
         atLeast(3, "the same against LMDB with group commit", shared, "store", "lmdb", this::rate);
         atLeast(8, "the same against MVStore with group commit", shared, "store", "mvstore", this::rate);
         atLeast(1, "warm gets, engine, against RocksDB", warm, "store", "rocksdb", this::rate);
-        Row ours = results.rows(Sheet.LOADS).where("system", "store").largest("pairs");
-        Row theirs = results.rows(Sheet.LOADS).where("system", "rocksdb-blob").largest("pairs");
+        Rows loads = results.rows(Sheet.LOADS);
+        Row theirs = loads.where("system", "rocksdb-blob").largest("pairs");
+        Row ours = loads.where(row -> Sheet.LOADS.isOfOne(row, theirs.with("system", "store")))
+                .largest("pairs");
         enter(
                 "bulk load, engine, against RocksDB with blob files",
                 2,

@@ -92,6 +92,15 @@ final class GoalsTest {
     }
 
     @Test
+    void bulkLoad_isComparedWithOneOfTheSamePairs() throws IOException {
+        load("store", 100_000, 9000);
+        load("rocksdb-blob", 10_000, 1000);
+        assertThat(goal(BULK_LOAD)).contains("not measured");
+        load("store", 10_000, 1500);
+        assertThat(goal(BULK_LOAD)).containsExactly(BULK_LOAD, "2.00", "1.50", "10 k pairs", "**no**");
+    }
+
+    @Test
     void prefix_isJudgedByTheMedianRound_andTheMostMemory() throws IOException {
         prefix(new double[] {0.9, 0.1, 0.2}, new long[] {10 << 20, 70 << 20, 0}, "longboat");
         prefix(new double[] {0.9, 0.8, 0.1}, new long[] {0, 0, 0}, "etcd");
