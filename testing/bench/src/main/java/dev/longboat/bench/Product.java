@@ -77,8 +77,8 @@ record Product(
                     () -> "lbserver --secure; our client with a token whose role grants 100 ranges of keys",
                     Optional::empty,
                     SecureServer::start),
-            peer(Peer.ETCD),
-            peer(Peer.REDIS),
+            peer(Peer.ETCD, 1),
+            peer(Peer.REDIS, 1),
             cluster("longboat" + CLUSTER_SUFFIX, ServerSettings.ours()),
             new Product(
                     Peer.ETCD + CLUSTER_SUFFIX,
@@ -155,10 +155,11 @@ record Product(
     /// Returns this product, loaded in transactions of so many pairs if it is the server of a peer.
     /// Our own server is loaded as fast by its sessions.
     Product loadedIn(int batch) {
-        boolean isPeer = Stream.of(Peer.values()).map(Peer::toString).anyMatch(name::equals);
-        return isPeer && batch > 1
-                ? new Product(name, doors, new Loading("", 4, 1, batch), settings, missing, starter)
-                : this;
+        return Stream.of(Peer.values())
+                .filter(peer -> peer.toString().equals(name))
+                .findFirst()
+                .map(peer -> peer(peer, batch))
+                .orElse(this);
     }
 
     /// Returns the directory for a cluster, which cannot start again because its ports are drawn.
@@ -169,11 +170,13 @@ record Product(
         return directory;
     }
 
-    private static Product peer(Peer peer) {
+    private static Product peer(Peer peer, int batch) {
+        Loading loading = batch > 1 ? new Loading("", 4, 1, batch) : Loading.BY_MANY;
         return new Product(
-                peer.toString(), List.of(""), Loading.BY_MANY, peer::settings, peer::missing, (directory, workload) -> {
+                peer.toString(), List.of(""), loading, peer::settings, peer::missing, (directory, workload) -> {
                     Path data = Files.createDirectories(directory.resolve("data"));
-                    return peer.launch(data, directory.resolve("log")).awaited(firstKey(workload), START_MAX);
+                    return peer.launchForBatches(batch, data, directory.resolve("log"))
+                            .awaited(firstKey(workload), START_MAX);
                 });
     }
 

@@ -81,7 +81,10 @@ final class RestartExperiment implements Callable<Integer> {
                 }
             }
         }
-        return experiment.end(times + " starts after each kind of end");
+        String batches = batch > 1
+                ? "; peers loaded in transactions of " + batch + " pairs, etcd's --snapshot-count divided by that"
+                : "";
+        return experiment.end(times + " starts after each kind of end" + batches);
     }
 
     private static Row store(Product product, Workload workload) {
@@ -104,6 +107,12 @@ final class RestartExperiment implements Callable<Integer> {
                 load(product, target, workload, experiment);
                 warm(target, workload, times);
                 end(STOP, product, target, workload, experiment.line());
+            }
+            if (product.loading().batch() > 1) {
+                // So quick a load outruns etcd's removal of old logs, which a start makes up for.
+                try (Target unmeasured = product.starter().start(directory, workload)) {
+                    unmeasured.stop();
+                }
             }
             List<Row> rows = new ArrayList<>();
             for (int trial = 0; trial < ends.size(); trial++) {

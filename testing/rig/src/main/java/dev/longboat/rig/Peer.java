@@ -57,6 +57,9 @@ public enum Peer {
         }
     };
 
+    /// After how many entries etcd 3.4 and 3.5 take a snapshot by default.
+    private static final int ETCD_SNAPSHOT_ENTRIES = 100_000;
+
     private final String program;
     private final String debianPackage;
     private final int stopped;
@@ -120,8 +123,23 @@ public enum Peer {
     ///
     /// @param log the file to which its output is appended
     public ServerProcess launch(Path data, Path log) throws IOException {
+        return launchForBatches(1, data, log);
+    }
+
+    /// Like [#launch(Path, Path)], for a server that is written in transactions of `batch` pairs.
+    public ServerProcess launchForBatches(int batch, Path data, Path log) throws IOException {
         int port = Ports.free();
-        return launch(options(port, data), port, data, log);
+        return launch(optionsForBatches(batch, port, data), port, data, log);
+    }
+
+    /// etcd counts transactions between its snapshots, and a start reads the log since the last
+    /// one. So it is told to take them after as many pairs as it would with single puts.
+    List<String> optionsForBatches(int batch, int port, Path data) throws IOException {
+        List<String> options = options(port, data);
+        if (this == ETCD && batch > 1) {
+            options.add("--snapshot-count=" + Math.ceilDiv(ETCD_SNAPSHOT_ENTRIES, batch));
+        }
+        return options;
     }
 
     ServerProcess launch(List<String> options, int port, Path data, Path log) throws IOException {
