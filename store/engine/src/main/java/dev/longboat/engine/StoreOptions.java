@@ -281,8 +281,8 @@ public final class StoreOptions {
         }
 
         /// How many bytes of zeros the journal writes ahead of small writes, a multiple of 4,096
-        /// and at most a segment; 0 for none. One commit waits for all of them, so more is quicker on
-        /// average and slower in the worst case.
+        /// and at most a segment; 0 for none. One commit waits for all of them, so more is quicker
+        /// on average and slower in the worst case.
         public Builder zeroAheadBytes(int bytes) {
             zeroAheadBytes = bytes;
             return this;

@@ -92,8 +92,8 @@ public final class WriterDriver implements Writer {
         }
     }
 
-    /// Takes the turn if nobody else has anything to commit. A virtual thread would keep its carrier
-    /// while the disk works, and an interrupt would have the journal's file opened again.
+    /// Takes the turn if nobody else has anything to commit. A virtual thread would keep its
+    /// carrier while the disk works, and an interrupt would have the journal's file opened again.
     private boolean tryBorrowTurn() {
         Thread caller = Thread.currentThread();
         if (!isIdle() || caller.isVirtual() || caller.isInterrupted() || !turn.tryLock()) {
