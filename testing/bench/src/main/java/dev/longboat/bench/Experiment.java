@@ -29,6 +29,7 @@ final class Experiment {
         this.load = load;
         this.thresholds = load.thresholds();
         List<Contestant> asked = stores.contestants(systems);
+        checkWorkloads(stores, load);
         this.results = stores.results(name);
         this.contestants = present(asked);
         if (contestants.isEmpty()) {
@@ -43,6 +44,19 @@ final class Experiment {
         this.thresholds = other.thresholds;
         this.results = stores.results(name);
         this.contestants = other.contestants;
+    }
+
+    /// Refuses options from which no workload can be made, before earlier results are removed.
+    private static void checkWorkloads(StoresOptions stores, LoadOptions load) {
+        for (Workload store : stores.workloads("4k")) {
+            Workload workload = load.applied(store);
+            for (int clients : load.clients()) {
+                var _ = workload.withClients(clients);
+            }
+            for (int percent : load.reads()) {
+                var _ = workload.withReadPercent(percent);
+            }
+        }
     }
 
     /// Returns an experiment with the same systems and options, whose results have another name.
