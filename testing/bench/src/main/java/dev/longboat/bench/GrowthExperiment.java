@@ -39,7 +39,7 @@ final class GrowthExperiment implements Callable<Integer> {
             names = "--wait",
             paramLabel = "S",
             description = "Pause between a trim and the reopening before a list (default ${DEFAULT-VALUE}).")
-    private double waitSeconds = 5;
+    private double waitSeconds = 15;
 
     @Option(names = "--out", paramLabel = "DIR", description = "Where the results go (default ${DEFAULT-VALUE}).")
     private Path out = Path.of("target", "bench");

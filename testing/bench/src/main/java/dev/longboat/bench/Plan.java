@@ -73,7 +73,7 @@ final class Plan {
                     "engine --as=" + Ratios.EMBEDDED + " --systems=store,rocksdb,lmdb,disk --value-bytes=128"
                             + " --pairs=10000 --clients=1 --settle=6" + MORE_SLICES,
                     60),
-            new Part("growth --changes=100000,1000000", 90));
+            new Part("growth --changes=100000,1000000", 160));
 
     private Plan() {}
 }
