@@ -120,12 +120,12 @@ final class FolderCalls {
 
     static Object entries(Question question) {
         byte[] prefix = question.prefix();
-        Search search = new Search(
-                question.text("search").orElse(""), question.flag("ignore_case"), question.flag("in_values"));
-        KeyFilter filter = new KeyFilter(search, question.flag("deleted"), question.flag("differs"));
+        Search search = new Search(question.flag("ignore_case"), question.flag("in_values"));
+        KeyFilter filter =
+                new KeyFilter(question.text("search").orElse(""), question.flag("deleted"), question.flag("differs"));
         try (Survey survey = question.survey()) {
             Tally holds = survey.tally(prefix);
-            Page<Child.Leaf> page = survey.keys(prefix, filter, question.from(), ROWS);
+            Page<Child.Leaf> page = survey.keys(prefix, filter, search, question.from(), ROWS);
             ValueReading values = ValueReading.cut();
             Rows rows = Rows.main();
             boolean isWhole = page.rows().stream()

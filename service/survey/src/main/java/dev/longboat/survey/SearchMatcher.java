@@ -27,8 +27,8 @@ final class SearchMatcher {
     private long comparedBytes;
     private long readBytes;
 
-    SearchMatcher(Search search) {
-        byte[] text = search.text().getBytes(UTF_8);
+    SearchMatcher(String contains, Search search) {
+        byte[] text = contains.getBytes(UTF_8);
         this.search = search;
         this.wanted = comparable(text);
         this.readsValues = search.inValues() && text.length <= COMPARED_BYTES_MAX / VALUE_BYTES_MAX;

@@ -134,8 +134,13 @@ public final class Survey implements AutoCloseable {
     /// Returns the keys that begin with these bytes, however deep they lie. A page may have few
     /// rows or none although there is a next one.
     public Page<Child.Leaf> keys(byte[] prefix, KeyFilter filter, Optional<Key> from, int limit) {
+        return keys(prefix, filter, Search.EXACT, from, limit);
+    }
+
+    /// The same, with a choice of how the filter's text is looked for.
+    public Page<Child.Leaf> keys(byte[] prefix, KeyFilter filter, Search search, Optional<Key> from, int limit) {
         List<Child.Leaf> found = new ArrayList<>();
-        SearchMatcher matcher = new SearchMatcher(filter.search());
+        SearchMatcher matcher = new SearchMatcher(filter.contains(), search);
         try (KeyWalk keys = filter.onlyDiffering()
                 ? new KeyWalk(readable(prefix, from), range -> comparison.changes(range, budget))
                 : walk(prefix, from, filter.withDeleted())) {
@@ -144,7 +149,7 @@ public final class Survey implements AutoCloseable {
                 if (isFull(found, limit) || (!isFirst && budget.isSpent()) || matcher.isSpent()) {
                     break;
                 }
-                Optional<Child.Leaf> leaf = leaf(event, filter, matcher);
+                Optional<Child.Leaf> leaf = leaf(event, filter, search, matcher);
                 leaf.ifPresentOrElse(found::add, budget::spend);
                 keyBytesLeft -= leaf.isPresent() ? event.key().size() : 0;
             }
@@ -159,11 +164,11 @@ public final class Survey implements AutoCloseable {
 
     /// Returns a key that the walk for a filter has come to; empty if it does not belong to the
     /// list.
-    private Optional<Child.Leaf> leaf(KeyEvent event, KeyFilter filter, SearchMatcher matcher) {
+    private Optional<Child.Leaf> leaf(KeyEvent event, KeyFilter filter, Search search, SearchMatcher matcher) {
         if (!filter.onlyDiffering()) {
             return matcher.matches(event) ? Optional.of(comparison.leaf(event)) : Optional.empty();
         }
-        if (!filter.search().inValues() && !matcher.matches(event)) {
+        if (!search.inValues() && !matcher.matches(event)) {
             return Optional.empty();
         }
         Optional<KeyValue> before = comparison.before(event.key());
@@ -173,7 +178,7 @@ public final class Survey implements AutoCloseable {
         }
         return before.<KeyEvent>map(KeyEvent.Put::new)
                 .or(() -> Comparison.ifRemembered(() -> lastEvent(event.key())))
-                .filter(then -> !filter.search().inValues() || matcher.matches(then))
+                .filter(then -> !search.inValues() || matcher.matches(then))
                 .map(then -> new Child.Leaf(then, since));
     }
 

@@ -118,7 +118,7 @@ final class SurveyModel {
         List<String> keys(String prefix, KeyFilter filter) {
             return under(prefix).stream()
                     .filter(key -> isListed(key, filter.withDeleted()))
-                    .filter(key -> key.contains(filter.search().text()))
+                    .filter(key -> key.contains(filter.contains()))
                     .filter(key -> !filter.onlyDiffering() || since(key).isPresent())
                     .map(this::leaf)
                     .toList();
