@@ -15,7 +15,7 @@ history = ROOM=server TEST=ServerHistoryTest COUNT='$(ROUNDS)' SEED='$(SEED)' BA
 # What the runnable files are made from. Directories are among them, so that a deletion counts too.
 sources := $(shell find pom.xml .mvn */*/pom.xml */*/src/main examples/pom.xml examples/src/main packaging/alias/src scripts/build -not -name '.*.sw?' 2>/dev/null)
 
-.PHONY: build run test test-long test-etcd console-test bench report jmh sim mutants museum fuzz demo demo-cluster demo-sites demo-kubernetes bench-etcd check lab races stress golden fmt dist test-packages test-containers install uninstall artifacts install-maven compat clean help
+.PHONY: build run test test-ci lint test-long test-etcd console-test bench report jmh sim mutants museum fuzz demo demo-cluster demo-sites demo-kubernetes bench-etcd check lab races stress golden fmt dist test-packages test-containers install uninstall artifacts install-maven compat clean help
 .DEFAULT_GOAL := build
 
 build: target/built ## compile everything and make bin/ runnable (the default)
@@ -27,13 +27,19 @@ target/built-server: $(sources)
 	@scripts/build server
 
 run: target/built-server ## build lbserver and lbclient if needed, and start lbserver with durable data under ./data
-	@exec bin/lbserver $(ARGS)
+	@scripts/setup build && exec bin/lbserver $(ARGS)
 
-test: ## check the format, compile with all checks, run the tests, print the counts
+test: ## compile every module and run the quick tests, which need only Java
 	@scripts/test $(ARGS)
 
-test-long: ## the same with all seeds, and with the tests that take long
-	@scripts/test -Dlongboat.long $(ARGS)
+test-ci: ## run the tests that are slower or need other programs; .ci/run is test, test-ci and lint
+	@scripts/test --ci $(ARGS)
+
+lint: ## check the format, compile with Error Prone and NullAway, lint scripts and JavaScript
+	@scripts/lint $(ARGS)
+
+test-long: ## run the tests of test and test-ci with all seeds, and those that take long
+	@scripts/test --long $(ARGS)
 
 test-etcd: build ## test the etcd API with Kubernetes and other real programs, which it installs; SUITE=Kubernetes runs one, AGAINST=etcd
 	@SUITE='$(SUITE)' AGAINST='$(AGAINST)' scripts/test-etcd $(ARGS)

@@ -110,6 +110,8 @@
     <longboat.test.args>-ea -Xmx2g -XX:TieredStopAtLevel=${longboat.test.jit} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</longboat.test.args>
     <!-- Modules with a module-info still test on the class path: tests see package-private types either way. -->
     <longboat.lint>-Xlint:all,-processing,-classfile,-requires-automatic,-requires-transitive-automatic</longboat.lint>
+    <!-- make lint replaces this in order to reach every module, and fails on the warnings afterwards. -->
+    <longboat.onWarning>-Werror</longboat.onWarning>
   </properties>
 
   <dependencyManagement>
@@ -337,7 +339,7 @@
   </build>
   <profiles>
     <profile>
-      <!-- Warnings as errors, Error Prone and NullAway take most of a build's time. make and make run leave them to make test. -->
+      <!-- Warnings as errors, Error Prone and NullAway take most of a build's time. Of the usual targets, only make lint runs them. -->
       <id>checks</id>
       <activation><property><name>!longboat.unchecked</name></property></activation>
       <build>
@@ -349,11 +351,11 @@
                 <showWarnings>true</showWarnings>
                 <compilerArgs>
                   <arg>${longboat.lint}</arg>
-                  <arg>-Werror</arg>
+                  <arg>${longboat.onWarning}</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated(-test)?-sources/.* -Xep:ArrayRecordComponent:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
+                  <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated(-test)?-sources/.* -Xep:ArrayRecordComponent:OFF -XepAllErrorsAsWarnings -Xep:NullAway:WARN -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>
                   <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
@@ -367,7 +369,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Tests with the tag "long" run only in make test-long. -->
+      <!-- Tests with the tag "long" run only in make test-long. scripts/test chooses among the others. -->
       <id>quick-tests</id>
       <activation><property><name>!longboat.long</name></property></activation>
       <properties>

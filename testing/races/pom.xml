@@ -57,7 +57,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- make test only compiles and checks these. They take minutes: make races. -->
+          <!-- make lint only compiles and checks these. They take minutes: make races. -->
           <excludes><exclude>**/*</exclude></excludes>
           <!-- Lincheck rewrites classes as they are loaded, the JDK's among them. -->
           <argLine>${longboat.test.args} -XX:TieredStopAtLevel=1 -XX:+EnableDynamicAgentLoading -Djdk.attach.allowAttachSelf=true

@@ -27,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +47,7 @@ final class BrokerConnectionTest {
     Path folder;
 
     @Test
+    @Tag("ci")
     void strangerWithLongMessages_makesNoSiteDeaf() throws Exception {
         BrokerOptions options =
                 new BrokerOptions("127.0.0.1", freePort(), "longboat", Optional.empty(), Optional.empty());
@@ -92,6 +94,7 @@ final class BrokerConnectionTest {
 
     /// Mosquitto 2.0.11 passes on a packet that is one byte longer than its receiver allows.
     @Test
+    @Tag("ci")
     void strangerWhoseMessageEndsTheConnection_makesNoFragmentsShorter() throws Exception {
         BrokerOptions options =
                 new BrokerOptions("127.0.0.1", freePort(), "longboat", Optional.empty(), Optional.empty());
@@ -124,6 +127,7 @@ final class BrokerConnectionTest {
 
     /// Each step takes longer than a tick, as when thousands of keys are to be tidied.
     @Test
+    @Tag("ci")
     void siteWhoseOwnWorkIsSlow_takesMoreThanOneLetterInBetween() throws Exception {
         BrokerOptions options =
                 new BrokerOptions("127.0.0.1", freePort(), "longboat", Optional.empty(), Optional.empty());
@@ -174,6 +178,7 @@ final class BrokerConnectionTest {
     }
 
     @Test
+    @Tag("ci")
     void brokerThatConfirmsNothing_carriesLetters() throws Exception {
         BrokerOptions options =
                 new BrokerOptions("127.0.0.1", freePort(), "longboat", Optional.empty(), Optional.empty());

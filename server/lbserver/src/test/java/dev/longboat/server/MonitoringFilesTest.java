@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -38,6 +39,7 @@ final class MonitoringFilesTest {
     Path folder;
 
     @Test
+    @Tag("ci")
     void alerts_passPromtool() throws Exception {
         assertThat(promtool("check", FILES.resolve("alerts.yaml"))).contains(ALERTS.size() + " rules found");
         assertThat(promtool("test", FILES.resolve("alerts.test.yaml"))).contains("SUCCESS");
@@ -58,6 +60,7 @@ final class MonitoringFilesTest {
     }
 
     @Test
+    @Tag("ci")
     void queriesOfTheDashboard_parse() throws Exception {
         List<Map<String, String>> rules = DASHBOARD.findValuesAsString("expr").stream()
                 .map(query -> Map.of("record", "panel", "expr", query.replace("$__rate_interval", "1m")))
@@ -71,6 +74,7 @@ final class MonitoringFilesTest {
 
     /// A single server has the metrics of a node too. With a backup and another site, it has all.
     @Test
+    @Tag("ci")
     void metricsAndLabels_areExported() throws Exception {
         String port = Integer.toString(freePort());
         Path config =

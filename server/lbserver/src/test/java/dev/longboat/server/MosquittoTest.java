@@ -39,6 +39,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,6 +48,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Runs sites in this process, over a real Mosquitto that is secured as `docs/mesh.md` says.
 @Timeout(300)
+@Tag("ci")
 final class MosquittoTest {
     private static final String RULES = """
             pattern write longboat/from/%u/#

@@ -26,10 +26,12 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A bucket of SeaweedFS does what a repository needs.
+@Tag("ci")
 final class S3BucketTest {
     private static final StoreOptions OPTIONS =
             StoreOptions.builder().memoryBytes(32 << 20).ballastBytes(0).build();

@@ -9,11 +9,12 @@ import dev.longboat.client.Transaction;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The short part, which runs in `make test` on machines that have a Chromium. On others it says
-/// that it does not.
+/// The short part, which runs in `make test-ci`.
+@Tag("ci")
 final class ConsoleTest {
     private static final int KEYS = 6;
 

@@ -42,7 +42,7 @@ final class GateTest {
         shell.write("disk/target/surefire-reports/TEST-a.xml", GOOD);
         shell.write("disk/target/surefire-reports/TEST-b.xml", report(2, 0, 0, 0, ""));
         Shell.Ended ended = count("0");
-        assertThat(ended.output()).endsWith("Tests run: 7, Failures: 0, Errors: 0, Skipped: 0\n7 passed, 0 failed\n");
+        assertThat(ended.output()).endsWith("Tests run: 7, Failures: 0, Errors: 0, Skipped: 0\n7 passed, 0 failed, 0 skipped\n");
         assertThat(ended.code()).isZero();
     }
 
@@ -50,7 +50,7 @@ final class GateTest {
     void failuresAndErrors_areRed() throws Exception {
         shell.write("disk/target/surefire-reports/TEST-a.xml", report(5, 1, 2, 0, ""));
         Shell.Ended ended = count("0");
-        assertThat(ended.output()).endsWith("Tests run: 5, Failures: 1, Errors: 2, Skipped: 0\n2 passed, 3 failed\n");
+        assertThat(ended.output()).endsWith("Tests run: 5, Failures: 1, Errors: 2, Skipped: 0\n2 passed, 3 failed, 0 skipped\n");
         assertThat(ended.code()).isEqualTo(1);
     }
 
@@ -80,10 +80,7 @@ final class GateTest {
         assertThat(ended.output())
                 .contains("Not run (1): there is no broker")
                 .endsWith("4 passed, 0 failed, 1 skipped\n");
-        assertThat(ended.code()).isZero();
-        assertThat(shell.run(Map.of("NO_SKIPS", "1"), "scripts/count-tests", "0")
-                        .code())
-                .isEqualTo(1);
+        assertThat(ended.code()).isEqualTo(1);
     }
 
     @Test
@@ -105,7 +102,7 @@ final class GateTest {
     @Test
     void nothingRun_isRed() throws Exception {
         Shell.Ended ended = count("0");
-        assertThat(ended.output()).contains("No test ran.").endsWith("0 passed, 0 failed\n");
+        assertThat(ended.output()).contains("No test ran.").endsWith("0 passed, 0 failed, 0 skipped\n");
         assertThat(ended.code()).isEqualTo(1);
     }
 
@@ -113,12 +110,12 @@ final class GateTest {
     void failedBuild_staysFailedWhateverTheReportsSay() throws Exception {
         shell.write("disk/target/surefire-reports/TEST-a.xml", GOOD);
         Shell.Ended ended = count("7");
-        assertThat(ended.output()).contains("exit code 7").endsWith("5 passed, 0 failed\n");
+        assertThat(ended.output()).contains("exit code 7").endsWith("5 passed, 0 failed, 0 skipped\n");
         assertThat(ended.code()).isEqualTo(7);
     }
 
     private Shell.Ended count(String buildResult) throws Exception {
-        return shell.run(Map.of("NO_SKIPS", ""), "scripts/count-tests", buildResult);
+        return shell.run(Map.of("SOME_MODULES", ""), "scripts/count-tests", buildResult);
     }
 
     private static String report(int tests, int failures, int errors, int skipped, String cases) {

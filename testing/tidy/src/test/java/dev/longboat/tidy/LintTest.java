@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,7 @@ final class LintTest {
     }
 
     @Test
+    @Tag("lint")
     void shellScripts_passShellCheck(@TempDir Path directory) throws Exception {
         Path shellcheck = Installed.program("shellcheck", "shellcheck");
         Path mistake = Files.writeString(directory.resolve("mistake"), "#!/bin/sh\nrm $1\n");
@@ -40,6 +42,7 @@ final class LintTest {
     }
 
     @Test
+    @Tag("lint")
     void javaScript_passesEsLint() throws Exception {
         Path mistake = Files.writeString(Path.of("target", "mistake.js").toAbsolutePath(), "neverDeclared();\n");
 
@@ -60,6 +63,7 @@ final class LintTest {
     /// TypeScript also reports on unchecked files that a checked one imports. The example needs
     /// its libraries and generated types, so `FirstProgramsTest` checks it.
     @Test
+    @Tag("lint")
     void javaScriptSources_haveRightTypes(@TempDir Path directory) throws Exception {
         Path mistake = Files.writeString(directory.resolve("mistake.js"), "export const twice = (n) => 2 * n;\n");
 

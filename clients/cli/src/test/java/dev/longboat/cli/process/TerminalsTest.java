@@ -6,9 +6,11 @@ import dev.longboat.testkit.Installed;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Terminals are found with `/proc` and without it, as on macOS.
+@Tag("ci")
 final class TerminalsTest {
     /// Prints what both ways say of the three standard streams.
     static final class Probe {
