@@ -5,6 +5,7 @@ import dev.longboat.cli.process.ProcessEnvironment;
 import dev.longboat.client.Fault;
 import dev.longboat.client.Faults;
 import dev.longboat.client.MemoryServer;
+import dev.longboat.testkit.HangTimeout;
 import dev.longboat.testkit.ScriptCommand;
 import dev.longboat.testkit.ScriptInterpreter;
 import java.io.ByteArrayInputStream;
@@ -63,6 +64,7 @@ final class CliScript implements ScriptInterpreter, AutoCloseable {
         } catch (IOException e) {
             throw new AssertionError(e);
         }
+        env.put("LB_TIMEOUT", HangTimeout.TEXT);
         env.put("LB_ENDPOINT", server.endpoint());
         env.put("XDG_CONFIG_HOME", directory.toString());
     }

@@ -19,8 +19,10 @@ import dev.longboat.client.Key;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.MemoryServer;
 import dev.longboat.client.Role;
+import dev.longboat.client.TestClients;
 import dev.longboat.client.Value;
 import dev.longboat.testkit.GoldenScripts;
+import dev.longboat.testkit.HangTimeout;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -163,13 +165,13 @@ final class LbClientTest {
     void roleThatAllowsNothing_isListed() {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (MemoryServer server = MemoryServer.start();
-                LongboatClient client = LongboatClient.connect(server.endpoint())) {
+                LongboatClient client = TestClients.connect(server.endpoint())) {
             client.access().putRole(new Role("idle", List.of()));
             ProcessEnvironment here = new ProcessEnvironment(
                     InputStream.nullInputStream(),
                     out,
                     new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8),
-                    Map.of("LB_ENDPOINT", server.endpoint()),
+                    Map.of("LB_ENDPOINT", server.endpoint(), "LB_TIMEOUT", HangTimeout.TEXT),
                     false,
                     false,
                     false,

@@ -13,6 +13,7 @@ import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.ProcessEnvironment;
 import dev.longboat.client.Login;
 import dev.longboat.proto.v1.LongboatGrpc;
+import dev.longboat.testkit.HangTimeout;
 import io.grpc.Metadata;
 import io.grpc.Server;
 import io.grpc.ServerCall;
@@ -52,6 +53,7 @@ final class SecureLoginTest {
     private ExitCode run(String... arguments) {
         said.reset();
         env.put("HOME", folder.toString());
+        env.put("LB_TIMEOUT", HangTimeout.TEXT);
         ProcessEnvironment here = new ProcessEnvironment(
                 new ByteArrayInputStream("secret\n".getBytes(StandardCharsets.UTF_8)),
                 new ByteArrayOutputStream(),

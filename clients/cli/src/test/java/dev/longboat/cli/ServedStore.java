@@ -25,6 +25,7 @@ import dev.longboat.grpc.server.LongboatService;
 import dev.longboat.grpc.server.SitesService;
 import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.proto.v1.LongboatGrpc;
+import dev.longboat.testkit.HangTimeout;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -235,6 +236,7 @@ final class ServedStore {
     /// Like [#lbclient(Map, String...)], with another standard output.
     int lbclient(Map<String, String> variables, OutputStream data, String... arguments) {
         Map<String, String> env = new HashMap<>(variables);
+        env.putIfAbsent("LB_TIMEOUT", HangTimeout.TEXT);
         env.putAll(Map.of("LB_ENDPOINT", "127.0.0.1:" + server.getPort(), "LB_OUTPUT", "raw"));
         ByteArrayOutputStream talk = new ByteArrayOutputStream();
         int code = LbClient.run(

@@ -27,7 +27,6 @@ import org.junit.jupiter.api.Timeout;
 
 /// A stream that the client gives up ends at the server too, where it would hold a snapshot or
 /// memory for as long as the connection lives.
-@Timeout(60)
 final class AbandonedStreamsTest {
     private static final Key KEY = Key.of("k");
     private static final String PAIR = "revision: 7 pairs { version { key: 'k' } }";

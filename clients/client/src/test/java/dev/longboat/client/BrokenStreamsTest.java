@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Timeout;
 
 /// A stream that ends early or contradicts itself is never taken for whole. It is resumed where it
 /// was, or it fails.
-@Timeout(60)
 final class BrokenStreamsTest {
     private static final Key KEY = Key.of("k");
     private static final String HEAD = "head { version { key: 'k' value_bytes: 2 } revision: 7 }";

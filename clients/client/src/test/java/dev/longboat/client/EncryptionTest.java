@@ -23,9 +23,10 @@ import org.junit.jupiter.api.Test;
 /// A client that trusts somebody sends nothing to anybody else, says what to do, and does not try
 /// again (K11). The server's tests show the same with real certificates.
 final class EncryptionTest {
+    /// A client that tried again would hang.
     private static final ClientOptions PATIENT = ClientOptions.DEFAULTS
-            .deadline(Duration.ofSeconds(60))
-            .retryDelays(Duration.ofSeconds(30), Duration.ofSeconds(30));
+            .deadline(Duration.ofDays(2))
+            .retryDelays(Duration.ofDays(1), Duration.ofDays(1));
 
     /// Returns one of the authorities that Java trusts.
     private static byte[] someAuthority() throws Exception {
@@ -39,15 +40,13 @@ final class EncryptionTest {
 
     @Test
     void serverInPlaintext_getsNothing() throws Exception {
-        Instant start = Instant.now();
         try (MemoryServer server = MemoryServer.start();
-                LongboatClient open = LongboatClient.connect(server.endpoint());
+                LongboatClient open = TestClients.connect(server.endpoint());
                 LongboatClient client = LongboatClient.connect(server.endpoint(), PATIENT.withTrust(someAuthority()))) {
             assertThat(catchThrowableOfType(LongboatException.Unavailable.class, () -> client.put("key", "value")))
                     .hasMessageContaining("the server speaks plaintext, and this client wants TLS");
             assertThat(open.get(Key.of("key"))).isEmpty();
         }
-        assertThat(Duration.between(start, Instant.now())).isLessThan(Duration.ofSeconds(25));
     }
 
     @Test

@@ -81,6 +81,6 @@ public final class Faults {
 
     /// Returns options with such short retry delays that they do not slow down a test.
     static ClientOptions quick() {
-        return ClientOptions.DEFAULTS.retryDelays(Duration.ofMillis(1), Duration.ofMillis(2));
+        return TestClients.OPTIONS.retryDelays(Duration.ofMillis(1), Duration.ofMillis(2));
     }
 }

@@ -63,7 +63,7 @@ final class FreshnessTest {
 
     @Test
     void ownWrites_includeWhatWasSeen() {
-        try (LongboatClient other = LongboatClient.connect(server.endpoint())) {
+        try (LongboatClient other = TestClients.connect(server.endpoint())) {
             long revision = other.put("a", "one").revision();
             assertThat(askedBy(own)).isEqualTo("revision=0");
             assertThat(askedBy(own)).isEqualTo("revision=" + revision);

@@ -3,6 +3,7 @@ package dev.longboat.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longboat.testkit.HangTimeout;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
 import java.io.ByteArrayInputStream;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 
 /// Leases are granted and kept as the caller asks, and the client never takes a lease for alive
 /// longer than the server does. A whole client talks to a server in memory over a real connection.
-@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = HangTimeout.TEST_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class LeaseTest {
     private static final Duration HOUR = Duration.ofHours(1);
 
@@ -25,7 +26,7 @@ final class LeaseTest {
     private static final Duration KEPT = Duration.ofSeconds(3);
 
     private final MemoryServer server = MemoryServer.start();
-    private final LongboatClient client = LongboatClient.connect(server.endpoint());
+    private final LongboatClient client = TestClients.connect(server.endpoint());
     private final ManagedChannel channel =
             ManagedChannelBuilder.forTarget(server.endpoint()).usePlaintext().build();
 
@@ -136,7 +137,7 @@ final class LeaseTest {
     @Test
     void keptLease_whoseConnectionDiedSilently_isRenewedOnAnother() throws Exception {
         try (DeadConnections way = new DeadConnections(server.port());
-                LongboatClient far = LongboatClient.connect(way.endpoint());
+                LongboatClient far = TestClients.connect(way.endpoint());
                 KeptLease kept = far.keepLease(KEPT.multipliedBy(2))) {
             way.die();
             int before = server.door().renewals.get();
@@ -152,7 +153,7 @@ final class LeaseTest {
     void keptLease_thatTheServerKnowsNoMore_isLost() throws Exception {
         KeptLease kept = client.keepLease(KEPT);
         client.revoke(kept.lease().id());
-        assertThat(kept.lost().get(30, TimeUnit.SECONDS).reason()).isEqualTo("LEASE_NOT_FOUND");
+        assertThat(kept.lost().get(HangTimeout.SECONDS, TimeUnit.SECONDS).reason()).isEqualTo("LEASE_NOT_FOUND");
         kept.close();
     }
 
@@ -168,7 +169,7 @@ final class LeaseTest {
     void keptLease_ofWhichNothingIsHeard_isLost() throws Exception {
         KeptLease kept = client.keepLease(Duration.ofMillis(600));
         server.door().holdRenewals = true;
-        assertThat(kept.lost().get(30, TimeUnit.SECONDS)).isInstanceOf(LongboatException.DeadlineExceeded.class);
+        assertThat(kept.lost().get(HangTimeout.SECONDS, TimeUnit.SECONDS)).isInstanceOf(LongboatException.DeadlineExceeded.class);
         assertThat(kept.isHeld()).isFalse();
         kept.close();
         assertThat(client.lease(kept.lease().id()).keys()).isEmpty();
@@ -215,7 +216,7 @@ final class LeaseTest {
         }
         assertThat(renewals.stop()).isTrue();
         assertThat(thread.isDaemon()).isTrue();
-        assertThat(thread.join(Duration.ofSeconds(30))).isTrue();
+        assertThat(thread.join(HangTimeout.DURATION)).isTrue();
     }
 
     /// A renewal is due at once, and the next regular one only ten minutes later.
@@ -225,7 +226,7 @@ final class LeaseTest {
         RenewalDriver renewals = new RenewalDriver(calls(), new Lease(7, HOUR, 1), asked);
         server.order(new Fault.Refuse(Faults.lost()));
         renewals.start();
-        assertThat(renewals.lost().get(30, TimeUnit.SECONDS).reason()).isEqualTo("LEASE_NOT_FOUND");
+        assertThat(renewals.lost().get(HangTimeout.SECONDS, TimeUnit.SECONDS).reason()).isEqualTo("LEASE_NOT_FOUND");
     }
 
     private CallDriver calls() {

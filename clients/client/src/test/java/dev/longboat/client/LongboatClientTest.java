@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.longboat.testkit.HangTimeout;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /// talks to a server in memory over a real connection.
 final class LongboatClientTest {
     private final MemoryServer server = MemoryServer.start();
-    private final LongboatClient client = LongboatClient.connect(server.endpoint());
+    private final LongboatClient client = TestClients.connect(server.endpoint());
 
     @AfterEach
     void close() {
@@ -45,31 +46,31 @@ final class LongboatClientTest {
     void briefClient_doesTheSame_andItsThreadEndsWithIt() throws Exception {
         Set<Thread> before = Thread.getAllStackTraces().keySet();
         List<Thread> loops;
-        try (LongboatClient brief = LongboatClient.connectBriefly(server.endpoint(), ClientOptions.DEFAULTS)) {
+        try (LongboatClient brief = LongboatClient.connectBriefly(server.endpoint(), TestClients.OPTIONS)) {
             brief.put("a", "one");
             assertThat(brief.get("a").orElseThrow().value().text()).isEqualTo("one");
             loops = loopsSince(before);
         }
         assertThat(loops).hasSize(1);
-        assertThat(loops.getFirst().join(Duration.ofSeconds(30))).isTrue();
+        assertThat(loops.getFirst().join(HangTimeout.DURATION)).isTrue();
     }
 
     @Test
     void briefClient_thatIsClosedInACallback_endsItsThreadToo() throws Exception {
         Set<Thread> before = Thread.getAllStackTraces().keySet();
-        LongboatClient brief = LongboatClient.connectBriefly(server.endpoint(), ClientOptions.DEFAULTS);
+        LongboatClient brief = LongboatClient.connectBriefly(server.endpoint(), TestClients.OPTIONS);
         brief.put("a", "one");
         Thread loop = loopsSince(before).getFirst();
 
         Delivery.run(brief::close);
 
-        assertThat(loop.join(Duration.ofSeconds(30))).isTrue();
+        assertThat(loop.join(HangTimeout.DURATION)).isTrue();
     }
 
     @Test
     void briefClient_thatIsClosedByAnInterruptedThread_endsItsThreadToo() throws Exception {
         Set<Thread> before = Thread.getAllStackTraces().keySet();
-        LongboatClient brief = LongboatClient.connectBriefly(server.endpoint(), ClientOptions.DEFAULTS);
+        LongboatClient brief = LongboatClient.connectBriefly(server.endpoint(), TestClients.OPTIONS);
         brief.put("a", "one");
         Thread loop = loopsSince(before).getFirst();
 
@@ -77,14 +78,14 @@ final class LongboatClientTest {
         brief.close();
 
         assertThat(Thread.interrupted()).isTrue();
-        assertThat(loop.join(Duration.ofSeconds(30))).isTrue();
+        assertThat(loop.join(HangTimeout.DURATION)).isTrue();
     }
 
     /// The connection cannot end while its thread is in the callback, so a wait would be in vain.
     @Test
     void closeInACallback_doesNotWaitForItsOwnThread() {
         Set<Thread> before = Thread.getAllStackTraces().keySet();
-        LongboatClient brief = LongboatClient.connectBriefly(server.endpoint(), ClientOptions.DEFAULTS);
+        LongboatClient brief = LongboatClient.connectBriefly(server.endpoint(), TestClients.OPTIONS);
         CompletableFuture<Void> closed = brief.async().put("a", "one").thenRun(brief::close);
 
         await().until(() -> closed.isDone()
@@ -350,7 +351,7 @@ final class LongboatClientTest {
     /// HTTP/2 begins with 24 fixed bytes and a frame of settings, of which number 4 is the window.
     @Test
     void windowOfTheOptions_isAnnouncedToTheServer() throws IOException {
-        ClientOptions options = ClientOptions.DEFAULTS.windowBytes(0x123456);
+        ClientOptions options = TestClients.OPTIONS.windowBytes(0x123456);
         try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 LongboatClient other = LongboatClient.connect("127.0.0.1:" + port.getLocalPort(), options);
                 RangeCursor _ = other.prefix("");

@@ -6,6 +6,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
 import dev.longboat.proto.v1.AdminGrpc;
 import dev.longboat.proto.v1.LongboatGrpc;
+import dev.longboat.testkit.HangTimeout;
 import io.grpc.Context;
 import io.grpc.Deadline;
 import io.grpc.Metadata;
@@ -107,14 +108,14 @@ final class ScriptedServer implements AutoCloseable {
 
     /// Waits until a call that stays open has begun.
     void awaitHanging() throws InterruptedException {
-        assertThat(hanging.tryAcquire(20, TimeUnit.SECONDS))
+        assertThat(hanging.tryAcquire(HangTimeout.SECONDS, TimeUnit.SECONDS))
                 .as("the call has begun")
                 .isTrue();
     }
 
     /// Waits until a client has ended a call that stayed open.
     void awaitGivenUp() throws InterruptedException {
-        assertThat(givenUp.tryAcquire(20, TimeUnit.SECONDS))
+        assertThat(givenUp.tryAcquire(HangTimeout.SECONDS, TimeUnit.SECONDS))
                 .as("the call has ended")
                 .isTrue();
     }

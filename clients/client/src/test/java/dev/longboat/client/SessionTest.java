@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -102,6 +103,7 @@ final class SessionTest {
             var fourth = session.put(Key.of("k3"), Value.EMPTY);
             assertThatThrownBy(fourth::join).hasCauseInstanceOf(LongboatException.DeadlineExceeded.class);
             assertThat(session.inFlight()).isEqualTo(3);
+            Awaitility.await().until(() -> server.door().sessionInFlightMax.get() == 3);
             session.close();
             assertThat(held).allMatch(CompletableFuture::isDone);
         }

@@ -235,7 +235,7 @@ final class SeveralNodesTest {
     void watchFromNow_thatHasHadNoEvent_goesOnWithoutAGap() {
         client.put("a", "before");
         try (Watch watch = client.watch(WatchQuery.prefix(""));
-                LongboatClient other = LongboatClient.connect(first.endpoint())) {
+                LongboatClient other = TestClients.connect(first.endpoint())) {
             assertThat(watch.next().events()).isEmpty();
             killLeader();
             long revision = other.put("a", "meanwhile").revision();

@@ -13,7 +13,7 @@ final class SiteCallsTest {
     private static final Key PRICE = Key.of("price");
 
     private final MemoryServer server = MemoryServer.start();
-    private final LongboatClient client = LongboatClient.connect(server.endpoint());
+    private final LongboatClient client = TestClients.connect(server.endpoint());
     private final SiteCalls sites = client.sites();
 
     @AfterEach

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Timeout;
 /// A client spreads its reads, and no node can make them fail. The nodes are servers with one store
 /// in memory. The client is given the leader alone, whose status names a front server. It sends no
 /// call twice by itself, so each read that survives a fault has been moved (K15).
-@Timeout(120)
 final class SpreadTest {
     private static final ClientOptions ONCE =
             Faults.quick().deadline(Duration.ofSeconds(60)).retryAttemptsMax(1).spreading(Spreading.ALWAYS);
@@ -79,7 +78,7 @@ final class SpreadTest {
     @Test
     void severalEndpoints_areSpreadOverByDefault_andOneIsNot() {
         client.close();
-        try (LongboatClient one = LongboatClient.connect(leader.endpoint())) {
+        try (LongboatClient one = TestClients.connect(leader.endpoint())) {
             int before = leader.calls();
             read(one);
             assertThat(leader.calls()).isEqualTo(before + 1);

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.longboat.proto.v1.LongboatGrpc;
 import dev.longboat.proto.v1.RangeChunk;
 import dev.longboat.proto.v1.RangeRequest;
+import dev.longboat.testkit.HangTimeout;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -33,7 +34,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// gRPC frees the buffers of an answer in a task, which it gives to the executor of the call.
-@Timeout(60)
 final class StreamDriverTest {
     private final AtomicBoolean isFreed = new AtomicBoolean();
     private final OpenStreams streams = new OpenStreams();
@@ -65,7 +65,7 @@ final class StreamDriverTest {
         ManagedChannel channel = ManagedChannelBuilder.forTarget("127.0.0.1:1").build();
 
         assertThat(CompletableFuture.runAsync(() -> Channels.close(channel, streams, Optional.empty())))
-                .succeedsWithin(Duration.ofSeconds(9));
+                .succeedsWithin(HangTimeout.DURATION);
 
         readerMayGoOn.complete(null);
     }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /// the server answered.
 final class SurveyTest {
     private final MemoryServer server = MemoryServer.start();
-    private final LongboatClient client = LongboatClient.connect(server.endpoint());
+    private final LongboatClient client = TestClients.connect(server.endpoint());
 
     @AfterEach
     void close() {

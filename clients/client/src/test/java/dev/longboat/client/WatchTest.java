@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Timeout;
 
 /// A watch reports each change once, in order, with each revision whole, wherever the connection
 /// breaks (K7). The server sends each event in a message of its own and breaks on order.
-@Timeout(60)
 final class WatchTest {
     private final MemoryServer server = MemoryServer.start();
     private final LongboatClient client = LongboatClient.connect(server.endpoint(), Faults.quick());

@@ -35,7 +35,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tries the line with a real Mosquitto, and with a broker that refuses.
-@Timeout(120)
 final class BrokerConnectionTest {
     private static final byte GRANTED = 1;
     private static final byte QUOTA_EXCEEDED = (byte) 0x97;

@@ -13,7 +13,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tries a site with what MQTT allows a broker to do, and Mosquitto does not do.
-@Timeout(120)
 final class OtherBrokersTest {
     /// Where the body of a CONNECT has the low byte of the keep-alive.
     private static final int KEEP_ALIVE_OFFSET = 9;

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// Tries the thread of a site that cannot start, or cannot go on.
-@Timeout(120)
 final class SiteDriverTest {
     private static final BrokerOptions BROKER =
             new BrokerOptions("127.0.0.1", 1, "longboat", Optional.empty(), Optional.empty());

@@ -127,12 +127,11 @@ abstract class MemberFixture {
     }
 
     static void await(Callable<Boolean> condition) {
-        Awaitility.await().atMost(Duration.ofMinutes(1)).until(condition);
+        Awaitility.await().until(condition);
     }
 
     static void awaitVerdict(Member asked, String verdict) {
         Awaitility.await()
-                .atMost(Duration.ofMinutes(1))
                 .untilAsserted(
                         () -> assertThat(asked.status().join().getVerdict()).isEqualTo(verdict));
     }

@@ -108,7 +108,7 @@ final class PeerTransportTest {
             new Random(length).nextBytes(sent.getLast());
             outbound.send(sent.getLast());
         }
-        await().atMost(Duration.ofMinutes(1)).until(() -> messages.size() == sent.size());
+        await().until(() -> messages.size() == sent.size());
         assertThat(Arrays.deepEquals(messages.toArray(), sent.toArray())).isTrue();
     }
 

@@ -36,7 +36,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs quorums in one process, with real sockets and directories.
-@Timeout(180)
 final class QuorumTest {
     private static final Duration LONG = Duration.ofHours(1);
     private static final StoreOptions STORE = StoreOptions.defaults().toBuilder()
@@ -99,7 +98,7 @@ final class QuorumTest {
     }
 
     private static void await(Callable<Boolean> condition) {
-        Awaitility.await().atMost(Duration.ofMinutes(1)).ignoreExceptions().until(condition);
+        Awaitility.await().ignoreExceptions().until(condition);
     }
 
     private static boolean writes(Quorum quorum, Lock lock) {
@@ -189,7 +188,7 @@ final class QuorumTest {
         three.get(2).store().delete("lead");
         Lock second = three.get(1).tryLock("lead", LONG).orElseThrow();
 
-        Awaitility.await().atMost(Duration.ofSeconds(15)).until(first.lost()::isDone);
+        Awaitility.await().until(first.lost()::isDone);
         assertThat(second.isHeld()).isTrue();
     }
 
@@ -234,7 +233,6 @@ final class QuorumTest {
         open("a");
 
         Awaitility.await()
-                .atMost(Duration.ofMinutes(1))
                 .pollInterval(Duration.ofMillis(1))
                 .ignoreException(NotLeadingException.class)
                 .until(() -> late.holder("job/29").isPresent());

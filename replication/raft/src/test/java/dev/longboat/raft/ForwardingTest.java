@@ -43,7 +43,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Asks a follower for everything that only a leader can do, and a store that is opened alone for
 /// the same. Both must answer alike. The nodes have their own threads, on real files and clocks.
-@Timeout(120)
 final class ForwardingTest {
     private static final StoreOptions OPTIONS = StoreOptions.tiny();
     private static final KeyRange ALL = KeyRange.prefix("key/");
@@ -71,7 +70,6 @@ final class ForwardingTest {
         }
         Node any = nodes.values().iterator().next();
         Awaitility.await()
-                .atMost(Duration.ofMinutes(1))
                 .ignoreExceptions()
                 .until(() -> any.barrier().join() > 0);
         this.follower = nodes.values().stream()

@@ -43,7 +43,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Tests nodes with their own threads, on real files and clocks. Messages go straight to their
 /// receivers.
-@Timeout(120)
 final class NodeTest {
     private static final NodeOptions OPTIONS = new NodeOptions(StoreOptions.tiny(), 16 << 10, 16 << 10);
 
@@ -222,7 +221,6 @@ final class NodeTest {
     /// Tries until there is a result, because a busy machine may cause an election at any time.
     private static <T> T eventually(Supplier<Optional<T>> attempt) {
         return Awaitility.await()
-                .atMost(Duration.ofMinutes(1))
                 .pollInSameThread()
                 .pollDelay(Duration.ZERO)
                 .dontCatchUncaughtExceptions()

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.api.Key;
 import dev.longboat.calls.ConnectionBudget;
+import dev.longboat.testkit.HangTimeout;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -47,7 +48,7 @@ final class FirstCommandTest {
         EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
         try (Socket socket = new Socket()) {
             socket.connect(listen(loop).localAddress());
-            socket.setSoTimeout(30_000);
+            socket.setSoTimeout(HangTimeout.MILLIS);
             socket.getOutputStream().write(("POST k " + value).getBytes(UTF_8));
             assertThat(socket.getInputStream().readNBytes(2)).asString(UTF_8).isEqualTo("OK");
             assertThat(server.store.get(Key.of("k")).orElseThrow().value().size())

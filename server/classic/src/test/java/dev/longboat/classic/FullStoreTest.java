@@ -22,6 +22,7 @@ import dev.longboat.proto.project.KeyRange;
 import dev.longboat.proto.project.KeyRequest;
 import dev.longboat.proto.project.KeyValueRequest;
 import dev.longboat.proto.project.KeyValueStoreGrpc;
+import dev.longboat.testkit.HangTimeout;
 import io.grpc.CallOptions;
 import io.grpc.Status;
 import io.grpc.stub.BlockingClientCall;
@@ -95,7 +96,7 @@ final class FullStoreTest {
 
     private void beginDump() throws IOException {
         socket.setReceiveBufferSize(16 << 10);
-        socket.setSoTimeout(30_000);
+        socket.setSoTimeout(HangTimeout.MILLIS);
         socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), server.textPort()));
         socket.getOutputStream().write("DUMP\n".getBytes(UTF_8));
         assertThat(socket.getInputStream().read()).isEqualTo('{');
@@ -213,7 +214,7 @@ final class FullStoreTest {
     private void awaitRoomAfterDeletes(Step client) {
         fillAndDelete();
         AtomicInteger looks = new AtomicInteger();
-        await().atMost(Duration.ofSeconds(30)).until(() -> {
+        await().until(() -> {
             for (int i = 0; i < 10 && looks.incrementAndGet() < 400; i++) {
                 client.take();
                 look();

@@ -1,5 +1,6 @@
 package dev.longboat.classic;
 
+import dev.longboat.testkit.HangTimeout;
 import io.grpc.stub.StreamObserver;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +42,7 @@ final class Gathered<A> implements StreamObserver<A> {
     /// Returns how the stream ended.
     Optional<Throwable> failure() {
         try {
-            return end.get(30, TimeUnit.SECONDS);
+            return end.get(HangTimeout.SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException | java.util.concurrent.ExecutionException e) {
             throw new AssertionError(e);
         } catch (java.util.concurrent.TimeoutException e) {

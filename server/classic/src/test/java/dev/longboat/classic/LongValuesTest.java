@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.longboat.api.Key;
 import dev.longboat.calls.ByteBudget;
+import dev.longboat.testkit.HangTimeout;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -62,7 +63,7 @@ final class LongValuesTest {
             server.readers.execute(readersGo::join);
         }
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.textPort());
-        socket.setSoTimeout(30_000);
+        socket.setSoTimeout(HangTimeout.MILLIS);
         socket.getOutputStream().write("GET k\n".getBytes(UTF_8));
         await().until(() -> server.resources.statistics().gets().sum() == 1);
         return socket;

@@ -16,6 +16,7 @@ import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.testkit.CallKind;
 import dev.longboat.testkit.Fault;
 import dev.longboat.testkit.FaultEffect;
+import dev.longboat.testkit.HangTimeout;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -67,7 +68,7 @@ final class RefusedRemovalsTest {
             server.store.put("key", "newer");
             return purge(key);
         });
-        assertThatThrownBy(() -> removal.get(30, TimeUnit.SECONDS))
+        assertThatThrownBy(() -> removal.get(HangTimeout.SECONDS, TimeUnit.SECONDS))
                 .hasMessageContaining("others changed the same keys 100 times");
     }
 

@@ -8,6 +8,7 @@ import dev.longboat.engine.StoreOptions;
 import dev.longboat.proto.project.KeyValueRequest;
 import dev.longboat.proto.project.KeyValueStoreGrpc;
 import dev.longboat.proto.project.PutReply;
+import dev.longboat.testkit.HangTimeout;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -38,7 +39,7 @@ final class ReplacedValueTest {
             overwriteUntilGone(server, "journal/00000009.seg");
             readersAreFree.complete(true);
 
-            assertThat(put.get(30, TimeUnit.SECONDS).getOldVal()).isEqualTo(OLD);
+            assertThat(put.get(HangTimeout.SECONDS, TimeUnit.SECONDS).getOldVal()).isEqualTo(OLD);
         } finally {
             readersAreFree.complete(true);
         }

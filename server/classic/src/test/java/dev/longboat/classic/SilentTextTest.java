@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.longboat.api.Key;
 import dev.longboat.calls.ByteBudget;
 import dev.longboat.calls.StallTimeout;
+import dev.longboat.testkit.HangTimeout;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -33,7 +34,7 @@ final class SilentTextTest {
     @BeforeEach
     void connect() throws IOException {
         socket.setReceiveBufferSize(64 << 10);
-        socket.setSoTimeout(30_000);
+        socket.setSoTimeout(HangTimeout.MILLIS);
         socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), server.textPort()));
     }
 

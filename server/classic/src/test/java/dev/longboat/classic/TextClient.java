@@ -1,5 +1,6 @@
 package dev.longboat.classic;
 
+import dev.longboat.testkit.HangTimeout;
 import dev.longboat.testkit.ScriptCommand;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Confined to the test's thread.
 final class TextClient implements AutoCloseable {
-    private static final int PATIENCE_MS = 30_000;
+    private static final int PATIENCE_MS = HangTimeout.MILLIS;
 
     private @Nullable Socket socket;
 

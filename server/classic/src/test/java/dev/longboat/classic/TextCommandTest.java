@@ -3,6 +3,8 @@ package dev.longboat.classic;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -24,8 +26,10 @@ final class TextCommandTest {
     @Test
     void longVerbThatGrowsInUpperCase_isInvalidAtOnce() {
         byte[] verb = "ß".repeat(200_000).getBytes(UTF_8);
-        long start = System.nanoTime();
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
         assertThat(TextCommand.of(verb)).isEqualTo(new TextCommand.Invalid());
-        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(3));
+        // Upper-casing it would copy the word once for each letter.
+        assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(100L * verb.length);
     }
 }

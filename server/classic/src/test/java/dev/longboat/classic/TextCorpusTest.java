@@ -9,7 +9,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// Runs [TextFuzz] again with inputs that fuzzers found worth keeping, and with inputs near them.
-@Timeout(120)
 final class TextCorpusTest {
     @Test
     void corpus_isReadOrRefused() {

@@ -10,6 +10,7 @@ import dev.longboat.calls.ConnectionBudget;
 import dev.longboat.grpc.Failure;
 import dev.longboat.grpc.RefusedException;
 import dev.longboat.proto.v1.ErrorReason;
+import dev.longboat.testkit.HangTimeout;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -41,7 +42,7 @@ final class TextOperationsTest {
                         TextCommand.of(command.getBytes(UTF_8)),
                         true,
                         bytes -> answer.complete(new String(bytes, UTF_8)));
-        return answer.orTimeout(30, TimeUnit.SECONDS);
+        return answer.orTimeout(HangTimeout.SECONDS, TimeUnit.SECONDS);
     }
 
     private String ask(String command) {

@@ -9,6 +9,7 @@ import dev.longboat.api.Key;
 import dev.longboat.testkit.CallKind;
 import dev.longboat.testkit.Fault;
 import dev.longboat.testkit.FaultEffect;
+import dev.longboat.testkit.HangTimeout;
 import dev.longboat.testkit.Seeds;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -36,7 +37,7 @@ import org.junit.jupiter.api.Test;
 /// many connections at once, garbage, silence and the end of the server. Method: sockets, and
 /// random input from a seed.
 final class TextServiceTest {
-    private static final int PATIENCE_MS = 30_000;
+    private static final int PATIENCE_MS = HangTimeout.MILLIS;
 
     /// N1: commands are never cut at a segment's or a buffer's border.
     @Test

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.longboat.calls.ByteBudget;
 import dev.longboat.calls.ConnectionBudget;
+import dev.longboat.testkit.HangTimeout;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
@@ -71,7 +72,7 @@ final class WaitingCommandsTest {
         CompletableFuture<Boolean> released = new CompletableFuture<>();
         try (AutoCloseable _ = () -> released.complete(true);
                 Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.textPort())) {
-            socket.setSoTimeout(30_000);
+            socket.setSoTimeout(HangTimeout.MILLIS);
             for (int i = 0; i < ClassicServer.READERS; i++) {
                 server.readers.execute(released::join);
             }

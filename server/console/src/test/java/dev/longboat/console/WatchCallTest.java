@@ -176,7 +176,6 @@ final class WatchCallTest {
     }
 
     @Test
-    @Timeout(60)
     void watcherWhoWaitsForATurn_isLetGo_whenTheStoreNeedsItsFiles(@TempDir Path directory) {
         try (OpenConsole small = withQuota(directory)) {
             List<Key> keys =

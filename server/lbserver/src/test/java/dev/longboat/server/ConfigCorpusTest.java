@@ -9,7 +9,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// Gives [ConfigFuzz] the inputs that fuzzers have found worth keeping, and similar ones.
-@Timeout(120)
 final class ConfigCorpusTest {
     @Test
     void corpus_isReadOrRefused() {

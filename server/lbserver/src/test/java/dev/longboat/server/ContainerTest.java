@@ -188,7 +188,7 @@ final class ContainerTest {
         });
 
         RunningNode node = n2.join().orElseThrow();
-        logIn(node.server().listening().port(), ClientOptions.DEFAULTS.withTrust(folder.resolve("ca.crt")), PASSWORD);
+        logIn(node.server().listening().port(), TestClients.OPTIONS.withTrust(folder.resolve("ca.crt")), PASSWORD);
         assertThat(node.member().here().getClientAddress()).isEqualTo("db2.example:30002");
         assertThat(node.generatedPassword()).isNotDone();
     }
@@ -211,7 +211,7 @@ final class ContainerTest {
 
         awaitAnswer(anyTls(), 8121, "/health/ready", " 200 ");
         assertThat(n2.join().orElseThrow().generatedPassword()).isNotDone();
-        ClientOptions options = ClientOptions.DEFAULTS.withTrust(folder.resolve("n2/tls/authority.crt"));
+        ClientOptions options = TestClients.OPTIONS.withTrust(folder.resolve("n2/tls/authority.crt"));
         logIn(first.server().listening().port(), options, password);
     }
 
@@ -235,7 +235,7 @@ final class ContainerTest {
             assertThat(Certificates.hosts(
                             server.protection().tls().orElseThrow().certificate()))
                     .contains("db.example", "*.db.svc", "127.0.0.77");
-            ClientOptions options = ClientOptions.DEFAULTS.withTrust(folder.resolve("data/tls/authority.crt"));
+            ClientOptions options = TestClients.OPTIONS.withTrust(folder.resolve("data/tls/authority.crt"));
             logIn(server.listening().port(), options, PASSWORD);
         }
     }

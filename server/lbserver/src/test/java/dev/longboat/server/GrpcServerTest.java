@@ -37,6 +37,7 @@ import dev.longboat.proto.v1.SetRequest;
 import dev.longboat.proto.v1.SetResponse;
 import dev.longboat.proto.v1.WatchRequest;
 import dev.longboat.proto.v1.WatchResponse;
+import dev.longboat.testkit.HangTimeout;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
@@ -135,7 +136,7 @@ final class GrpcServerTest {
     void stop() throws InterruptedException {
         channels.forEach(ManagedChannel::shutdownNow);
         server.refuseNew();
-        assertThat(server.drain(Duration.ofSeconds(10))).isTrue();
+        assertThat(server.drain(HangTimeout.DURATION)).isTrue();
         server.end();
         threads.end();
         store.close();
@@ -197,7 +198,7 @@ final class GrpcServerTest {
                         answers.add(ChannelzGrpc.newFutureStub(channel).getSocket(request)));
             }
             for (Future<?> answer : answers) {
-                assertThat(answer).succeedsWithin(Duration.ofSeconds(30));
+                assertThat(answer).succeedsWithin(HangTimeout.DURATION);
             }
         }
     }
@@ -361,7 +362,7 @@ final class GrpcServerTest {
             given.sendMessage(request("long"));
             given.halfClose();
             given.request(1);
-            assertThat(answering.await(10, TimeUnit.SECONDS)).isTrue();
+            assertThat(answering.await(HangTimeout.SECONDS, TimeUnit.SECONDS)).isTrue();
             given.cancel("out of time", null);
         }
         get(channel);
@@ -378,7 +379,7 @@ final class GrpcServerTest {
         headers.write(new byte[] {1, 1, 'h', 15, 16, 16}); // :authority h, and content-type
         headers.write("application/grpc".getBytes(US_ASCII));
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            socket.setSoTimeout(10_000);
+            socket.setSoTimeout(HangTimeout.MILLIS);
             DataOutputStream out = new DataOutputStream(socket.getOutputStream());
             out.write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(US_ASCII));
             out.write(new byte[] {0, 0, 0, 4, 0, 0, 0, 0, 0}); // SETTINGS

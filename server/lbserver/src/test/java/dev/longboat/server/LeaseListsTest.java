@@ -79,10 +79,10 @@ final class LeaseListsTest {
         follower.stopClock();
         follower.holdAfter("LLLLLLLL");
         arrived.complete(null);
-        await().atMost(Duration.ofMinutes(1)).until(follower::isHolding);
+        await().until(follower::isHolding);
 
         CompletableFuture<Void> other = CompletableFuture.runAsync(() -> {}, follower.threads.readers());
-        await().atMost(Duration.ofMinutes(1)).until(other::isDone);
+        await().until(other::isDone);
 
         follower.release();
         assertThat(lists).allSatisfy(list -> assertThat(list.join()).endsWith("OK"));

@@ -88,7 +88,7 @@ final class MonitoringFilesTest {
             RunningServer oslo = servers.start(site("oslo", port));
             servers.start(site("rome", port));
             try (LongboatClient client =
-                    LongboatClient.connect("127.0.0.1:" + oslo.listening().port())) {
+                    TestClients.connect("127.0.0.1:" + oslo.listening().port())) {
                 // Calls are timed, and pauses counted, from the first scrape on.
                 scrape(oslo);
                 client.put("greeting", "hello");

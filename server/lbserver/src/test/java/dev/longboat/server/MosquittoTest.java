@@ -47,7 +47,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Runs sites in this process, over a real Mosquitto that is secured as `docs/mesh.md` says.
-@Timeout(300)
 @Tag("ci")
 final class MosquittoTest {
     private static final String RULES = """
@@ -140,7 +139,7 @@ final class MosquittoTest {
     }
 
     private static void await(Callable<Boolean> condition) {
-        Awaitility.await().atMost(Duration.ofMinutes(1)).ignoreExceptions().until(condition);
+        Awaitility.await().ignoreExceptions().until(condition);
     }
 
     private static void awaitKey(RunningServer server, String key) {
@@ -153,7 +152,7 @@ final class MosquittoTest {
 
     private static String verdictAtThePortOf(RunningServer server) {
         try (LongboatClient client =
-                LongboatClient.connect("127.0.0.1:" + server.listening().port())) {
+                TestClients.connect("127.0.0.1:" + server.listening().port())) {
             return client.sites().status().verdict();
         }
     }

@@ -15,12 +15,12 @@ final class OtherSystemsTest {
     @Test
     void server_onMacOs_keepsAWriteOverAKill(@TempDir Path data) throws IOException {
         try (ServerChild server = ServerChild.launchOn("Mac OS X", data).ready();
-                LongboatClient client = LongboatClient.connect(server.endpoint())) {
+                LongboatClient client = TestClients.connect(server.endpoint())) {
             client.put("greeting", "hello");
             server.kill();
         }
         try (ServerChild server = ServerChild.launchOn("Mac OS X", data).ready();
-                LongboatClient client = LongboatClient.connect(server.endpoint())) {
+                LongboatClient client = TestClients.connect(server.endpoint())) {
             assertThat(client.get("greeting").orElseThrow().value().text()).isEqualTo("hello");
         }
     }

@@ -39,7 +39,6 @@ final class RecoverCommandTest {
         String target = directory.resolve("single").toString();
         try (Node node = openNode()) {
             Awaitility.await()
-                    .atMost(Duration.ofMinutes(1))
                     .until(() -> node.status().role() == NodeStatus.Role.LEADING);
             node.store().put(Key.of("greeting"), new byte[1]);
             check(ExitCode.DATA_LOCKED, "stop the node first", "recover", "--to", target);

@@ -22,6 +22,7 @@ import dev.longboat.proto.v1.ClusterGrpc;
 import dev.longboat.proto.v1.CreateTokenRequest;
 import dev.longboat.proto.v1.ListTokensRequest;
 import dev.longboat.proto.v1.PutUserRequest;
+import dev.longboat.testkit.HangTimeout;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
@@ -175,7 +176,7 @@ final class RefusalsTest {
         token.ifPresent(shown ->
                 headers.put(Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER), "Bearer " + shown));
         ClientCall<byte[], byte[]> call =
-                channel.newCall(method, CallOptions.DEFAULT.withDeadlineAfter(10, TimeUnit.SECONDS));
+                channel.newCall(method, CallOptions.DEFAULT.withDeadlineAfter(HangTimeout.SECONDS, TimeUnit.SECONDS));
         AtomicInteger messages = new AtomicInteger();
         CompletableFuture<Status> ended = new CompletableFuture<>();
         call.start(

@@ -49,6 +49,7 @@ import dev.longboat.proto.v1.WatchRequest;
 import dev.longboat.raft.Cluster;
 import dev.longboat.raft.Node;
 import dev.longboat.raft.NodeId;
+import dev.longboat.testkit.HangTimeout;
 import dev.longboat.testkit.SimRandomness;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthGrpc;
@@ -76,7 +77,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Goal: every service is right at a node that lags or is cut off. Method: three real nodes in one
 /// process, each behind all services. The letters to a follower are held back, and its clock is
 /// moved. Callers without credentials are the guest, who may do everything.
-@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = HangTimeout.TEST_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class ReplicaServicesTest {
     private static final Map<NodeId, ServedNode> NODES = new ConcurrentHashMap<>();
 
@@ -135,7 +136,7 @@ final class ReplicaServicesTest {
     }
 
     private static ConditionFactory soon() {
-        return await().atMost(Duration.ofSeconds(30)).pollInSameThread().pollInterval(Duration.ofMillis(10));
+        return await().pollInSameThread().pollInterval(Duration.ofMillis(10));
     }
 
     @AfterEach
@@ -202,7 +203,7 @@ final class ReplicaServicesTest {
         follower.store().barrier().join();
         follower.hold();
         long revision = leader.store().put("bounded", "fresh").revision();
-        try (LongboatClient client = LongboatClient.connect(visit.endpoint())) {
+        try (LongboatClient client = TestClients.connect(visit.endpoint())) {
             for (Freshness allowed : List.of(Freshness.within(Duration.ofHours(1)), Freshness.atLeast(old))) {
                 assertThat(client.reading(allowed)
                                 .get("bounded")

@@ -118,7 +118,7 @@ final class RunningNodeTest {
     }
 
     private static void await(Callable<Boolean> condition) {
-        Awaitility.await().atMost(Duration.ofMinutes(1)).until(condition);
+        Awaitility.await().until(condition);
     }
 
     private static void awaitHealth(List<RunningNode> nodes) {
@@ -157,7 +157,7 @@ final class RunningNodeTest {
                 .orElseThrow();
         ManagedChannel channel = Grpc.newChannelBuilder(endpoint(follower), InsecureChannelCredentials.create())
                 .build();
-        try (LongboatClient client = LongboatClient.connect(endpoint(follower))) {
+        try (LongboatClient client = TestClients.connect(endpoint(follower))) {
             client.put("own", "first");
             KVSGrpc.newBlockingStub(channel)
                     .insere(ChaveValor.newBuilder()
@@ -196,10 +196,10 @@ final class RunningNodeTest {
     void clientThatIsGivenOneNode_readsItsOwnWritesAtAll() {
         List<RunningNode> three = three();
         ClientOptions options =
-                ClientOptions.DEFAULTS.spreading(Spreading.ALWAYS).freshness(Freshness.OWN_WRITES);
+                TestClients.OPTIONS.spreading(Spreading.ALWAYS).freshness(Freshness.OWN_WRITES);
         try (LongboatClient client = LongboatClient.connect(endpoint(three.getFirst()), options)) {
             for (RunningNode node : three) {
-                try (LongboatClient there = LongboatClient.connect(endpoint(node))) {
+                try (LongboatClient there = TestClients.connect(endpoint(node))) {
                     await(() -> {
                         long written = client.put("own", "write").revision();
                         for (int i = 0; i < 20; i++) {
@@ -218,7 +218,7 @@ final class RunningNodeTest {
         String name = "n" + (turn + 1);
         AtomicInteger written = new AtomicInteger();
         AtomicBoolean isOver = new AtomicBoolean();
-        try (LongboatClient client = LongboatClient.connect(endpoint(three.get((turn + 1) % 3)))) {
+        try (LongboatClient client = TestClients.connect(endpoint(three.get((turn + 1) % 3)))) {
             CompletableFuture<Void> load = CompletableFuture.runAsync(
                     () -> {
                         while (!isOver.get()) {
@@ -249,7 +249,7 @@ final class RunningNodeTest {
     void wipedFounder_copiesTheStore_andServesItOnTheSamePorts() throws Exception {
         List<RunningNode> three = three();
         String formerId = three.getFirst().member().here().getId();
-        try (LongboatClient client = LongboatClient.connect(endpoint(three.getLast()))) {
+        try (LongboatClient client = TestClients.connect(endpoint(three.getLast()))) {
             for (int key = 0; key < 8; key++) {
                 client.put("key" + key, "v".repeat(512 << 10));
             }
@@ -268,7 +268,7 @@ final class RunningNodeTest {
                 .doesNotContain(formerId);
         assertThat(three.getFirst().server().web().orElseThrow().listening().port())
                 .isEqualTo(httpPort);
-        try (LongboatClient client = LongboatClient.connect(endpoint)) {
+        try (LongboatClient client = TestClients.connect(endpoint)) {
             assertThat(client.get("key0")).isPresent();
         }
     }
@@ -289,7 +289,7 @@ final class RunningNodeTest {
         }
         awaitHealth(three);
 
-        ClientOptions options = ClientOptions.DEFAULTS.withTrust(folder.resolve("n1/tls/authority.crt"));
+        ClientOptions options = TestClients.OPTIONS.withTrust(folder.resolve("n1/tls/authority.crt"));
         String password = first.server().protection().password().orElseThrow();
         try (LongboatClient client = LongboatClient.connect(endpoint(three.getLast()), options)) {
             assertThatThrownBy(() -> client.put("key", "value")).isInstanceOf(LongboatException.NotPermitted.class);

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// Tries the store of a site that is served without `--site`.
-@Timeout(120)
 final class RunningSiteTest {
     private final SimRandomness randomness = new SimRandomness(1);
 

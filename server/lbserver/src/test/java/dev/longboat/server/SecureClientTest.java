@@ -28,9 +28,10 @@ import org.junit.jupiter.api.io.TempDir;
 /// The Java client speaks TLS with a server that it trusts. It says in a sentence why it cannot,
 /// and does not try again (K11).
 final class SecureClientTest {
+    /// A client that tried again would hang.
     private static final ClientOptions PATIENT = ClientOptions.DEFAULTS
-            .deadline(Duration.ofSeconds(60))
-            .retryDelays(Duration.ofSeconds(30), Duration.ofSeconds(30));
+            .deadline(Duration.ofDays(2))
+            .retryDelays(Duration.ofDays(1), Duration.ofDays(1));
 
     @TempDir
     Path folder;
@@ -58,11 +59,8 @@ final class SecureClientTest {
     }
 
     private static LongboatException.Unavailable refused(int port, ClientOptions options) {
-        Instant start = Instant.now();
         try (LongboatClient client = LongboatClient.connect("127.0.0.1:" + port, options)) {
-            var failure = catchThrowableOfType(LongboatException.Unavailable.class, () -> client.put("key", "value"));
-            assertThat(Duration.between(start, Instant.now())).isLessThan(Duration.ofSeconds(25));
-            return failure;
+            return catchThrowableOfType(LongboatException.Unavailable.class, () -> client.put("key", "value"));
         }
     }
 

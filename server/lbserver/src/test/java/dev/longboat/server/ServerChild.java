@@ -1,5 +1,6 @@
 package dev.longboat.server;
 
+import dev.longboat.testkit.HangTimeout;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -161,7 +162,7 @@ final class ServerChild implements AutoCloseable {
 
     int exitStatus() {
         try {
-            if (!process.waitFor(60, TimeUnit.SECONDS)) {
+            if (!process.waitFor(HangTimeout.SECONDS, TimeUnit.SECONDS)) {
                 throw new AssertionError("the server does not end");
             }
             return process.exitValue();

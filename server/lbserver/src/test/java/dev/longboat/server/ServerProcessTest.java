@@ -75,7 +75,7 @@ final class ServerProcessTest {
                     .anyMatch(line -> line.contains(data().toString()))
                     .anyMatch(line -> line.contains("holds       0 keys at revision 1"))
                     .anyMatch(line -> line.contains("bin/lbclient --port " + server.port() + " get greeting"));
-            try (LongboatClient client = LongboatClient.connect(server.endpoint())) {
+            try (LongboatClient client = TestClients.connect(server.endpoint())) {
                 client.put("greeting", "hello");
                 assertThat(client.get("greeting").orElseThrow().value().text()).isEqualTo("hello");
                 assertThat(client.stat().keys()).isEqualTo(1);
@@ -109,7 +109,7 @@ final class ServerProcessTest {
             Path data = directory.resolve(compression);
             byte[] value = "a line that comes again and again\n".repeat(100_000).getBytes(US_ASCII);
             try (ServerChild server = ServerChild.start(data, "--compression=" + compression);
-                    LongboatClient client = LongboatClient.connect(server.endpoint())) {
+                    LongboatClient client = TestClients.connect(server.endpoint())) {
                 client.put("small", "again and again ".repeat(100));
                 KeyVersion written = client.putStream(
                         Key.of("large"), new ByteArrayInputStream(value), value.length, Progress.SILENT);
@@ -120,7 +120,7 @@ final class ServerProcessTest {
                 assertThat(server.exitStatus()).isZero();
             }
             try (ServerChild server = ServerChild.start(data);
-                    LongboatClient client = LongboatClient.connect(server.endpoint())) {
+                    LongboatClient client = TestClients.connect(server.endpoint())) {
                 assertThat(client.get("small").orElseThrow().value().text()).isEqualTo("again and again ".repeat(100));
                 ByteArrayOutputStream large = new ByteArrayOutputStream();
                 assertThat(client.getStream(Key.of("large"), View.NEWEST, large, Progress.SILENT))
@@ -128,7 +128,7 @@ final class ServerProcessTest {
                 assertThat(large.toByteArray()).isEqualTo(value);
             }
             try (ServerChild server = ServerChild.start(ServerChild.Machine.without(compression), data);
-                    LongboatClient client = LongboatClient.connect(server.endpoint())) {
+                    LongboatClient client = TestClients.connect(server.endpoint())) {
                 assertThatThrownBy(() -> client.get("small"))
                         .isInstanceOfSatisfying(
                                 LongboatException.class,
@@ -171,7 +171,7 @@ final class ServerProcessTest {
                 .mapToObj(i -> Operation.put("k" + i, "v").living(Lifetime.of(Duration.ofDays(1))))
                 .toArray(Operation[]::new));
         try (ServerChild server = ServerChild.start(ServerChild.Machine.of("64m", "64m", "unlimited"), data());
-                LongboatClient client = LongboatClient.connect(server.endpoint())) {
+                LongboatClient client = TestClients.connect(server.endpoint())) {
             assertThatThrownBy(() -> IntStream.range(0, 300).forEach(_ -> client.commit(leases)))
                     .isInstanceOfSatisfying(
                             LongboatException.class, e -> assertThat(e.reason()).isEqualTo("TOO_MANY_LEASES"));
@@ -183,7 +183,7 @@ final class ServerProcessTest {
     @Test
     void valueThatRotsAfterAStop_costsNoOtherKey_andDoesNotFillTheLog() throws IOException {
         try (ServerChild server = ServerChild.start(data());
-                LongboatClient client = LongboatClient.connect(server.endpoint())) {
+                LongboatClient client = TestClients.connect(server.endpoint())) {
             client.put("rotten", "apple".repeat(1000));
             client.put("sound", "pear");
             server.terminate();
@@ -194,7 +194,7 @@ final class ServerProcessTest {
         bytes[new String(bytes, ISO_8859_1).indexOf("apple")] ^= 1;
         Files.write(segment, bytes);
         try (ServerChild server = ServerChild.start(data());
-                LongboatClient client = LongboatClient.connect(server.endpoint())) {
+                LongboatClient client = TestClients.connect(server.endpoint())) {
             for (int i = 0; i < 100; i++) {
                 assertThatThrownBy(() -> client.get("rotten")).isInstanceOf(LongboatException.ServerFault.class);
             }
@@ -213,7 +213,7 @@ final class ServerProcessTest {
         }
         try (ServerChild server = ServerChild.start(data(), "--http-port=0");
                 HttpClient http = HttpClient.newHttpClient();
-                LongboatClient client = LongboatClient.connect(server.endpoint())) {
+                LongboatClient client = TestClients.connect(server.endpoint())) {
             URI console = httpAddress(server);
             client.put("greeting", "hello");
             assertThat(fetch(http, console).body()).contains("<title>Longboat</title>");
@@ -358,7 +358,7 @@ final class ServerProcessTest {
         byte[] value = new byte[1 << 20];
         int answered = 0;
         try (ServerChild server = ServerChild.start(ServerChild.Machine.of("512m", "512m", "40000"), data());
-                LongboatClient client = LongboatClient.connect(server.endpoint())) {
+                LongboatClient client = TestClients.connect(server.endpoint())) {
             assertThat(answered).isZero();
             try {
                 for (; answered < 100; answered++) {
@@ -373,7 +373,7 @@ final class ServerProcessTest {
         }
         assertThat(answered).isBetween(1, 99);
         try (ServerChild server = ServerChild.start(data());
-                LongboatClient client = LongboatClient.connect(server.endpoint())) {
+                LongboatClient client = TestClients.connect(server.endpoint())) {
             for (int i = 0; i < answered; i++) {
                 byte[] found = client.get("k" + i).orElseThrow().value().bytes();
                 assertThat(found).hasSize(1 << 20);
@@ -390,8 +390,8 @@ final class ServerProcessTest {
     void largeValuesAndLargeRanges_passThroughASmallServer() throws IOException {
         ServerChild.Machine small = ServerChild.Machine.of("96m", "64m", "unlimited");
         try (ServerChild server = ServerChild.start(small, data());
-                LongboatClient client = LongboatClient.connect(server.endpoint());
-                LongboatClient other = LongboatClient.connect(server.endpoint())) {
+                LongboatClient client = TestClients.connect(server.endpoint());
+                LongboatClient other = TestClients.connect(server.endpoint())) {
             other.put("small", "value");
             client.putStream(Key.of("film"), new Repeating(64 << 20), 64 << 20, (_, _) -> {});
             Repeating.Checker film = new Repeating.Checker();
@@ -420,7 +420,7 @@ final class ServerProcessTest {
                 ServerChild second = ServerChild.launch(data())) {
             assertThat(second.exitStatus()).isEqualTo(ExitCode.DATA_LOCKED.status());
             assertThat(second.log()).contains("is in use", data().toString());
-            try (LongboatClient client = LongboatClient.connect(server.endpoint())) {
+            try (LongboatClient client = TestClients.connect(server.endpoint())) {
                 client.put("still", "served");
             }
         }
@@ -479,7 +479,7 @@ final class ServerProcessTest {
     @Tag("long")
     void openSession_doesNotHoldUpAStop() throws IOException {
         try (ServerChild server = ServerChild.start(data(), "--drain-seconds=3600");
-                LongboatClient client = LongboatClient.connect(server.endpoint());
+                LongboatClient client = TestClients.connect(server.endpoint());
                 Session session = client.session()) {
             assertThat(session.get(Key.of("none")).join()).isEmpty();
             server.terminate();
@@ -493,7 +493,7 @@ final class ServerProcessTest {
     @Tag("long")
     void nonsenseOnTheSocket_harmsNobody() throws IOException {
         try (ServerChild server = ServerChild.start(data());
-                LongboatClient client = LongboatClient.connect(server.endpoint())) {
+                LongboatClient client = TestClients.connect(server.endpoint())) {
             byte[] preface = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(US_ASCII);
             byte[] lyingFrame = HexFormat.of().parseHex("ffffff0001000000017a");
             byte[] random = new byte[10_000];

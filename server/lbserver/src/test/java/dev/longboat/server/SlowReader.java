@@ -1,6 +1,7 @@
 package dev.longboat.server;
 
 import com.google.protobuf.MessageLite;
+import dev.longboat.testkit.HangTimeout;
 import io.grpc.MethodDescriptor;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -32,7 +33,7 @@ final class SlowReader implements AutoCloseable {
     private static final int ACK = 1;
     private static final int END_HEADERS = 4;
     private static final int INITIAL_WINDOW_SIZE = 4;
-    private static final int TIMEOUT_MS = 30_000;
+    private static final int TIMEOUT_MS = HangTimeout.MILLIS;
 
     private final Socket socket;
     private final DataInputStream in;

@@ -17,6 +17,7 @@ import dev.longboat.proto.v1.AccessGrpc;
 import dev.longboat.proto.v1.GetRequest;
 import dev.longboat.proto.v1.LoginRequest;
 import dev.longboat.proto.v1.LongboatGrpc;
+import dev.longboat.testkit.HangTimeout;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
@@ -126,7 +127,7 @@ final class TlsTest {
 
     private static String get(ManagedChannel channel, String... token) {
         LongboatGrpc.LongboatBlockingStub stub =
-                LongboatGrpc.newBlockingStub(channel).withDeadlineAfter(Duration.ofSeconds(20));
+                LongboatGrpc.newBlockingStub(channel).withDeadlineAfter(HangTimeout.DURATION);
         for (String each : token) {
             Metadata headers = new Metadata();
             headers.put(AUTHORIZATION, "Bearer " + each);
@@ -285,7 +286,7 @@ final class TlsTest {
         SSLSocketFactory sockets = context(Optional.empty()).getSocketFactory();
         try (HoardingSocket plain = new HoardingSocket(port);
                 SSLSocket socket = (SSLSocket) sockets.createSocket(plain, "127.0.0.1", port, true)) {
-            socket.setSoTimeout(20_000);
+            socket.setSoTimeout(HangTimeout.MILLIS);
             for (int i = 0; i < 50; i++) {
                 socket.startHandshake();
                 assertThat(isAnswered(socket)).isTrue();
@@ -360,7 +361,7 @@ final class TlsTest {
 
     private static String ask(SSLContext context, int port, String command) throws IOException {
         try (SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket("127.0.0.1", port)) {
-            socket.setSoTimeout(20_000);
+            socket.setSoTimeout(HangTimeout.MILLIS);
             socket.getOutputStream().write(command.getBytes(StandardCharsets.UTF_8));
             socket.shutdownOutput();
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -393,7 +394,7 @@ final class TlsTest {
 
     private static String say(int port, String words) throws IOException {
         try (Socket socket = new Socket(InetAddress.ofLiteral("127.0.0.1"), port)) {
-            socket.setSoTimeout(20_000);
+            socket.setSoTimeout(HangTimeout.MILLIS);
             socket.getOutputStream().write(words.getBytes(StandardCharsets.UTF_8));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         }
@@ -436,8 +437,8 @@ final class TlsTest {
             before.startHandshake();
             KeyedCertificate next = server(authority);
             next.write(certificate, key);
-            await().atMost(Duration.ofMinutes(1)).until(() -> presented(authority, port), next.certificate()::equals);
-            before.setSoTimeout(20_000);
+            await().until(() -> presented(authority, port), next.certificate()::equals);
+            before.setSoTimeout(HangTimeout.MILLIS);
             before.getOutputStream().write("GET key\n".getBytes(StandardCharsets.UTF_8));
             assertThat(before.getInputStream().readNBytes(6)).asString().isEqualTo("value\n");
         }
@@ -575,7 +576,7 @@ final class TlsTest {
             try (Socket socket = new Socket(InetAddress.ofLiteral("127.0.0.1"), server.port())) {
                 socket.getOutputStream().write(new byte[] {0x16, 3, 1, 0, 100, 1});
             }
-            await().atMost(Duration.ofSeconds(20))
+            await()
                     .until(server::log, log -> log.contains("did not finish the TLS handshake"));
         }
     }

@@ -8,6 +8,7 @@ import dev.longboat.client.Watch;
 import dev.longboat.client.WatchEvent;
 import dev.longboat.client.WatchQuery;
 import dev.longboat.testkit.Effort;
+import dev.longboat.testkit.HangTimeout;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Goal: a watch continues when its server is restarted. Method: a server in a process of its own,
 /// which is killed again and again while one client writes and another watches.
-@Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = HangTimeout.TEST_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class WatchOverKillsTest {
     private static final int KILLS = Effort.of(1, 3);
     private static final int SETS = 200;

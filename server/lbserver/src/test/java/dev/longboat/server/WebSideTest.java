@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.longboat.console.ConsoleSites;
+import dev.longboat.testkit.HangTimeout;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -45,7 +46,7 @@ final class WebSideTest {
     private Socket connect() throws IOException {
         int port = server.web().orElseThrow().listening().port();
         Socket socket = new Socket(InetAddress.ofLiteral("127.0.0.1"), port);
-        socket.setSoTimeout(20_000);
+        socket.setSoTimeout(HangTimeout.MILLIS);
         return socket;
     }
 

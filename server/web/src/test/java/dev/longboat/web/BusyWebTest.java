@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
+import dev.longboat.testkit.HangTimeout;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;
@@ -60,7 +61,7 @@ final class BusyWebTest {
     private Socket ask() throws Exception {
         Socket socket = web.connect();
         socket.getOutputStream().write(REQUEST.getBytes(UTF_8));
-        assertThat(begun.tryAcquire(20, TimeUnit.SECONDS)).isTrue();
+        assertThat(begun.tryAcquire(HangTimeout.SECONDS, TimeUnit.SECONDS)).isTrue();
         return socket;
     }
 
@@ -103,6 +104,6 @@ final class BusyWebTest {
     @Test
     void work_isInterrupted_whenNobodyWaitsForItAnyMore() throws Exception {
         ask().close();
-        assertThat(interrupted.await(20, TimeUnit.SECONDS)).isTrue();
+        assertThat(interrupted.await(HangTimeout.SECONDS, TimeUnit.SECONDS)).isTrue();
     }
 }

@@ -14,6 +14,7 @@ import dev.longboat.calls.SingleServer;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.testkit.HangTimeout;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoopGroup;
@@ -50,7 +51,7 @@ import java.util.concurrent.TimeUnit;
 /// A [WebServer] over a real store, on a free port of the loopback, with the sites that a test
 /// gives it. Confined to the test's thread.
 final class OpenWeb implements AutoCloseable {
-    private static final int TIMEOUT_MILLIS = 20_000;
+    private static final int TIMEOUT_MILLIS = HangTimeout.MILLIS;
 
     final ToldSites site = new ToldSites();
     private final HttpClient client = HttpClient.newHttpClient();

@@ -11,6 +11,7 @@ import dev.longboat.raft.Node;
 import dev.longboat.raft.NodeId;
 import dev.longboat.raft.NodeOptions;
 import dev.longboat.raft.NodePorts;
+import dev.longboat.testkit.HangTimeout;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimRandomness;
 import java.io.IOException;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Goal: a node admits callers only while it is sure who may do what (A7). Method: a real node that
 /// reaches no other, under a clock that the test moves.
-@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = HangTimeout.TEST_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class RecencyTest {
     private final SimClock clock = new SimClock();
     private final SimRandomness randomness = new SimRandomness(20);

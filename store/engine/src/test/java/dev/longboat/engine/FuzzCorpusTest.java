@@ -13,7 +13,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// Gives each decoder the inputs that fuzzers have found worth keeping, also cut at every length
 /// and with every byte changed. Each input must be decoded or refused (Q1). `make fuzz` tries more
 /// of them.
-@Timeout(120)
 final class FuzzCorpusTest {
     @ParameterizedTest
     @EnumSource

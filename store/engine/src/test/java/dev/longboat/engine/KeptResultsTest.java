@@ -38,7 +38,7 @@ final class KeptResultsTest {
             assertThat(results).hasSize(1);
             results.clear();
 
-            await().atMost(Duration.ofSeconds(40)).until(() -> takes(store, "more", 1));
+            await().until(() -> takes(store, "more", 1));
         }
     }
 

@@ -28,6 +28,7 @@ import dev.longboat.testkit.CallKind;
 import dev.longboat.testkit.CrashChoice;
 import dev.longboat.testkit.Fault;
 import dev.longboat.testkit.FaultEffect;
+import dev.longboat.testkit.HangTimeout;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
@@ -45,7 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Tests that the keys of a lease end with it, and that it never ends before its time (E13).
 /// [StoreModelTest] and [StoreCrashTest] compare leases with a model after random transactions,
 /// merges, kills and power cuts.
-@Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = HangTimeout.TEST_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class LeaseTest {
     private static final Duration TTL = Duration.ofSeconds(10);
     private static final Duration MOMENT = Duration.ofMillis(1);
@@ -445,7 +446,7 @@ final class LeaseTest {
             running.commit(Transaction.of(new Operation.Put(A, NewValue.of(new byte[3]), 5, 300)));
             Optional<WatchEvent> end = Optional.empty();
             while (end.isEmpty()) {
-                try (WatchBatch batch = watch.next(Duration.ofSeconds(10))) {
+                try (WatchBatch batch = watch.next(HangTimeout.DURATION)) {
                     end = batch.events().stream()
                             .filter(WatchEvent.Deleted.class::isInstance)
                             .findFirst();

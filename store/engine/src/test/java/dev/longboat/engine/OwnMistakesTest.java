@@ -19,6 +19,7 @@ import dev.longboat.engine.internal.lsm.TableSet;
 import dev.longboat.journal.Pointer;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.Stored;
+import dev.longboat.testkit.HangTimeout;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
@@ -173,7 +174,7 @@ final class OwnMistakesTest {
 
     /// A source of a backup closes its image, and so does the statement that has opened both.
     @Test
-    @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @Timeout(value = HangTimeout.TEST_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void imageThatIsClosedTwice_takesTheTablesFromNobody() {
         try (Store store = open()) {
             store.put(KEY, new byte[1]);

@@ -11,6 +11,7 @@ import dev.longboat.rows.Sheet;
 import dev.longboat.testkit.CallKind;
 import dev.longboat.testkit.Fault;
 import dev.longboat.testkit.FaultEffect;
+import dev.longboat.testkit.HangTimeout;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
@@ -47,7 +48,7 @@ final class RefusedUploadsTest {
 
     /// While the draft is open no seal helps, and the housekeeping must come to rest anyway.
     @Test
-    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @Timeout(value = HangTimeout.TEST_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void uploadBehindAnOpenDraft_givesItsRoomBack_whenTheDraftIsGivenUp() {
         options.quotaBytes(ROOM_BYTES);
         Draft draft = new Draft(1, List.of(new Sheet(List.of(), ByteBuffer.allocate(0))));

@@ -25,7 +25,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Commits and looks of one caller keep their order, even if some of them take long (E17).
-@Timeout(60)
 final class SequenceTest {
     private static final int LARGE = 100_000;
     private static final Key KEY = Key.of("key");

@@ -8,13 +8,14 @@ import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Order;
 import dev.longboat.api.StoreClosedException;
+import dev.longboat.testkit.HangTimeout;
 import dev.longboat.testkit.SimDisk;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// A closed snapshot refuses every call. It releases its files only once, because others hold the
 /// same files.
-@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = HangTimeout.TEST_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class SnapshotTest {
     private static final Key KEY = Key.of("key");
 

@@ -17,6 +17,7 @@ import dev.longboat.engine.internal.commit.Proposal;
 import dev.longboat.testkit.CallKind;
 import dev.longboat.testkit.Fault;
 import dev.longboat.testkit.FaultEffect;
+import dev.longboat.testkit.HangTimeout;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
@@ -34,7 +35,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Tests proposals that wait together. The journal's thread is held in a write until they are all
 /// waiting, so it is known which of them share a step. Each one is carried out once, and is refused
 /// only if it was not carried out.
-@Timeout(60)
 final class StoreBatchTest {
     private static final String SEGMENTS = "journal/";
     private static final Key KEY = Key.of("key");
@@ -169,14 +169,14 @@ final class StoreBatchTest {
         disk.plan(Fault.nth(CallKind.WRITE, 1, new FaultEffect.Delay(() -> hold(writing, until)))
                 .under(SEGMENTS));
         CompletableFuture<KeyVersion> put = store.putAsync(Key.of("held"), new byte[] {1});
-        assertThat(writing.await(30, TimeUnit.SECONDS)).isTrue();
+        assertThat(writing.await(HangTimeout.SECONDS, TimeUnit.SECONDS)).isTrue();
         return put;
     }
 
     private static void hold(CountDownLatch writing, CountDownLatch until) {
         writing.countDown();
         try {
-            assertThat(until.await(30, TimeUnit.SECONDS)).isTrue();
+            assertThat(until.await(HangTimeout.SECONDS, TimeUnit.SECONDS)).isTrue();
         } catch (InterruptedException e) {
             throw new AssertionError(e);
         }

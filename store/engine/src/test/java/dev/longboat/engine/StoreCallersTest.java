@@ -28,6 +28,7 @@ import dev.longboat.journal.Pointer;
 import dev.longboat.testkit.CallKind;
 import dev.longboat.testkit.Fault;
 import dev.longboat.testkit.FaultEffect;
+import dev.longboat.testkit.HangTimeout;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
@@ -52,7 +53,6 @@ import org.junit.jupiter.api.Timeout;
 /// A program that embeds a store may do all of this without harm to other callers: write more than
 /// the disk can take, write long values, block in callbacks, and close the store from any thread.
 /// Where a test needs to know what is waiting, it first holds the journal's thread in a write.
-@Timeout(60)
 final class StoreCallersTest {
     private static final Key KEY = Key.of("key");
 
@@ -368,7 +368,7 @@ final class StoreCallersTest {
 
     /// A signal runs on the thread that commits, whatever the options say.
     @Test
-    @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @Timeout(value = HangTimeout.TEST_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void copyOfAValue_onTheThreadThatCommits_isRefused() {
         try (Store store = open(StoreOptions.tiny());
                 Upload upload = store.upload()) {
@@ -379,7 +379,7 @@ final class StoreCallersTest {
     }
 
     @Test
-    @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @Timeout(value = HangTimeout.TEST_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void waitForEvents_onTheThreadThatCommits_isRefused() {
         try (Store store = open(StoreOptions.tiny());
                 Watch idle = store.watch(WatchQuery.prefix("idle/"))) {
@@ -388,7 +388,7 @@ final class StoreCallersTest {
     }
 
     @Test
-    @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @Timeout(value = HangTimeout.TEST_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void waitForAFuture_onTheThreadThatCommits_isRefused() {
         try (Store store = open(StoreOptions.tiny())) {
             assertRefusedInASignal(store, () -> store.putAsync(KEY, new byte[1]).join());
@@ -512,7 +512,7 @@ final class StoreCallersTest {
 
     private static void await(CountDownLatch latch) {
         try {
-            assertThat(latch.await(30, TimeUnit.SECONDS)).isTrue();
+            assertThat(latch.await(HangTimeout.SECONDS, TimeUnit.SECONDS)).isTrue();
         } catch (InterruptedException e) {
             throw new AssertionError(e);
         }

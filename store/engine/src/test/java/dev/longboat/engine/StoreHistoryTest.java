@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Timeout;
 /// and for the whole store with transactions and scans (E1, E3). There must be an order of the
 /// calls that explains every answer, and what was acknowledged before a power cut must be there
 /// after it.
-@Timeout(300)
 final class StoreHistoryTest {
     private static final int HISTORIES = 8;
 

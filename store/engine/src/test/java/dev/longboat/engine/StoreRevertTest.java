@@ -33,6 +33,7 @@ import dev.longboat.journal.Pointer;
 import dev.longboat.journal.Position;
 import dev.longboat.testkit.CrashChoice;
 import dev.longboat.testkit.DelegatingDisk;
+import dev.longboat.testkit.HangTimeout;
 import dev.longboat.testkit.Samples;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
@@ -59,7 +60,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// A range of keys becomes what it was, in one revision, however many keys it has (E23).
-@Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = HangTimeout.TEST_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class StoreRevertTest {
     private static final int MANY = 100_000;
     private static final KeyRange FOLDER = KeyRange.prefix("folder/");

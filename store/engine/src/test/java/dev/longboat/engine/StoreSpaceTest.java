@@ -131,7 +131,7 @@ final class StoreSpaceTest {
             store.commit(Transaction.of(new Operation.Purge(KeyRange.all())));
 
             assertThat(store.statistics().space().alarm()).isEqualTo(SpaceAlarm.NONE);
-            await().atMost(Duration.ofMinutes(1))
+            await()
                     .until(() -> store.statistics().space().usedBytes() < whole / 4);
         }
     }
@@ -147,7 +147,7 @@ final class StoreSpaceTest {
             List<String> segments = disk.list("journal");
 
             store.commit(Transaction.of(new Operation.Purge(KeyRange.all())));
-            await().atMost(Duration.ofMinutes(1)).until(() -> store.statistics().tables() > 0);
+            await().until(() -> store.statistics().tables() > 0);
 
             assertThat(store.statistics().space().alarm()).isEqualTo(SpaceAlarm.NONE);
             assertThat(disk.list("journal")).isEqualTo(segments);
@@ -219,7 +219,7 @@ final class StoreSpaceTest {
                 }
             }
 
-            await().atMost(Duration.ofMinutes(1))
+            await()
                     .until(() -> store.statistics().space().alarm() == SpaceAlarm.NONE);
             store.put("key", "value");
         }

@@ -40,7 +40,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// Many threads use one store in a real directory. Every later read sees what was acknowledged
 /// (E1), and readers see all changes of a transaction together (E3). Neither interrupts nor a close
 /// in the middle harm other callers.
-@Timeout(120)
 final class StoreThreadsTest {
     private static final int WRITERS = 4;
     private static final int READERS = 3;

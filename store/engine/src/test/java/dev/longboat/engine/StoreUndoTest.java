@@ -19,6 +19,7 @@ import dev.longboat.disk.DiskFile;
 import dev.longboat.engine.internal.base.Threads;
 import dev.longboat.engine.internal.commit.RevertAttempt;
 import dev.longboat.testkit.DelegatingDisk;
+import dev.longboat.testkit.HangTimeout;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
@@ -39,7 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// What one revision did is taken back in one revision, except where somebody has changed it since
 /// (E23).
-@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = HangTimeout.TEST_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class StoreUndoTest {
     private static final Key A = Key.of("a");
     private static final Key B = Key.of("b");

@@ -28,7 +28,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Memory outside the heap may be out of the store's reach. That fails one upload alone (E16).
-@Timeout(60)
 final class UploadBuffersTest {
     private static final Key KEY = Key.of("key");
     private static final int BYTES = 20_000;

@@ -3,6 +3,7 @@ package dev.longboat.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.longboat.testkit.HangTimeout;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,7 +19,7 @@ import org.openqa.selenium.interactions.Actions;
 /// The console in a browser, as somebody at the screen uses it. What he looks for may take a moment
 /// to appear, so everything here waits for it. Confined to one thread.
 final class ConsolePage {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration PATIENCE = HangTimeout.DURATION;
 
     private final Browser browser;
     private final ChromeDriver driver;

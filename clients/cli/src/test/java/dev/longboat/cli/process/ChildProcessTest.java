@@ -46,7 +46,7 @@ final class ChildProcessTest {
             holder.destroyForcibly();
 
             // A process that has ended has no command, even if nobody has waited for it.
-            await().atMost(Duration.ofMinutes(1))
+            await()
                     .until(() -> step.info().command().isEmpty());
         } finally {
             step.destroyForcibly();

@@ -9,6 +9,7 @@ import dev.longboat.cli.language.Words;
 import dev.longboat.cli.process.ProcessEnvironment;
 import dev.longboat.cli.run.GlobalOptions;
 import dev.longboat.client.MemoryServer;
+import dev.longboat.testkit.HangTimeout;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -91,7 +92,7 @@ final class ShellTest {
                 new ByteArrayInputStream(script.getBytes(StandardCharsets.UTF_8)),
                 out,
                 new PrintStream(err, true, StandardCharsets.UTF_8),
-                Map.of("LB_ENDPOINT", server.endpoint()),
+                Map.of("LB_ENDPOINT", server.endpoint(), "LB_TIMEOUT", HangTimeout.TEXT),
                 false,
                 false,
                 false,
@@ -200,7 +201,7 @@ final class ShellTest {
 
     /// Runs a shell on a terminal at which these keys are pressed.
     private void type(String keys, Optional<Path> history) throws IOException {
-        ProcessEnvironment here = here(Map.of("LB_ENDPOINT", server.endpoint()));
+        ProcessEnvironment here = here(Map.of("LB_ENDPOINT", server.endpoint(), "LB_TIMEOUT", HangTimeout.TEXT));
         Terminal terminal = new DumbTerminal(
                 "keys",
                 "ansi",

@@ -29,6 +29,7 @@ import dev.longboat.proto.v1.TransactResponse;
 import dev.longboat.proto.v1.Transaction;
 import dev.longboat.proto.v1.WatchRequest;
 import dev.longboat.proto.v1.WatchResponse;
+import dev.longboat.testkit.HangTimeout;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.StatusRuntimeException;
@@ -46,7 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Goal: leases are granted, renewed, shown and revoked as `longboat.proto` says, and every way to
 /// set a key can attach it to one. Method: generated stubs against a real store.
-@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = HangTimeout.TEST_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class LeasesTest {
     private static final long LONG_MS = 3_600_000;
 

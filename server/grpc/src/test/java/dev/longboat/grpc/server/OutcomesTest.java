@@ -23,6 +23,7 @@ import dev.longboat.proto.v1.SetRequest;
 import dev.longboat.proto.v1.SetResponse;
 import dev.longboat.proto.v1.TransactResponse;
 import dev.longboat.proto.v1.Transaction;
+import dev.longboat.testkit.HangTimeout;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.stub.StreamObserver;
@@ -202,7 +203,7 @@ final class OutcomesTest {
         service.readers.execute(answered::join);
         service.readers.execute(answered::join);
         try {
-            LongboatGrpc.LongboatBlockingStub stub = service.stub().withDeadlineAfter(30, TimeUnit.SECONDS);
+            LongboatGrpc.LongboatBlockingStub stub = service.stub().withDeadlineAfter(HangTimeout.SECONDS, TimeUnit.SECONDS);
             assertThat(OpenService.refused(() -> stub.transact(reading)))
                     .startsWith("RESOURCE_EXHAUSTED OVERLOADED {applied=no");
             TransactResponse done = stub.transact(writing);

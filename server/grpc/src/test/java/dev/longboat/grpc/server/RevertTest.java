@@ -21,6 +21,7 @@ import dev.longboat.proto.v1.TimelineRequest;
 import dev.longboat.proto.v1.TimelineResponse;
 import dev.longboat.proto.v1.UndoRequest;
 import dev.longboat.proto.v1.UndoResponse;
+import dev.longboat.testkit.HangTimeout;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -175,7 +176,7 @@ final class RevertTest {
     void manyReverts_areAllDone() {
         CompletableFuture<?>[] reverts = IntStream.range(0, 8)
                 .mapToObj(i -> CompletableFuture.supplyAsync(() -> service.stub()
-                        .withDeadlineAfter(60, TimeUnit.SECONDS)
+                        .withDeadlineAfter(HangTimeout.SECONDS, TimeUnit.SECONDS)
                         .revert(revert().setRevision(i % 2 == 0 ? then : then + 3)
                                 .build())))
                 .toArray(CompletableFuture[]::new);

@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Timeout;
 
 /// Runs [SessionFuzz] again with inputs that fuzzers found worth keeping, and with inputs near
 /// them.
-@Timeout(120)
 final class SessionCorpusTest {
     @Test
     void corpus_isReadOrRefused() {

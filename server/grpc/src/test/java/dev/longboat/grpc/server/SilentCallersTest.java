@@ -278,7 +278,7 @@ final class SilentCallersTest {
             // The store is filled again if it was full only until its garbage was collected.
             StallTimeout stallTimeout =
                     new StallTimeout(small.resources.budget(), Duration.ofDays(1), Duration.ofSeconds(1));
-            await().atMost(Duration.ofMinutes(1)).until(() -> {
+            await().until(() -> {
                 while (!upload.ended.isDone() && takesPuts(small, 10)) {
                     upload.send(chunk(MIB));
                 }

@@ -35,7 +35,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Goal: a watch reports changes as `longboat.proto` says, and holds nothing while it waits (G3).
 /// Method: generated stubs against a real store.
-@Timeout(60)
 final class WatchTest {
     private final Context.CancellableContext calls = Context.current().withCancellation();
     private OpenService service;

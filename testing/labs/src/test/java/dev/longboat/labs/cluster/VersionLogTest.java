@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.longboat.client.Key;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.MemoryServer;
+import dev.longboat.client.TestClients;
 import dev.longboat.client.Value;
 import dev.longboat.labs.checking.Tally;
 import java.util.SplittableRandom;
@@ -17,7 +18,7 @@ final class VersionLogTest {
     private static final String KEY = VersionLog.PREFIX + "k";
 
     private final MemoryServer server = MemoryServer.start();
-    private final LongboatClient client = LongboatClient.connect(server.endpoint());
+    private final LongboatClient client = TestClients.connect(server.endpoint());
     private final Tally tally = new Tally();
     private final CallHistory history = new CallHistory(tally);
     private final ClusterClient caller = new ClusterClient("a client", client, history, tally);

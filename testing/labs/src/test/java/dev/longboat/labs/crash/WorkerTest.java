@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.MemoryServer;
+import dev.longboat.client.TestClients;
 import dev.longboat.labs.checking.Tally;
 import dev.longboat.labs.checking.Workload;
 import dev.longboat.rig.Change;
@@ -109,7 +110,7 @@ final class WorkerTest {
     }
 
     private static void change(MemoryServer server, Change change) {
-        try (LongboatClient other = LongboatClient.connect(server.endpoint())) {
+        try (LongboatClient other = TestClients.connect(server.endpoint())) {
             String key;
             try (var pairs = other.prefix("lab/client-0/small/")) {
                 key = pairs.next().key().text();

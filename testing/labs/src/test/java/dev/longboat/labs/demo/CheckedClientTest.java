@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.MemoryServer;
+import dev.longboat.client.TestClients;
 import dev.longboat.labs.checking.Tally;
 import dev.longboat.rig.Connection;
 import dev.longboat.rig.Door;
@@ -33,7 +34,7 @@ final class CheckedClientTest {
         assertThat(tally.writes()).isPositive();
         verify(client, door);
         assertThat(tally.violations()).isEmpty();
-        try (LongboatClient other = LongboatClient.connect(server.endpoint())) {
+        try (LongboatClient other = TestClients.connect(server.endpoint())) {
             other.put(PREFIX + "another", "one too many");
         }
         verify(client, door);
@@ -49,7 +50,7 @@ final class CheckedClientTest {
     @ParameterizedTest
     @EnumSource(names = {"NATIVE", "SESSION"})
     void pairsOfSomebodyElse_areSeen(Door door) throws IOException {
-        try (LongboatClient other = LongboatClient.connect(server.endpoint())) {
+        try (LongboatClient other = TestClients.connect(server.endpoint())) {
             for (int key = 0; key < 10; key++) {
                 other.put(PREFIX + key, "not mine");
             }

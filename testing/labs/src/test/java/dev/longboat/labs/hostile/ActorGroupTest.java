@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.MemoryServer;
+import dev.longboat.client.TestClients;
 import dev.longboat.labs.hostile.honest.BlackholeProxy;
 import dev.longboat.labs.hostile.honest.HonestActor;
 import dev.longboat.labs.hostile.target.Actor;
@@ -52,7 +53,7 @@ final class ActorGroupTest {
     void openValve_leadsToTheServer() throws IOException {
         try (MemoryServer server = MemoryServer.start();
                 BlackholeProxy proxy = new BlackholeProxy(server.port());
-                LongboatClient client = LongboatClient.connect(proxy.endpoint())) {
+                LongboatClient client = TestClients.connect(proxy.endpoint())) {
             assertThat(client.put("key", "value").ordinal()).isEqualTo(1);
             assertThat(client.get("key")).isPresent();
         }

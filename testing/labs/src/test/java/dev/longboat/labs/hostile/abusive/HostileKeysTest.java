@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.MemoryServer;
+import dev.longboat.client.TestClients;
 import org.junit.jupiter.api.Test;
 
 /// Tests that the laboratory excuses no more disk space than the keys of hostile clients take.
@@ -11,7 +12,7 @@ final class HostileKeysTest {
     @Test
     void values_deletedKeys_andKeysOfOthers_doNotCount() {
         try (MemoryServer server = MemoryServer.start();
-                LongboatClient client = LongboatClient.connect(server.endpoint())) {
+                LongboatClient client = TestClients.connect(server.endpoint())) {
             client.put("hostile/a", "a value");
             client.put("hostile/bb", "a value");
             client.put("hostile/deleted", "a value");

@@ -9,6 +9,7 @@ import dev.longboat.client.Faults;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
 import dev.longboat.client.MemoryServer;
+import dev.longboat.client.TestClients;
 import dev.longboat.labs.checking.Tally;
 import org.junit.jupiter.api.Test;
 
@@ -41,7 +42,7 @@ final class ComplaintsTest {
     void refusedCall_isAViolationAtOnce_andOneWithoutAnAnswerMayBeLate() {
         try (MemoryServer server = MemoryServer.start();
                 LongboatClient client =
-                        LongboatClient.connect(server.endpoint(), ClientOptions.DEFAULTS.retryAttemptsMax(1))) {
+                        LongboatClient.connect(server.endpoint(), TestClients.OPTIONS.retryAttemptsMax(1))) {
             server.order(new Fault.Refuse(Faults.overloaded()), new Fault.Refuse(Faults.lost()));
             complaints.expectAnswer(false, "a read is not refused", failure(client));
             complaints.expectAnswer(false, "a read is answered", failure(client));

@@ -8,6 +8,7 @@ import dev.longboat.client.KeyValue;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.MemoryServer;
 import dev.longboat.client.RangeCursor;
+import dev.longboat.client.TestClients;
 import dev.longboat.labs.checking.Tally;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -83,7 +84,7 @@ final class PairCheckerTest {
     @Test
     void keyThatIsGone_isSeen() {
         act();
-        try (LongboatClient other = LongboatClient.connect(server.endpoint());
+        try (LongboatClient other = TestClients.connect(server.endpoint());
                 RangeCursor pairs = other.prefix("honest/keeper")) {
             KeyValue any = pairs.next();
             assertThat(other.delete(any.key())).isTrue();

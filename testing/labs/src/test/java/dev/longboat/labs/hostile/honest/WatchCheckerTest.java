@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.MemoryServer;
+import dev.longboat.client.TestClients;
 import dev.longboat.labs.checking.Tally;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -29,7 +30,7 @@ final class WatchCheckerTest {
     @Test
     void followerThatIsBehind_catchesUp_withoutALookAtAnythingElse() {
         watchChecker.act();
-        try (LongboatClient client = LongboatClient.connect(server.endpoint())) {
+        try (LongboatClient client = TestClients.connect(server.endpoint())) {
             for (int i = 0; i < 100; i++) {
                 client.put(WatchChecker.PREFIX + i, "v");
             }
