@@ -2,6 +2,7 @@ package dev.longboat.client;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /// A lease that this process renews in the background until it is closed. It is renewed three times
 /// in its time to live, and more often while renewals fail. It can still be lost if the server
@@ -37,21 +38,23 @@ public final class KeptLease implements AutoCloseable {
         this.renewals = renewals;
     }
 
-    static KeptLease begin(LongboatClient client, CallDriver calls, Duration ttl) {
+    static KeptLease begin(LongboatClient client, CallDriver calls, Duration ttl, Supplier<LeaseTimer.Moment> clock) {
         try {
-            return grant(client, calls, ttl);
+            return grant(client, calls, ttl, clock);
         } catch (LongboatException.OutcomeUnknown unknown) {
             if (!calls.hasSeveralNodes()) {
                 throw unknown;
             }
-            return grant(client, calls, ttl); // If the first lease exists, it has no keys and ends by itself.
+            // If the first lease exists, it has no keys and ends by itself.
+            return grant(client, calls, ttl, clock);
         }
     }
 
-    private static KeptLease grant(LongboatClient client, CallDriver calls, Duration ttl) {
-        LeaseTimer.Moment asked = RenewalDriver.now();
+    private static KeptLease grant(
+            LongboatClient client, CallDriver calls, Duration ttl, Supplier<LeaseTimer.Moment> clock) {
+        LeaseTimer.Moment asked = clock.get();
         Lease lease = client.grant(ttl);
-        RenewalDriver renewals = new RenewalDriver(calls, lease, asked);
+        RenewalDriver renewals = new RenewalDriver(calls, lease, asked, clock);
         renewals.start();
         return new KeptLease(client, calls, lease, renewals);
     }
@@ -70,7 +73,7 @@ public final class KeptLease implements AutoCloseable {
     /// call to the server. If in doubt it returns false: for example, if the wall clock jumps ahead
     /// by more than the time to live, it returns false until the next renewal.
     public boolean isHeld() {
-        return isHeld(RenewalDriver.now());
+        return renewals.isHeld();
     }
 
     /// Returns whether the lease is still alive at `at` if it is not renewed again.

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 
 /// A connection to one server or to a cluster. Its calls block; [#async] makes the same calls with
 /// futures. A call that fails throws a [LongboatException]. Safe for concurrent use: one client
@@ -460,7 +461,11 @@ public final class LongboatClient implements AutoCloseable {
     ///
     /// @param ttl how long the lease lives if this process dies or loses the server
     public KeptLease keepLease(Duration ttl) {
-        return KeptLease.begin(this, calls, ttl);
+        return keepLease(ttl, RenewalDriver::now);
+    }
+
+    KeptLease keepLease(Duration ttl, Supplier<LeaseTimer.Moment> clock) {
+        return KeptLease.begin(this, calls, ttl, clock);
     }
 
     /// Renews a lease: it has its whole time to live again, which is returned. Fails with the

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Runs the thread that keeps a lease. The thread never waits for an answer, so it notices the end
@@ -23,6 +24,7 @@ final class RenewalDriver {
     private final CallDriver calls;
     private final Lease lease;
     private final LeaseTimer timer;
+    private final Supplier<Moment> clock;
     private final Thread thread;
     private final AtomicReference<State> state = new AtomicReference<>(State.KEPT);
     private final CompletableFuture<LongboatException> lost = new CompletableFuture<>();
@@ -34,7 +36,8 @@ final class RenewalDriver {
     private volatile boolean waiting;
 
     /// @param asked a moment just before the lease was requested
-    RenewalDriver(CallDriver calls, Lease lease, Moment asked) {
+    RenewalDriver(CallDriver calls, Lease lease, Moment asked, Supplier<Moment> clock) {
+        this.clock = clock;
         this.calls = calls;
         this.lease = lease;
         this.timer = new LeaseTimer(lease.ttl(), asked);
@@ -48,6 +51,10 @@ final class RenewalDriver {
 
     static Moment now() {
         return new Moment(System.nanoTime(), System.currentTimeMillis());
+    }
+
+    boolean isHeld() {
+        return isHeld(clock.get());
     }
 
     boolean isHeld(Moment at) {
@@ -69,7 +76,7 @@ final class RenewalDriver {
 
     private void keep() {
         while (state.get() == State.KEPT) {
-            Moment now = now();
+            Moment now = clock.get();
             LongboatException failed = failure;
             if (failed != null && isGone(failed)) {
                 lose(failed);
@@ -97,7 +104,7 @@ final class RenewalDriver {
             waiting = false;
             if (thrown instanceof LongboatException failed) {
                 failure = failed;
-                timer.failed(now, now());
+                timer.failed(now, clock.get());
                 LockSupport.unpark(thread);
             } else {
                 failure = null;

@@ -23,7 +23,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /// A stream that the client gives up ends at the server too, where it would hold a snapshot or
 /// memory for as long as the connection lives.

@@ -12,7 +12,6 @@ import java.util.NoSuchElementException;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /// A stream that ends early or contradicts itself is never taken for whole. It is resumed where it
 /// was, or it fails.

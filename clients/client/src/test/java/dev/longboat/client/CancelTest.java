@@ -45,15 +45,18 @@ final class CancelTest {
     void call_endsWithTheTimeoutOfItsCaller() throws InterruptedException {
         server.order(new Fault.Hang());
         CompletableFuture<?> future = client.async().put(Operation.put("key", "old"));
-        assertThat(server.faults().hanging.tryAcquire(HangTimeout.SECONDS, TimeUnit.SECONDS)).isTrue();
+        assertThat(server.faults().hanging.tryAcquire(HangTimeout.SECONDS, TimeUnit.SECONDS))
+                .isTrue();
         CompletableFuture<?> _ = future.orTimeout(0, TimeUnit.SECONDS);
-        assertThat(server.faults().givenUp.tryAcquire(HangTimeout.SECONDS, TimeUnit.SECONDS)).isTrue();
+        assertThat(server.faults().givenUp.tryAcquire(HangTimeout.SECONDS, TimeUnit.SECONDS))
+                .isTrue();
     }
 
     private void assertEndsWithItsFuture(Supplier<CompletableFuture<?>> call) throws InterruptedException {
         server.order(new Fault.Hang());
         CompletableFuture<?> future = call.get();
-        assertThat(server.faults().hanging.tryAcquire(HangTimeout.SECONDS, TimeUnit.SECONDS)).isTrue();
+        assertThat(server.faults().hanging.tryAcquire(HangTimeout.SECONDS, TimeUnit.SECONDS))
+                .isTrue();
         assertThat(future.cancel(false)).isTrue();
         assertThat(server.faults().givenUp.tryAcquire(HangTimeout.SECONDS, TimeUnit.SECONDS))
                 .as("the call has ended")

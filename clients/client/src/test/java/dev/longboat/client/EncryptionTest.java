@@ -13,7 +13,6 @@ import java.security.KeyStore;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Base64;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.TrustManagerFactory;
@@ -24,9 +23,8 @@ import org.junit.jupiter.api.Test;
 /// again (K11). The server's tests show the same with real certificates.
 final class EncryptionTest {
     /// A client that tried again would hang.
-    private static final ClientOptions PATIENT = ClientOptions.DEFAULTS
-            .deadline(Duration.ofDays(2))
-            .retryDelays(Duration.ofDays(1), Duration.ofDays(1));
+    private static final ClientOptions PATIENT =
+            ClientOptions.DEFAULTS.deadline(Duration.ofDays(2)).retryDelays(Duration.ofDays(1), Duration.ofDays(1));
 
     /// Returns one of the authorities that Java trusts.
     private static byte[] someAuthority() throws Exception {

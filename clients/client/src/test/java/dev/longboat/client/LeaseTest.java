@@ -2,6 +2,7 @@ package dev.longboat.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.longboat.testkit.HangTimeout;
 import io.grpc.ManagedChannel;
@@ -21,10 +22,7 @@ import org.junit.jupiter.api.Timeout;
 final class LeaseTest {
     private static final Duration HOUR = Duration.ofHours(1);
 
-    /// The time to live of kept leases. A test machine that stops for longer than this loses the
-    /// lease, as it should.
-    private static final Duration KEPT = Duration.ofSeconds(3);
-
+    private final LeaseClock clock = new LeaseClock();
     private final MemoryServer server = MemoryServer.start();
     private final LongboatClient client = TestClients.connect(server.endpoint());
     private final ManagedChannel channel =
@@ -98,11 +96,12 @@ final class LeaseTest {
     }
 
     @Test
-    void keptLease_isRenewedUntilItIsClosed_andThenRevoked() throws InterruptedException {
-        KeptLease kept = client.keepLease(KEPT);
+    void keptLease_isRenewedUntilItIsClosed_andThenRevoked() {
+        KeptLease kept = client.keepLease(HOUR, clock::now);
         set("a", kept.lifetime());
-        while (server.door().renewals.get() < 2) {
-            Thread.sleep(5); // The lease is renewed on another thread.
+        for (int renewals = 0; renewals < 2; renewals++) {
+            clock.advance(Duration.ofMinutes(40));
+            await().until(() -> clock.isHeldAfter(kept, Duration.ofMinutes(59)));
         }
         assertThat(kept.isHeld()).isTrue();
         kept.close();
@@ -116,44 +115,37 @@ final class LeaseTest {
     /// granted the lease.
     @Test
     void keptLease_isBelievedInNoLongerThanItWasGivenFor() {
-        server.door().leaseAnswerNanos = KEPT.toNanos() / 50;
-        try (KeptLease kept = client.keepLease(KEPT)) {
-            for (int renewals = 0; renewals < 2; renewals++) {
-                while (server.door().renewals.get() < renewals
-                        || !kept.isHeld(afterLastGiven(KEPT.dividedBy(10).multipliedBy(9)))) {
-                    Thread.onSpinWait(); // The lease is renewed on another thread.
-                }
-                assertThat(kept.isHeld(afterLastGiven(KEPT))).isFalse();
-            }
+        server.door().beforeLeaseAnswer = () -> clock.skip(Duration.ofMinutes(1));
+        try (KeptLease kept = client.keepLease(HOUR, clock::now)) {
+            assertThat(clock.isHeldAfter(kept, Duration.ofMinutes(58))).isTrue();
+            assertThat(clock.isHeldAfter(kept, Duration.ofMinutes(59))).isFalse();
+
+            clock.advance(Duration.ofMinutes(20));
+            await().until(() -> clock.isHeldAfter(kept, Duration.ofMinutes(58)));
+            assertThat(clock.isHeldAfter(kept, Duration.ofMinutes(59))).isFalse();
         }
     }
 
-    private LeaseTimer.Moment afterLastGiven(Duration time) {
-        return new LeaseTimer.Moment(server.door().leaseGivenNanos + time.toNanos(), System.currentTimeMillis());
-    }
-
-    /// The time to live is long enough for a busy machine, and shorter than the time that a
-    /// connection needs to notice that it is dead.
     @Test
     void keptLease_whoseConnectionDiedSilently_isRenewedOnAnother() throws Exception {
         try (DeadConnections way = new DeadConnections(server.port());
                 LongboatClient far = TestClients.connect(way.endpoint());
-                KeptLease kept = far.keepLease(KEPT.multipliedBy(2))) {
+                KeptLease kept = far.keepLease(HOUR, clock::now)) {
             way.die();
-            int before = server.door().renewals.get();
-            while (server.door().renewals.get() < before + 2) {
-                assertThat(kept.lost()).isNotDone();
-                Thread.sleep(5); // The lease is renewed on another thread.
-            }
+            clock.advance(Duration.ofMinutes(20));
+            clock.advance(Duration.ofMinutes(10));
+            await().until(() -> clock.isHeldAfter(kept, Duration.ofMinutes(59)));
             assertThat(kept.isHeld()).isTrue();
         }
     }
 
     @Test
     void keptLease_thatTheServerKnowsNoMore_isLost() throws Exception {
-        KeptLease kept = client.keepLease(KEPT);
+        KeptLease kept = client.keepLease(HOUR, clock::now);
         client.revoke(kept.lease().id());
-        assertThat(kept.lost().get(HangTimeout.SECONDS, TimeUnit.SECONDS).reason()).isEqualTo("LEASE_NOT_FOUND");
+        clock.advance(Duration.ofMinutes(20));
+        assertThat(kept.lost().get(HangTimeout.SECONDS, TimeUnit.SECONDS).reason())
+                .isEqualTo("LEASE_NOT_FOUND");
         kept.close();
     }
 
@@ -167,9 +159,12 @@ final class LeaseTest {
 
     @Test
     void keptLease_ofWhichNothingIsHeard_isLost() throws Exception {
-        KeptLease kept = client.keepLease(Duration.ofMillis(600));
+        KeptLease kept = client.keepLease(HOUR, clock::now);
         server.door().holdRenewals = true;
-        assertThat(kept.lost().get(HangTimeout.SECONDS, TimeUnit.SECONDS)).isInstanceOf(LongboatException.DeadlineExceeded.class);
+        clock.advance(Duration.ofMinutes(20));
+        clock.advance(Duration.ofMinutes(40));
+        assertThat(kept.lost().get(HangTimeout.SECONDS, TimeUnit.SECONDS))
+                .isInstanceOf(LongboatException.DeadlineExceeded.class);
         assertThat(kept.isHeld()).isFalse();
         kept.close();
         assertThat(client.lease(kept.lease().id()).keys()).isEmpty();
@@ -205,7 +200,7 @@ final class LeaseTest {
 
     @Test
     void threadOfAKeptLease_rests_holdsUpNoExit_andEndsWithIt() throws InterruptedException {
-        RenewalDriver renewals = new RenewalDriver(calls(), new Lease(4711, HOUR, 1), RenewalDriver.now());
+        RenewalDriver renewals = new RenewalDriver(calls(), new Lease(4711, HOUR, 1), clock.now(), clock::now);
         renewals.start();
         Thread thread = Thread.getAllStackTraces().keySet().stream()
                 .filter(each -> each.getName().equals("lb-lease-4711"))
@@ -223,10 +218,11 @@ final class LeaseTest {
     @Test
     void renewalThatFails_isSoonRepeated() throws Exception {
         LeaseTimer.Moment asked = new LeaseTimer.Moment(System.nanoTime() - HOUR.toNanos() / 2, 0);
-        RenewalDriver renewals = new RenewalDriver(calls(), new Lease(7, HOUR, 1), asked);
+        RenewalDriver renewals = new RenewalDriver(calls(), new Lease(7, HOUR, 1), asked, RenewalDriver::now);
         server.order(new Fault.Refuse(Faults.lost()));
         renewals.start();
-        assertThat(renewals.lost().get(HangTimeout.SECONDS, TimeUnit.SECONDS).reason()).isEqualTo("LEASE_NOT_FOUND");
+        assertThat(renewals.lost().get(HangTimeout.SECONDS, TimeUnit.SECONDS).reason())
+                .isEqualTo("LEASE_NOT_FOUND");
     }
 
     private CallDriver calls() {

@@ -122,11 +122,8 @@ final class MemoryDoor extends LongboatGrpc.LongboatImplBase {
     /// The number of renewals.
     final AtomicInteger renewals = new AtomicInteger();
 
-    /// The time that the server waits before it answers that a lease was granted or renewed.
-    volatile long leaseAnswerNanos;
-
-    /// When a lease was last granted or renewed.
-    volatile long leaseGivenNanos;
+    /// Runs between the grant or renewal of a lease and its answer.
+    volatile Runnable beforeLeaseAnswer = () -> {};
 
     /// While this is true, renewals are not answered.
     volatile boolean holdRenewals;
@@ -136,7 +133,7 @@ final class MemoryDoor extends LongboatGrpc.LongboatImplBase {
         answer(answers, () -> {
             long id = request.getLease() == 0 ? 1000 + leases.size() : request.getLease();
             leases.put(id, request.getTtlMs());
-            giveLease();
+            beforeLeaseAnswer.run();
             return GrantLeaseResponse.newBuilder()
                     .setLease(id)
                     .setTtlMs(request.getTtlMs())
@@ -150,17 +147,10 @@ final class MemoryDoor extends LongboatGrpc.LongboatImplBase {
         if (!holdRenewals) {
             answer(answers, () -> {
                 long ttlMs = ttlOf(request.getLease());
-                giveLease();
+                beforeLeaseAnswer.run();
                 renewals.incrementAndGet();
                 return RenewLeaseResponse.newBuilder().setTtlMs(ttlMs).build();
             });
-        }
-    }
-
-    private void giveLease() {
-        leaseGivenNanos = System.nanoTime();
-        while (System.nanoTime() - leaseGivenNanos < leaseAnswerNanos) {
-            Thread.onSpinWait();
         }
     }
 

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.FutureTask;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -189,7 +190,9 @@ final class RetryTest {
     void write_thatHangs_isUnknownAtItsDeadline() {
         try (LongboatClient hasty =
                 LongboatClient.connect(server.endpoint(), Faults.quick().deadline(Duration.ofSeconds(2)))) {
-            hasty.stat();
+            Awaitility.await()
+                    .ignoreException(LongboatException.DeadlineExceeded.class)
+                    .untilAsserted(hasty::stat);
             server.order(new Fault.Hang());
             assertThatThrownBy(() -> hasty.put("a", "one")).isInstanceOf(LongboatException.OutcomeUnknown.class);
         }

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -31,8 +32,7 @@ import org.junit.jupiter.api.Test;
 /// three servers with one store in memory, which say of themselves what the test tells them to. The
 /// second one leads at first. Reads are not spread here, but in [SpreadTest].
 final class SeveralNodesTest {
-    private static final ClientOptions PATIENT =
-            Faults.quick().deadline(Duration.ofSeconds(60)).spreading(Spreading.NEVER);
+    private static final ClientOptions PATIENT = Faults.quick().spreading(Spreading.NEVER);
 
     private final MemoryServer first = MemoryServer.start(1024);
     private final MemoryServer second = first.startTwin();
@@ -174,7 +174,10 @@ final class SeveralNodesTest {
         first.stop();
         second.node().lose(2);
         try (LongboatClient hasty = LongboatClient.connect(all, PATIENT.deadline(Duration.ofSeconds(2)))) {
-            assertThat(hasty.cluster().status().health()).isEqualTo(ClusterStatus.Health.DOWN);
+            ClusterStatus status = Awaitility.await()
+                    .ignoreException(LongboatException.DeadlineExceeded.class)
+                    .until(hasty.cluster()::status, _ -> true);
+            assertThat(status.health()).isEqualTo(ClusterStatus.Health.DOWN);
             LongboatException failure = catchThrowableOfType(LongboatException.class, () -> hasty.put("a", "one"));
             assertThat(failure.outcome()).isEqualTo(Outcome.NOT_APPLIED);
             assertThat(failure.reason()).isEqualTo("NO_LEADER");
@@ -265,10 +268,13 @@ final class SeveralNodesTest {
 
     @Test
     void keptLease_isRenewedAtAnotherNode() {
-        try (KeptLease kept = client.keepLease(Duration.ofSeconds(6))) {
+        LeaseClock clock = new LeaseClock();
+        try (KeptLease kept = client.keepLease(Duration.ofDays(3), clock::now)) {
             killLeader();
+            clock.advance(Duration.ofDays(1));
             while (third.calls() == 0) {
                 assertThat(kept.lost()).isNotDone();
+                clock.advance(Duration.ofSeconds(1));
                 third.node().questions.acquireUninterruptibly();
             }
             assertThat(kept.isHeld()).isTrue();

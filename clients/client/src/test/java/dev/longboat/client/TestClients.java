@@ -1,6 +1,5 @@
 package dev.longboat.client;
 
-
 import dev.longboat.testkit.HangTimeout;
 
 /// Makes clients whose deadlines only catch hangs. Holds no state.

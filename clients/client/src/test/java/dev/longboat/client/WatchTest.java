@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /// A watch reports each change once, in order, with each revision whole, wherever the connection
 /// breaks (K7). The server sends each event in a message of its own and breaks on order.

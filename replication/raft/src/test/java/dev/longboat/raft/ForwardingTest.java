@@ -38,7 +38,6 @@ import java.util.function.Function;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Asks a follower for everything that only a leader can do, and a store that is opened alone for
@@ -69,9 +68,7 @@ final class ForwardingTest {
             nodes.put(node.id(), node);
         }
         Node any = nodes.values().iterator().next();
-        Awaitility.await()
-                .ignoreExceptions()
-                .until(() -> any.barrier().join() > 0);
+        Awaitility.await().ignoreExceptions().until(() -> any.barrier().join() > 0);
         this.follower = nodes.values().stream()
                 .filter(node -> node.status().role() != NodeStatus.Role.LEADING)
                 .findAny()

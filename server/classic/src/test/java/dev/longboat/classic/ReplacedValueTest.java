@@ -39,7 +39,8 @@ final class ReplacedValueTest {
             overwriteUntilGone(server, "journal/00000009.seg");
             readersAreFree.complete(true);
 
-            assertThat(put.get(HangTimeout.SECONDS, TimeUnit.SECONDS).getOldVal()).isEqualTo(OLD);
+            assertThat(put.get(HangTimeout.SECONDS, TimeUnit.SECONDS).getOldVal())
+                    .isEqualTo(OLD);
         } finally {
             readersAreFree.complete(true);
         }

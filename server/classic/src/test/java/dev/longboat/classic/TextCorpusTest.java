@@ -6,7 +6,6 @@ import dev.longboat.testkit.FuzzCorpus;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /// Runs [TextFuzz] again with inputs that fuzzers found worth keeping, and with inputs near them.
 final class TextCorpusTest {

@@ -6,7 +6,6 @@ import dev.longboat.testkit.FuzzCorpus;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /// Gives [ConfigFuzz] the inputs that fuzzers have found worth keeping, and similar ones.
 final class ConfigCorpusTest {

@@ -15,7 +15,6 @@ import dev.longboat.raft.NodeId;
 import dev.longboat.testkit.SimRandomness;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -19,7 +19,6 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -38,8 +37,7 @@ final class RecoverCommandTest {
     void stoppedNode_isReadAndRecovered_andEveryRefusalSaysWhy() throws IOException {
         String target = directory.resolve("single").toString();
         try (Node node = openNode()) {
-            Awaitility.await()
-                    .until(() -> node.status().role() == NodeStatus.Role.LEADING);
+            Awaitility.await().until(() -> node.status().role() == NodeStatus.Role.LEADING);
             node.store().put(Key.of("greeting"), new byte[1]);
             check(ExitCode.DATA_LOCKED, "stop the node first", "recover", "--to", target);
             check(ExitCode.DATA_LOCKED, "is in use", "verify");

@@ -195,8 +195,7 @@ final class RunningNodeTest {
     @Test
     void clientThatIsGivenOneNode_readsItsOwnWritesAtAll() {
         List<RunningNode> three = three();
-        ClientOptions options =
-                TestClients.OPTIONS.spreading(Spreading.ALWAYS).freshness(Freshness.OWN_WRITES);
+        ClientOptions options = TestClients.OPTIONS.spreading(Spreading.ALWAYS).freshness(Freshness.OWN_WRITES);
         try (LongboatClient client = LongboatClient.connect(endpoint(three.getFirst()), options)) {
             for (RunningNode node : three) {
                 try (LongboatClient there = TestClients.connect(endpoint(node))) {

@@ -17,7 +17,6 @@ import dev.longboat.testkit.SimRandomness;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /// Tries the store of a site that is served without `--site`.
 final class RunningSiteTest {

@@ -29,9 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// and does not try again (K11).
 final class SecureClientTest {
     /// A client that tried again would hang.
-    private static final ClientOptions PATIENT = ClientOptions.DEFAULTS
-            .deadline(Duration.ofDays(2))
-            .retryDelays(Duration.ofDays(1), Duration.ofDays(1));
+    private static final ClientOptions PATIENT =
+            ClientOptions.DEFAULTS.deadline(Duration.ofDays(2)).retryDelays(Duration.ofDays(1), Duration.ofDays(1));
 
     @TempDir
     Path folder;

@@ -576,8 +576,7 @@ final class TlsTest {
             try (Socket socket = new Socket(InetAddress.ofLiteral("127.0.0.1"), server.port())) {
                 socket.getOutputStream().write(new byte[] {0x16, 3, 1, 0, 100, 1});
             }
-            await()
-                    .until(server::log, log -> log.contains("did not finish the TLS handshake"));
+            await().until(server::log, log -> log.contains("did not finish the TLS handshake"));
         }
     }
 

@@ -6,7 +6,6 @@ import dev.longboat.testkit.Effort;
 import dev.longboat.testkit.FuzzCorpus;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 

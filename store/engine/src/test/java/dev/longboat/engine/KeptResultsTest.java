@@ -11,7 +11,6 @@ import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.api.Retention;
 import dev.longboat.api.Transaction;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -15,7 +15,6 @@ import dev.longboat.testkit.StoreCallModel;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /// Records what real threads see of one store across several power cuts, and compares it with a
 /// model that does one call at a time. This is done for single keys with older versions (E1, E5),

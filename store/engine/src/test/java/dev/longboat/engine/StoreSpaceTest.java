@@ -21,7 +21,6 @@ import dev.longboat.testkit.SimRandomness;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -131,8 +130,7 @@ final class StoreSpaceTest {
             store.commit(Transaction.of(new Operation.Purge(KeyRange.all())));
 
             assertThat(store.statistics().space().alarm()).isEqualTo(SpaceAlarm.NONE);
-            await()
-                    .until(() -> store.statistics().space().usedBytes() < whole / 4);
+            await().until(() -> store.statistics().space().usedBytes() < whole / 4);
         }
     }
 
@@ -219,8 +217,7 @@ final class StoreSpaceTest {
                 }
             }
 
-            await()
-                    .until(() -> store.statistics().space().alarm() == SpaceAlarm.NONE);
+            await().until(() -> store.statistics().space().alarm() == SpaceAlarm.NONE);
             store.put("key", "value");
         }
     }

@@ -34,7 +34,8 @@ final class SeedsTest {
                             }
                         }))
                 .isInstanceOf(AssertionError.class)
-                .hasMessageContaining("seed 4711 (again: -Dtest=SeedsTest -Dlongboat.seed=4711)")
+                .hasMessageContaining("seed 4711 (again: -Dtest=SeedsTest -Dlongboat.seed=4711"
+                        + (Effort.isLong() ? " -Dlongboat.long)" : ")"))
                 .hasMessageContaining("not good")
                 .hasCauseInstanceOf(IOException.class);
         assertThat(tried).containsExactly(17L, 4711L);

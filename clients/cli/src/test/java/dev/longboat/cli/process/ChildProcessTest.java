@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -46,8 +45,7 @@ final class ChildProcessTest {
             holder.destroyForcibly();
 
             // A process that has ended has no command, even if nobody has waited for it.
-            await()
-                    .until(() -> step.info().command().isEmpty());
+            await().until(() -> step.info().command().isEmpty());
         } finally {
             step.destroyForcibly();
         }

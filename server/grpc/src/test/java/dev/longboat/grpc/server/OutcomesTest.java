@@ -203,7 +203,8 @@ final class OutcomesTest {
         service.readers.execute(answered::join);
         service.readers.execute(answered::join);
         try {
-            LongboatGrpc.LongboatBlockingStub stub = service.stub().withDeadlineAfter(HangTimeout.SECONDS, TimeUnit.SECONDS);
+            LongboatGrpc.LongboatBlockingStub stub =
+                    service.stub().withDeadlineAfter(HangTimeout.SECONDS, TimeUnit.SECONDS);
             assertThat(OpenService.refused(() -> stub.transact(reading)))
                     .startsWith("RESOURCE_EXHAUSTED OVERLOADED {applied=no");
             TransactResponse done = stub.transact(writing);

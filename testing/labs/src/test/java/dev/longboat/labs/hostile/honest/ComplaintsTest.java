@@ -3,7 +3,6 @@ package dev.longboat.labs.hostile.honest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.longboat.client.ClientOptions;
 import dev.longboat.client.Fault;
 import dev.longboat.client.Faults;
 import dev.longboat.client.LongboatClient;
