@@ -28,6 +28,7 @@
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-server</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-rig</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-quorum</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.longboat</groupId><artifactId>longboat-junit</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-bench</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-compat-derivation</artifactId><scope>test</scope></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>test</scope></dependency>

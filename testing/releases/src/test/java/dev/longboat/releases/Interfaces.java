@@ -18,7 +18,8 @@ import java.util.Optional;
 /// the present build, and `scripts/record-interfaces` on a release. Confined to one thread.
 final class Interfaces {
     /// The packages whose public types are offered to users.
-    private static final List<String> PACKAGES = List.of("api", "engine", "client", "backup", "quorum", "lz4", "zstd");
+    private static final List<String> PACKAGES =
+            List.of("api", "engine", "client", "backup", "quorum", "lz4", "zstd", "junit");
 
     /// Further types that the manual tells users to name.
     private static final List<String> TYPES = List.of("peers.Plan", "peers.Entrance", "peers.MemberOptions");
@@ -68,10 +69,12 @@ final class Interfaces {
     }
 
     /// Returns the lists `lbclient`, `http` and `metrics`, which only running servers show: a
-    /// single one, and then one that is both a cluster's only node and a site.
+    /// single one, one with the etcd API and scheduled backups, and one that is both a cluster's
+    /// only node and a site.
     static Map<String, Facts> ofRunningServers(Path scratch) throws IOException, InterruptedException {
         Interfaces found = new Interfaces();
         found.observe(scratch, "single");
+        found.observe(scratch, "etcd", "--etcd-port=" + ServerUnderTest.freePort(), "--backup-to=repository");
         try (ServerSocket silentBroker = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             found.observe(
                     scratch,
@@ -87,6 +90,7 @@ final class Interfaces {
     private void observe(Path scratch, String kind, String... options) throws IOException, InterruptedException {
         Path directory = Files.createDirectory(scratch.resolve(kind));
         Files.writeString(directory.resolve("password"), "a password for a test\n");
+        Files.writeString(directory.resolve("app.env"), "HOST=db\nPORT=5432\n");
         Optional<ServerUnderTest> started = ServerUnderTest.start(build, directory, options);
         if (started.isEmpty()) {
             return;
@@ -100,7 +104,9 @@ final class Interfaces {
             for (String path : PAGES) {
                 addPage(path, server.get(path));
             }
-            ClientScript.run(client, build, directory, server.port(), script(kind + "-later"));
+            if (!kind.equals("etcd")) {
+                ClientScript.run(client, build, directory, server.port(), script(kind + "-later"));
+            }
         }
     }
 

@@ -13,7 +13,8 @@ import java.util.Locale;
 
 /// Lists the services, messages and enums of the `.proto` files. Immutable; holds no state.
 final class Protos {
-    private static final List<String> PACKAGES = List.of("v1", "alias", "keyvalue", "kvs", "project", "peers");
+    private static final List<String> PACKAGES = List.of(
+            "proto.v1", "proto.alias", "proto.keyvalue", "proto.kvs", "proto.project", "proto.peers", "etcdproto");
 
     private Protos() {}
 
@@ -21,7 +22,7 @@ final class Protos {
     static Facts of(Build build) throws IOException, ReflectiveOperationException {
         Facts facts = new Facts();
         for (String name : PACKAGES) {
-            for (String type : build.types("dev.longboat.proto." + name)) {
+            for (String type : build.types("dev.longboat." + name)) {
                 for (Method method : Class.forName(type, false, Protos.class.getClassLoader())
                         .getDeclaredMethods()) {
                     if (method.getName().equals("getDescriptor") && method.getReturnType() == FileDescriptor.class) {

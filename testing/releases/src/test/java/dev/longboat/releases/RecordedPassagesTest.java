@@ -46,11 +46,11 @@ final class RecordedPassagesTest {
     private Path directory;
 
     static Stream<Recording> sources() {
-        return Recording.named(Effort.isLong() ? "(?!cluster|restored).*" : "killed|backup-incremental");
+        return Recording.named(Effort.isLong() ? "(?!cluster|restored|repository|archive).*" : "killed|backup-incremental");
     }
 
     static Stream<Recording> clusters() {
-        return Recording.named("cluster");
+        return Recording.named("cluster.*");
     }
 
     @ParameterizedTest

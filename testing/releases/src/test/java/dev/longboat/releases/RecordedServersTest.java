@@ -11,6 +11,11 @@ import dev.longboat.rig.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -31,7 +36,11 @@ final class RecordedServersTest {
     }
 
     static Stream<Recording> clusters() {
-        return Recording.named("cluster");
+        return Recording.named("cluster.*");
+    }
+
+    static Stream<Recording> etcd() {
+        return Recording.named("etcd");
     }
 
     static Stream<Recording> sites() {
@@ -134,6 +143,38 @@ final class RecordedServersTest {
             processes.checkReadsBack(recording, all);
             assertThat(processes.client(all, List.of(), "set", "later", "yes").exitCode())
                     .isZero();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("etcd")
+    void etcdStore_ofARelease_keepsItsCompactionItsHistoryAndItsUsers(Recording recording, @TempDir Path directory)
+            throws IOException, InterruptedException {
+        List<Integer> ports = Ports.free(2);
+        long compacted = Long.parseLong(ReadBack.of(recording)
+                .answers()
+                .getOrDefault("get compacted-at", List.of())
+                .getFirst()
+                .path("value")
+                .asString());
+        try (Processes processes = new Processes(recording.unpack(directory))) {
+            processes.launch("data", ports.get(0), "--etcd-port", "" + ports.get(1));
+            processes.awaitReady("data");
+
+            processes.checkReadsBack(recording, at(ports.get(0)));
+            assertThat(etcdRange(ports.get(1), compacted - 1)).contains("has been compacted");
+            assertThat(etcdRange(ports.get(1), compacted)).contains("\"kvs\"");
+        }
+    }
+
+    /// Reads the key `kept` through the JSON gateway.
+    private static String etcdRange(int port, long revision) throws IOException, InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/v3/kv/range"))
+                .version(HttpClient.Version.HTTP_1_1)
+                .POST(BodyPublishers.ofString("{\"key\": \"a2VwdA==\", \"revision\": " + revision + "}"))
+                .build();
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            return client.send(request, BodyHandlers.ofString()).body();
         }
     }
 

@@ -37,7 +37,7 @@ final class RecordedStoresTest {
     private static final long REVISION_BUMP = 1000;
 
     static Stream<Recording> stores() {
-        return Recording.named("(?!backup-|secure|cluster|site).*");
+        return Recording.named("(?!backup-|repository|archive|etcd|secure|cluster|site).*");
     }
 
     static Stream<Recording> olderStores() {
@@ -162,7 +162,7 @@ final class RecordedStoresTest {
     }
 
     /// Opens a store with a clock that stands still, so that no lease ends.
-    private static Store open(Path data) {
+    static Store open(Path data) {
         return Store.open(new StorePorts(LinuxDisk.at(data), new SimClock(), new SimRandomness(1), false), OPTIONS);
     }
 }

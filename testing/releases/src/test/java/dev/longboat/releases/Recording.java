@@ -24,7 +24,9 @@ record Recording(String release, String name) {
             OLDER,
             "2b9c329f5ce48d4b2974ba84b6c1029d384de615d02c3f169680fba577c078fb",
             "241a98a9",
-            "33ff1331cd8e164a251dc586c93c23f5662d52578d6c6235dc5e33237d225f4c");
+            "33ff1331cd8e164a251dc586c93c23f5662d52578d6c6235dc5e33237d225f4c",
+            "aa32113c",
+            "6cc71f7dc3f668de02624ed52bae93b8905d2f6cce9ac39ec27c583fb57b7b70");
 
     /// Returns the recordings of all releases.
     static Stream<Recording> all() {

@@ -1,0 +1,82 @@
+package dev.longboat.releases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.longboat.engine.Store;
+import dev.longboat.rig.Ports;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Restores the backup repositories and archives of every release by `lbclient`.
+final class RecordedRepositoriesTest {
+    @TempDir
+    private Path directory;
+
+    static Stream<Recording> repositoriesAndArchives() {
+        return Recording.named("repository|archive");
+    }
+
+    static Stream<Recording> repositories() {
+        return Recording.named("repository");
+    }
+
+    @ParameterizedTest
+    @MethodSource("repositoriesAndArchives")
+    void newestBackup_ofARelease_isRestored(Recording recording) throws IOException {
+        try (Processes processes = new Processes(recording.unpack(directory));
+                Store store = restore(processes, "backup")) {
+            StoreContents.check(recording, store);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("repositories")
+    void olderBackup_ofARelease_isRestoredByItsName(Recording recording) throws IOException {
+        try (Processes processes = new Processes(recording.unpack(directory));
+                Store store = restore(processes, "backup/backups/0000000001")) {
+            assertThat(store.get("kept").orElseThrow().value().text()).isEqualTo("third kept");
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("repositories")
+    void server_onTheStoreOfARelease_continuesItsRepository(Recording recording) throws IOException {
+        try (Store store = RecordedStoresTest.open(recording.unpack(directory).resolve("data"))) {
+            store.put("later", "yes");
+        }
+        String recorded = newestIndex();
+        try (Processes processes = new Processes(directory)) {
+            processes.launch("data", Ports.free(), "--backup-to", directory + "/backup", "--backup-every", "1s");
+            processes.awaitReady("data");
+            await().atMost(Processes.PATIENCE).until(() -> newestIndex().compareTo(recorded) > 0);
+        }
+        try (Processes processes = new Processes(directory);
+                Store store = restore(processes, "backup")) {
+            assertThat(store.get("later")).isPresent();
+            assertThat(store.get("large").orElseThrow().value().bytes()).hasSize(1_100_000);
+        }
+    }
+
+    private String newestIndex() throws IOException {
+        try (Stream<Path> indexes = Files.list(directory.resolve("backup/backups"))) {
+            return indexes.map(Path::toString).max(String::compareTo).orElseThrow();
+        }
+    }
+
+    private Store restore(Processes processes, String backup) throws IOException {
+        Path data = directory.resolve("restored");
+        String from = "--from=" + directory.resolve(backup);
+        Processes.Result result =
+                processes.client(Map.of(), List.of(), "restore", from, "--data=" + data, "--revision-bump=1000");
+        assertThat(result.exitCode()).as("%s", result).isZero();
+        return RecordedStoresTest.open(data);
+    }
+}
