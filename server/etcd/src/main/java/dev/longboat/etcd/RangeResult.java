@@ -62,15 +62,17 @@ record RangeResult(List<Reply.Part> pairs, boolean more, long count) {
         long count = 0;
         try (KeyCursor cursor = snapshot.keys(query.keys(), Order.ASCENDING)) {
             while (cursor.next()) {
-                if (++count <= candidatesMax) {
-                    best.offer(cursor.current());
+                if (++count > candidatesMax) {
+                    count = snapshot.count(query.keys());
+                    break;
                 }
+                best.offer(cursor.current());
             }
         }
         return new RangeResult(response.parts(best.inOrder(), query.field()), best.isCut(), count);
     }
 
-    /// Loads the first pairs, and then goes through the other keys without their values.
+    /// Loads the first pairs, measures the others that are returned, and counts the rest.
     private static RangeResult inKeyOrder(GuardedSnapshot snapshot, RangeQuery query, PendingResponse response) {
         PairField field = query.field();
         List<Reply.Part> parts = new ArrayList<>();
@@ -119,20 +121,22 @@ record RangeResult(List<Reply.Part> pairs, boolean more, long count) {
             long keys = 0;
             long pairs = 0;
             int bytes = 0;
-            boolean more = false;
+            if (limit == 0 && !query.isFiltered()) {
+                long count = snapshot.count(range);
+                return new Rest(count, 0, 0, count > 0);
+            }
             try (KeyCursor cursor = snapshot.keys(range, query.order())) {
                 for (; cursor.next(); keys++) {
-                    if (more || !query.admits(cursor.current().version())) {
-                        continue;
-                    }
-                    more = pairs == limit;
-                    if (!more) {
+                    if (query.admits(cursor.current().version())) {
+                        if (pairs == limit) {
+                            return new Rest(snapshot.count(range), pairs, bytes, true);
+                        }
                         bytes += response.measure(cursor.current(), field);
                         pairs++;
                     }
                 }
             }
-            return new Rest(keys, pairs, bytes, more);
+            return new Rest(keys, pairs, bytes, false);
         }
 
         /// Returns the part that reads the pairs again while it is sent.

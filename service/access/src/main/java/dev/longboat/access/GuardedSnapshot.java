@@ -11,6 +11,7 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.LargeChange;
 import dev.longboat.api.Order;
+import dev.longboat.api.PartialCount;
 import dev.longboat.api.SearchBudget;
 import dev.longboat.api.Tally;
 import dev.longboat.api.View;
@@ -96,6 +97,11 @@ public final class GuardedSnapshot implements AutoCloseable {
     /// See [Snapshot#count].
     public long count(KeyRange range) {
         return snapshot.count(checked(range));
+    }
+
+    /// Counts the keys in the first part of a range, like [Snapshot#count(KeyRange, long)].
+    public PartialCount count(KeyRange range, long keysReadMax) {
+        return snapshot.count(checked(range), keysReadMax);
     }
 
     /// See [Snapshot#events(KeyRange, long)].

@@ -10,6 +10,7 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.LargeChange;
 import dev.longboat.api.Order;
+import dev.longboat.api.PartialCount;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.SearchBudget;
 import dev.longboat.api.StoreClosedException;
@@ -17,6 +18,7 @@ import dev.longboat.api.Sweep;
 import dev.longboat.api.Tally;
 import dev.longboat.api.View;
 import dev.longboat.engine.internal.base.Failures;
+import dev.longboat.engine.internal.lsm.RangeCost;
 import dev.longboat.engine.internal.lsm.ReadState;
 import dev.longboat.engine.internal.lsm.TableSet;
 import dev.longboat.engine.internal.lsm.ValueReader;
@@ -26,6 +28,7 @@ import dev.longboat.engine.internal.read.HistoryCursor;
 import dev.longboat.engine.internal.read.HistorySample;
 import dev.longboat.engine.internal.read.KnownKeys;
 import dev.longboat.engine.internal.read.RangeFigures;
+import dev.longboat.engine.internal.read.RangeReader;
 import dev.longboat.engine.internal.read.RankedCursor;
 import dev.longboat.engine.internal.read.ScanCursor;
 import dev.longboat.engine.internal.read.SiteKeyHistory;
@@ -178,8 +181,12 @@ public final class Snapshot implements AutoCloseable {
                         ScanCursor.every(set, reader, values, range, order),
                         (key, seen) -> history.upTo(key, ordinal, seen));
             }
-            return ScanCursor.living(set, reader, values, range, order);
+            return ranges().living(range, order, RangeCost.FREE);
         });
+    }
+
+    private RangeReader ranges() {
+        return new RangeReader(read.owner().liveIndex(), set, reader, values);
     }
 
     /// Reads from the files of the snapshot, or opens a cursor over them.
@@ -213,15 +220,32 @@ public final class Snapshot implements AutoCloseable {
         });
     }
 
-    /// Counts the keys of a range that this snapshot sees.
+    /// Counts the keys of a range that this snapshot sees. At a recent revision, only the first
+    /// count of a range reads its rows.
     public long count(KeyRange range) {
+        return count(range, Long.MAX_VALUE).keys();
+    }
+
+    /// Counts like [#count(KeyRange)], but may stop early, so that a long count can take turns with
+    /// other work.
+    ///
+    /// @param keysReadMax the count stops when it has had to read this many keys, from 1
+    public PartialCount count(KeyRange range, long keysReadMax) {
+        if (keysReadMax < 1) {
+            throw new IllegalArgumentException("a count may read at least one key, not " + keysReadMax);
+        }
+        if (ranges().isIndexed(range)) {
+            return read(() -> ranges().count(range, keysReadMax, RangeCost.FREE));
+        }
         long count = 0;
         try (KeyCursor cursor = keys(range, Order.ASCENDING)) {
             while (cursor.next()) {
-                count++;
+                if (++count == keysReadMax) {
+                    return new PartialCount(count, range.after(cursor.current().key()));
+                }
             }
         }
-        return count;
+        return new PartialCount(count, KeyRange.ofStored(range.storedTo(), range.storedTo()));
     }
 
     /// Returns how often keys were changed in each part of a period, in the whole store. This reads
@@ -272,7 +296,7 @@ public final class Snapshot implements AutoCloseable {
     /// key by the put that it has, and leaves out keys of which it is no longer known whether they
     /// existed.
     public EventCursor living(KeyRange range, SearchBudget budget) {
-        return events(() -> new KnownKeys(ScanCursor.known(set, reader, values, range, Order.ASCENDING), budget));
+        return events(() -> new KnownKeys(ranges().known(range), budget));
     }
 
     private EventCursor events(Opening<EventCursor> opening) {
@@ -293,17 +317,17 @@ public final class Snapshot implements AutoCloseable {
     /// and then the figures are not exact. May block on disk.
     ///
     /// @param rowsMax if the range has more rows than this, counting versions and deletes, the
-    ///     figures are estimated from a sample, whose size grows with this limit. With
+    ///     figures may be estimated from a sample, whose size grows with this limit. With
     ///     [Long#MAX_VALUE] all keys are counted, a million in a few seconds
     public Tally tally(KeyRange range, long rowsMax) {
-        return read(() -> new RangeFigures(set, reader, values, range).tally(rowsMax));
+        return read(() -> new RangeFigures(ranges(), range).tally(rowsMax));
     }
 
     /// Returns the revision of the newest event that [#events] would tell of a range; empty when
     /// there is none. For a snapshot of the past this may read all rows of the range, otherwise
     /// only a few. May block on disk.
     public OptionalLong lastChange(KeyRange range) {
-        return read(() -> new RangeFigures(set, reader, values, range).lastChange());
+        return read(() -> new RangeFigures(ranges(), range).lastChange());
     }
 
     /// Adds a user of the table set. Once the count has reached 0 it never rises again, so the set

@@ -7,8 +7,8 @@
 ///
 /// **Layers.** This package is the API, and [StoreOpening] wires the parts behind it. They lie in
 /// the packages below `internal`, which are not exported and may change at any time. Each imports
-/// only those before it: `base`, `lsm` (memtables, tables, the applied state), `space`, `read`,
-/// `txn` (evaluation), `commit` (group commit), `compaction`, `check`, `wire`.
+/// only those before it: `base`, `index` (live keys), `lsm` (memtables, tables, the applied state),
+/// `space`, `read`, `txn` (evaluation), `commit` (group commit), `compaction`, `check`, `wire`.
 ///
 /// **Files.** Those of a store belong to the modules `disk`, `journal`, `table` and `manifest`.
 ///
@@ -41,8 +41,7 @@
 ///   and its last key leaves. A renewal that was answered counts, also after a restart.
 /// - E14. A value reads as it was put, however it was compressed. Stored bytes that do not give the
 ///   value are damage. A missing compression is not, and only reads of the value are refused.
-/// - E15. The cost of one transaction to all writers is limited, and is counted during its
-///   evaluation.
+/// - E15. The cost of one transaction to all writers is limited, and counted as it is evaluated.
 /// - E16. A mistake of one caller does not affect the store or other callers.
 /// - E17. The steps of a [Sequence] take effect in order, however large their values are.
 /// - E18. A revision never changes its meaning. A read of the past gets the same answer as ever or
@@ -53,6 +52,7 @@
 /// - E22. Commits of a [Caller] keep their order, and delay other callers by one turn at most.
 /// - E23. A revert changes all of its keys at one revision, or none. It deletes no key by mistake.
 /// - E24. Sites that have merged the same updates have the same versions, in any order of arrival.
+/// - E25. Once a range has been read, reading its present costs what is alive in it.
 @NullMarked
 package dev.longboat.engine;
 

@@ -139,22 +139,6 @@ final class DeletedKeysTest {
     }
 
     @Test
-    void listsThatStepOverTrimmedKeys_haveThemMergedAway_inAStoreThatNeverRests() {
-        store.configureTrimming(DROPPING);
-        put("other", 20_000);
-        leaveFewJobs(1_500);
-        store.parts.background().wake();
-        assertThat(rows()).isGreaterThan(21_000);
-
-        for (int list = 0; list < 20; list++) {
-            listJobs();
-            store.put("end", "");
-            store.parts.background().wake();
-        }
-        assertThat(rows()).isLessThan(20_100);
-    }
-
-    @Test
     void storeThatBeginsToDrop_alsoDropsWhatItHasMergedBefore() {
         leaveFewJobs(2_000);
         rest();

@@ -39,20 +39,28 @@ final class TransactionBudgetTest {
     }
 
     @Test
-    void countingTooMuch_isRefusedWithNothingDone_andSaysWhatToDo() {
+    void comparingTooManyKeys_isRefusedWithNothingDone_andSaysWhatToDo() {
         fill(3000);
         long revision = store.revision();
-        List<Operation> steps = new ArrayList<>(Collections.nCopies(100, new Operation.Count(KeyRange.all())));
-        steps.add(new Operation.Put(KEY, NewValue.of(new byte[1])));
+        Condition all = new Condition.Numeric(KeyRange.all(), Condition.Field.VERSION, Condition.Is.EQUAL, 1);
+        List<Operation> put = List.of(new Operation.Put(KEY, NewValue.of(new byte[1])));
 
-        assertThatThrownBy(() -> store.commit(Transaction.of(steps.toArray(Operation[]::new))))
+        assertThatThrownBy(() -> store.commit(new Transaction(Collections.nCopies(100, all), put, put)))
                 .isInstanceOfSatisfying(
                         InvalidRequestException.class,
                         e -> assertThat(e.reason()).isEqualTo(InvalidRequestException.Reason.TRANSACTION_TOO_LARGE))
                 .hasMessageContainingAll("250000 rows", "Sweep");
 
         assertThat(store.revision()).isEqualTo(revision);
-        assertThat(store.commit(Transaction.of(steps.subList(0, 50).toArray(Operation[]::new)))
+        assertThat(holds(all, 50)).isTrue();
+    }
+
+    @Test
+    void count_isNotChargedForEachKey() {
+        fill(3000);
+        List<Operation> counts = Collections.nCopies(100, new Operation.Count(KeyRange.all()));
+
+        assertThat(store.commit(Transaction.of(counts.toArray(Operation[]::new)))
                         .results())
                 .containsOnly(new OperationResult.Count(3000));
     }

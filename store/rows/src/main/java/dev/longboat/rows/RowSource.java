@@ -14,9 +14,6 @@ public interface RowSource {
     /// Returns a cursor over the rows of interest. It may meet other rows too.
     RowCursor cursor(Interest interest) throws IOException;
 
-    /// Notes that a scan has stepped over keys of which it shows nothing.
-    default void skipped(long keys) {}
-
     /// Returns a cursor over all rows.
     default RowCursor cursor() throws IOException {
         return cursor(Interest.ALL);

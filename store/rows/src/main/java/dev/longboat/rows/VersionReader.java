@@ -30,10 +30,24 @@ public final class VersionReader {
 
     /// @param began the store's revision when the read began
     public VersionReader(RowSource set, Reach reach, long began, View view) {
+        this(set, reach, began, Sight.of(view, began));
+    }
+
+    private VersionReader(RowSource set, Reach reach, long began, Sight sight) {
         this.set = set;
         this.reach = reach;
         this.began = began;
-        this.sight = Sight.of(view, began);
+        this.sight = sight;
+    }
+
+    /// Returns the same read of another source of the same rows.
+    public VersionReader on(RowSource rows) {
+        return new VersionReader(rows, reach, began, sight);
+    }
+
+    /// Whether the read sees all keys as of [#revisionMax], and none of that is forgotten.
+    public boolean seesOneRevision() {
+        return !sight.isBounded() && !forgets();
     }
 
     /// The store's revision when the read began.

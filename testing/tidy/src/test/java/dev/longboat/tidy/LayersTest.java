@@ -19,7 +19,7 @@ final class LayersTest {
 
     /// The layers, lowest first. Each may import those before it.
     private static final List<String> LAYERS =
-            List.of("base", "lsm", "space", "read", "txn", "commit", "compaction", "check", "wire");
+            List.of("base", "index", "lsm", "space", "read", "txn", "commit", "compaction", "check", "wire");
 
     /// The types of the API that layers may import. They are values, and hold no part of a store.
     private static final Set<String> VALUES =

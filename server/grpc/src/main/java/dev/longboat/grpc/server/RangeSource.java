@@ -4,8 +4,10 @@ import dev.longboat.access.GuardedSnapshot;
 import dev.longboat.access.GuardedStore;
 import dev.longboat.api.CorruptionException;
 import dev.longboat.api.KeyCursor;
+import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.Order;
+import dev.longboat.api.PartialCount;
 import dev.longboat.api.RevisionException;
 import dev.longboat.calls.Limits;
 import dev.longboat.calls.Reply;
@@ -22,7 +24,7 @@ final class RangeSource implements ReplySource {
     /// The bytes that a pair may need besides its key and value.
     private static final int PAIR_OVERHEAD_BYTES = 128;
 
-    /// The number of keys that are counted in one turn.
+    /// The number of keys that a count may read in one turn.
     private static final int COUNTED_KEYS = 10_000;
 
     private final GuardedStore store;
@@ -36,6 +38,9 @@ final class RangeSource implements ReplySource {
     /// The rest of the value that the last chunk could not hold.
     private Optional<ValueBytes> rest = Optional.empty();
 
+    /// The keys that a count has not come to yet.
+    private KeyRange uncounted;
+
     private long count;
     private boolean ended;
 
@@ -44,6 +49,7 @@ final class RangeSource implements ReplySource {
     RangeSource(GuardedStore store, RangeQuery query, Runnable signal, Runnable whenWhole) {
         this.store = store;
         this.query = query;
+        this.uncounted = query.keys();
         this.signal = signal;
         this.whenWhole = whenWhole;
     }
@@ -58,24 +64,25 @@ final class RangeSource implements ReplySource {
             pinned = store.snapshot(query.view());
             snapshot = pinned;
         }
+        if (query.countOnly()) {
+            return counted(pinned);
+        }
         KeyCursor pairs = cursor;
         if (pairs == null) {
             Order order = query.reverse() ? Order.DESCENDING : Order.ASCENDING;
-            pairs = query.keysOnly() || query.countOnly()
-                    ? pinned.keys(query.keys(), order)
-                    : pinned.range(query.keys(), order);
+            pairs = query.keysOnly() ? pinned.keys(query.keys(), order) : pinned.range(query.keys(), order);
             cursor = pairs;
         }
-        return query.countOnly() ? counted(pinned, pairs) : Optional.of(chunk(pinned, pairs));
+        return Optional.of(chunk(pinned, pairs));
     }
 
     /// Counts some more keys. Other calls have a turn before the next ones.
-    private Optional<Reply> counted(GuardedSnapshot pinned, KeyCursor pairs) {
-        for (int i = 0; i < COUNTED_KEYS; i++) {
-            if (!pairs.next()) {
-                return Optional.of(Reply.of(revision(pinned), end(pinned, false)));
-            }
-            count++;
+    private Optional<Reply> counted(GuardedSnapshot pinned) {
+        PartialCount part = pinned.count(uncounted, COUNTED_KEYS);
+        count += part.keys();
+        uncounted = part.rest();
+        if (uncounted.isEmpty()) {
+            return Optional.of(Reply.of(revision(pinned), end(pinned, false)));
         }
         signal.run();
         return Optional.empty();

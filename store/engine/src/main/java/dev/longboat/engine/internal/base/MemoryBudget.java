@@ -1,7 +1,7 @@
 package dev.longboat.engine.internal.base;
 
 /// Divides the memory of a store. The caches and the write buffer are in native memory. The
-/// memtables and what watches need are on the heap. Immutable.
+/// memtables, the index of live keys and what watches need are on the heap. Immutable.
 ///
 /// @param totalBytes how many bytes there are for everything together
 public record MemoryBudget(long totalBytes) {
@@ -14,6 +14,9 @@ public record MemoryBudget(long totalBytes) {
     /// The largest budget, which the caches can still address.
     public static final long TOTAL_BYTES_MAX = 1L << 40;
 
+    /// Writers wait while the index of live keys evicts, which takes longer the larger it is.
+    private static final long LIVE_INDEX_BYTES_MAX = 256L << 20;
+
     public MemoryBudget {
         if (totalBytes < TOTAL_BYTES_MIN || totalBytes > TOTAL_BYTES_MAX) {
             throw new IllegalArgumentException("a store has " + TOTAL_BYTES_MIN + " to " + TOTAL_BYTES_MAX
@@ -23,7 +26,12 @@ public record MemoryBudget(long totalBytes) {
 
     /// How many bytes there are for values that were read or written lately.
     public long valueCacheBytes() {
-        return totalBytes / 2 - 2 * changeFeedBytes();
+        return totalBytes / 2 - 2 * changeFeedBytes() - liveIndexBytes();
+    }
+
+    /// How many bytes of heap there are for the index of live keys.
+    public long liveIndexBytes() {
+        return Math.min(totalBytes / 16, LIVE_INDEX_BYTES_MAX);
     }
 
     /// How many bytes of heap there are for the keys that were changed lately. Watches that read

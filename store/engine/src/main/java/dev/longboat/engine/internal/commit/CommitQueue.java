@@ -199,6 +199,15 @@ public final class CommitQueue {
                 });
     }
 
+    /// Lets the first transaction of a lane go on in a later step.
+    ///
+    /// @return whether it has left the lane, so that this step can take more from there
+    boolean yieldTurn(Lane lane) {
+        boolean leaves = lane == transactions;
+        lane.yieldTo(leaves ? passedOver : lane);
+        return leaves;
+    }
+
     /// Puts all proposals of this step back, so that it can be tried again. A caller who was passed
     /// over may have had a second turn among the others, so the last lane begins.
     public void putBack() {

@@ -330,9 +330,12 @@ public final class Committer {
             Lane lane) {
         Answer answer;
         try {
-            switch (proposer.evaluate(transact.transaction(), allowed)) {
+            switch (proposer.evaluate(transact.transaction(), allowed, lane.yields())) {
                 case Proposer.Outcome.Deferred _ -> {
                     return false;
+                }
+                case Proposer.Outcome.Yielded _ -> {
+                    return waiting.yieldTurn(lane);
                 }
                 case Proposer.Outcome.TakesLong(TransactionBudget.Limit needed) -> {
                     waiting.putOff(lane, needed);

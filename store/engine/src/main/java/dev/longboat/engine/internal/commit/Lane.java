@@ -39,6 +39,9 @@ public final class Lane {
         private Lane lane;
         private long bytes;
 
+        /// How often the first proposal has yielded its turn.
+        private int yields;
+
         private Queue(Caller caller, Lane lane) {
             this.caller = caller;
             this.lane = lane;
@@ -87,8 +90,20 @@ public final class Lane {
     Proposal remove(Lane next) {
         Proposal first = turns.getFirst().waiting.removeFirst();
         turns.getFirst().count(-first.bytes());
+        turns.getFirst().yields = 0;
         passTo(next);
         return first;
+    }
+
+    /// How often the proposal whose turn it is has yielded.
+    int yields() {
+        return turns.getFirst().yields;
+    }
+
+    /// Does what [#passTo] does, for a proposal that yields.
+    void yieldTo(Lane next) {
+        turns.getFirst().yields++;
+        passTo(next);
     }
 
     /// Moves the caller whose turn it is to the end of the lane `next`. A caller without further

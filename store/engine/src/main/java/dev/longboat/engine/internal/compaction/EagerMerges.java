@@ -8,11 +8,10 @@ import dev.longboat.rows.TrimState;
 import java.util.concurrent.TimeUnit;
 
 /// Decides when rows below the horizon are merged away although they are too few for an ordinary
-/// merge. They cost little space, but every scan of their keys steps over them.
+/// merge. They cost little space, but the first scan of their keys steps over them.
 ///
-/// A round of such merges begins when the store is idle and they are a noticeable share of it, or
-/// when scans have stepped over as many keys as the store has rows, and so have cost as much as the
-/// merges will. The round ends when nothing below the horizon of its beginning is left.
+/// A round of such merges begins when the store is idle and they are a noticeable share of it. It
+/// ends when nothing below the horizon of its beginning is left.
 ///
 /// Confined to the store-compaction thread.
 public final class EagerMerges {
@@ -42,9 +41,6 @@ public final class EagerMerges {
     /// have left of them.
     private long garbageMax;
 
-    /// How many keys scans have stepped over since the last round.
-    private long skippedKeys;
-
     /// The id of the first table that this process has begun since the store drops deleted keys; 0
     /// while it does not.
     private long firstDroppingTable;
@@ -66,7 +62,7 @@ public final class EagerMerges {
             lastHorizon = horizon;
             changedNanos = now;
         }
-        skippedKeys += set.takeSkippedKeys();
+
         if (goal == 0 && horizon > 0 && isRoundDue(set, horizon, now - changedNanos >= IDLE_NANOS)) {
             goal = horizon;
             needsSeal = set.active().shadowingUpTo(horizon) > 0;
@@ -83,8 +79,7 @@ public final class EagerMerges {
         long rows = set.active().count()
                 + set.tables().stream().mapToLong(table -> table.entry().rows()).sum();
         garbageMax = Math.max(garbageMax, garbage);
-        return garbageMax >= GARBAGE_ROWS_MIN
-                && (skippedKeys >= rows || (isIdle && garbageMax * IDLE_GARBAGE_SHARE >= rows));
+        return garbageMax >= GARBAGE_ROWS_MIN && isIdle && garbageMax * IDLE_GARBAGE_SHARE >= rows;
     }
 
     /// The horizon below which all garbage is to go now; 0 between rounds.
@@ -104,7 +99,6 @@ public final class EagerMerges {
         if (goal > 0) {
             goal = 0;
             garbageMax = 0;
-            skippedKeys = 0;
         }
     }
 

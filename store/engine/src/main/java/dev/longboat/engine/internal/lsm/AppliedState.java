@@ -7,6 +7,7 @@ import dev.longboat.engine.Features;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.engine.internal.base.Failures;
 import dev.longboat.engine.internal.base.MemoryBudget;
+import dev.longboat.engine.internal.index.LiveIndex;
 import dev.longboat.journal.Pointer;
 import dev.longboat.journal.Position;
 import dev.longboat.manifest.Applied;
@@ -47,6 +48,7 @@ public final class AppliedState {
     private final SegmentPins pins;
     private final Past past;
     private final ChangeFeed feed;
+    private final LiveIndex liveIndex;
     private final Authors authors;
     private final Leases leases;
 
@@ -92,6 +94,7 @@ public final class AppliedState {
         Applied applied = live.applied();
         this.past = live.past();
         this.feed = new ChangeFeed(new MemoryBudget(options.memoryBytes()).changeFeedBytes(), applied.revision() + 1);
+        this.liveIndex = new LiveIndex(new MemoryBudget(options.memoryBytes()).liveIndexBytes(), applied.revision());
         this.inlineBytesMax = options.inlineValueBytesMax();
         this.values = values;
         this.pins = pins;
@@ -180,6 +183,11 @@ public final class AppliedState {
     /// Returns the feed that tells watches what has been applied.
     public ChangeFeed feed() {
         return feed;
+    }
+
+    /// Returns the index of the keys that are alive.
+    public LiveIndex liveIndex() {
+        return liveIndex;
     }
 
     /// Returns how many sealed memtables wait to be flushed.
@@ -306,6 +314,7 @@ public final class AppliedState {
             byte[] storedKey = effect.storedKey();
             Change change = effect.change();
             memtable.add(storedKey, change);
+            liveIndex.apply(effect);
             if (change instanceof Change.Removal && StoredKeys.isData(storedKey)) {
                 lastRemoval = change.at().revision();
             }

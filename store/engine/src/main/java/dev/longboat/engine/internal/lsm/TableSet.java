@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 
 /// One version of the LSM tree, which is everything that can be read at one moment: memtables and
@@ -25,7 +24,6 @@ public final class TableSet implements RowSource {
     private final List<SortedRun> runs;
     private final long flushedRevision;
     private final AtomicInteger holders = new AtomicInteger(1);
-    private final LongAdder skippedKeys = new LongAdder();
 
     /// @param sealed the sealed memtables, newest first
     /// @param runs the runs of tables, newest first
@@ -84,16 +82,6 @@ public final class TableSet implements RowSource {
     public boolean hasRetiredTables() {
         return memtables().stream().anyMatch(Memtable::isRetired)
                 || tables().stream().anyMatch(LiveTable::isRetired);
-    }
-
-    @Override
-    public void skipped(long keys) {
-        skippedKeys.add(keys);
-    }
-
-    /// Returns how many keys scans of this set have stepped over since the last call.
-    public long takeSkippedKeys() {
-        return skippedKeys.sumThenReset();
     }
 
     /// Keeps the set readable until [#release()].

@@ -12,8 +12,12 @@ import java.util.List;
 /// A transaction that looks at or writes more than the [Limit] of its lane allows is stopped too,
 /// and evaluated again in a lane with a higher one.
 ///
+/// Rows that it scans because the index of live keys lacks their range never get it refused. After
+/// a *slice* of them it yields to the other writers. The index keeps what was found, so the next
+/// evaluation gets further.
+///
 /// Confined to the store-journal thread; begun anew for each transaction of a batch.
-public final class TransactionBudget implements CountedRows.Meter {
+public final class TransactionBudget implements CountedRows.Meter, RangeCost {
     /// Says which limits apply to a transaction.
     public enum Limit {
         /// The lowest limits, for a transaction that is taken however much its step has cost.
@@ -82,6 +86,15 @@ public final class TransactionBudget implements CountedRows.Meter {
         }
     }
 
+    /// Thrown when a transaction has scanned its slice. Nothing of it has been done.
+    public static final class YieldException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        private YieldException() {
+            super("the transaction yields to the others", null, false, false);
+        }
+    }
+
     private static final List<Limit> LIMITS = List.of(Limit.values());
 
     /// The most that a slight transaction may cost: about a hundred short keys that it names.
@@ -91,9 +104,19 @@ public final class TransactionBudget implements CountedRows.Meter {
     private static final int SLIGHT_BYTES_MAX = 64 << 10;
     private static final int SLIGHT_WRITTEN_BYTES_MAX = 16 << 10;
 
-    /// The most rows that a transaction may pass. Deleted keys and older versions on the way count
-    /// too.
+    /// The most rows that a transaction may pass. A list passes only live keys, but a purge or a
+    /// trim also passes deleted keys and older versions.
     public static final int ROWS_MAX = 250_000;
+
+    /// The rows of the first slices of a transaction.
+    private static final long SLICE_ROWS = 8192;
+
+    /// The slice doubles after this many, so that a transaction ends even if the index is too small
+    /// to keep what it has found.
+    private static final int YIELDS_TO_DOUBLE = 32;
+
+    /// Each live key makes the slice this much longer, because each evaluation reads it again.
+    private static final int SLICE_ROWS_FOR_A_KEY = 16;
 
     /// The most bytes of keys and values that a transaction may gather or compare.
     static final int BYTES_MAX = 32 << 20;
@@ -135,6 +158,8 @@ public final class TransactionBudget implements CountedRows.Meter {
     private Limit limit = Limit.WHOLE;
     private long rowsMax = ROWS_MAX;
     private long rowsSearched;
+    private long rowsScanned;
+    private long sliceRows = Long.MAX_VALUE;
     private Cost cost = new Cost();
 
     /// @param pulse is run now and then while the work goes on
@@ -146,12 +171,22 @@ public final class TransactionBudget implements CountedRows.Meter {
     public void begin(Limit next) {
         limit = next;
         rowsMax = ROWS_MAX;
+        rowsScanned = 0;
+        sliceRows = Long.MAX_VALUE;
         cost = new Cost();
+    }
+
+    /// Makes the transaction yield after a slice.
+    ///
+    /// @param yields how often it has yielded so far
+    public void slice(int yields) {
+        sliceRows = limit == Limit.SLIGHT ? SLIGHT_ROWS_MAX : SLICE_ROWS << Math.min(yields / YIELDS_TO_DOUBLE, 32);
     }
 
     /// Ends the transaction, whatever has become of it.
     public void end() {
         batch.add(cost);
+        batch.rows += rowsScanned;
     }
 
     /// Returns the lowest limit that is enough for what the transaction has cost.
@@ -188,6 +223,15 @@ public final class TransactionBudget implements CountedRows.Meter {
         pass(counted);
     }
 
+    @Override
+    public void scanned(long rows) {
+        rowsScanned += rows;
+        pass(0);
+        if (rowsScanned - SLICE_ROWS_FOR_A_KEY * cost.rowsMet > sliceRows) {
+            throw new YieldException();
+        }
+    }
+
     /// Returns the meter for the search of what removals have left of one key. A long search
     /// decides in which lane the transaction runs, but is never refused.
     public CountedRows.Meter search() {
@@ -212,7 +256,7 @@ public final class TransactionBudget implements CountedRows.Meter {
         cost.rows += more;
         checkLimit();
         if (cost.rows > rowsMax) {
-            throw tooLarge("looks at more than " + ROWS_MAX + " rows: keys, ended ones too, and their versions");
+            throw tooLarge("looks at more than " + ROWS_MAX + " rows: keys that exist, and versions that it removes");
         }
     }
 

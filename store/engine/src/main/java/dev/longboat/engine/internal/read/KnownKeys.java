@@ -9,11 +9,11 @@ import java.util.Optional;
 /// The keys that a read sees, each with the put that it has then. Confined to one thread at a time.
 /// Lifetime: owns the cursor.
 public final class KnownKeys implements EventCursor {
-    private final ScanCursor keys;
+    private final SteppingCursor keys;
     private final SearchBudget budget;
     private Optional<Key> stoppedAt = Optional.empty();
 
-    public KnownKeys(ScanCursor keys, SearchBudget budget) {
+    public KnownKeys(SteppingCursor keys, SearchBudget budget) {
         this.keys = keys;
         this.budget = budget;
     }

@@ -1,12 +1,10 @@
 package dev.longboat.engine.internal.read;
 
 import dev.longboat.api.KeyRange;
-import dev.longboat.api.Order;
 import dev.longboat.api.Tally;
 import dev.longboat.engine.Cancellation;
 import dev.longboat.engine.internal.lsm.LiveTable;
 import dev.longboat.engine.internal.lsm.TableSet;
-import dev.longboat.engine.internal.lsm.ValueReader;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.VersionReader;
 import dev.longboat.table.Interest;
@@ -30,6 +28,9 @@ public final class RangeFigures {
     /// The number of places to sample is the caller's limit of rows divided by this.
     private static final int ROWS_FOR_A_PLACE = 60;
 
+    /// What a key costs that the index names, as a number of rows of a scan.
+    private static final int LOOKUP_ROWS = 4;
+
     private static final int PLACES_MIN = 4;
     private static final int PLACES_MAX = 64;
 
@@ -41,7 +42,7 @@ public final class RangeFigures {
 
     private final TableSet set;
     private final VersionReader reader;
-    private final ValueReader values;
+    private final RangeReader ranges;
     private final KeyRange range;
     private final long revision;
     private final byte[] from;
@@ -53,10 +54,10 @@ public final class RangeFigures {
 
     private long lookedUpRevision;
 
-    public RangeFigures(TableSet set, VersionReader reader, ValueReader values, KeyRange range) {
-        this.set = set;
-        this.reader = reader;
-        this.values = values;
+    public RangeFigures(RangeReader ranges, KeyRange range) {
+        this.set = ranges.set();
+        this.reader = ranges.reader();
+        this.ranges = ranges;
         this.range = range;
         this.revision = reader.revisionMax();
         this.from = range.storedFrom();
@@ -67,7 +68,7 @@ public final class RangeFigures {
 
     /// Does what `Snapshot.tally` says.
     public Tally tally(long rowsMax) throws IOException {
-        if (rowsMax == Long.MAX_VALUE) {
+        if (rowsMax == Long.MAX_VALUE || ranges.isKnownBelow(range, rowsMax / LOOKUP_ROWS)) {
             return count();
         }
         Interest interest = reader.living().upTo(revision);
@@ -80,7 +81,7 @@ public final class RangeFigures {
     private Tally count() throws IOException {
         long keys = 0;
         long valueBytes = 0;
-        try (ScanCursor living = ScanCursor.known(set, reader, values, range, Order.ASCENDING)) {
+        try (SteppingCursor living = ranges.known(range)) {
             while (living.next()) {
                 Cancellation.check();
                 keys++;

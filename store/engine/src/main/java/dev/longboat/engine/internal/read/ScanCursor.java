@@ -1,7 +1,6 @@
 package dev.longboat.engine.internal.read;
 
 import dev.longboat.api.Key;
-import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.Order;
@@ -18,13 +17,12 @@ import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// A [KeyCursor] over the rows of a table set. Confined to one thread at a time. Lifetime: its
+/// A cursor over the rows of a table set. Confined to one thread at a time. Lifetime: its
 /// creator holds the set until the cursor is closed.
-public final class ScanCursor implements KeyCursor {
+public final class ScanCursor implements SteppingCursor {
     /// The number of rows of one key that are stepped over before the cursor seeks the next key.
     private static final int STEPS_MAX = 16;
 
-    private final RowSource set;
     private final RowCursor rows;
     private final SkipAhead skipAhead;
     private final VersionReader reader;
@@ -41,6 +39,12 @@ public final class ScanCursor implements KeyCursor {
     private @Nullable KeyValue current;
 
     private boolean ended;
+
+    /// How many keys in a row have shown nothing.
+    private long hidden;
+
+    /// Whether a descending cursor has already stepped to the row before those of [#key].
+    private boolean isBeforeKey;
 
     /// Why a read has failed, if one has. The rows then have no position, as at their end.
     private @Nullable StoreException failure;
@@ -91,7 +95,6 @@ public final class ScanCursor implements KeyCursor {
     private ScanCursor(
             RowSource set, VersionReader reader, Choice choice, ValueReader values, KeyRange range, Order order)
             throws IOException {
-        this.set = set;
         this.rows = set.cursor(choice.interest());
         this.reader = reader;
         this.choice = choice;
@@ -103,22 +106,6 @@ public final class ScanCursor implements KeyCursor {
     }
 
     @Override
-    public boolean next() {
-        boolean isOnKey = look();
-        long skipped = 0;
-        while (isOnKey && found.isEmpty()) {
-            isOnKey = look();
-            skipped++;
-        }
-        if (skipped > 0) {
-            set.skipped(skipped);
-        }
-        return isOnKey;
-    }
-
-    /// Moves to the next key of the range, whether or not a version of it is shown.
-    ///
-    /// @return false when no key is left
     public boolean look() {
         found = Optional.empty();
         current = null;
@@ -128,7 +115,9 @@ public final class ScanCursor implements KeyCursor {
         try {
             ended = ended || !moveToKey();
             if (!ended) {
-                found = decide();
+                isBeforeKey = order == Order.DESCENDING && hidden >= STEPS_MAX && stepsBackOverEnded();
+                found = isBeforeKey ? Optional.empty() : decide();
+                hidden = found.isEmpty() ? hidden + 1 : 0;
                 skipAhead.looked(choice.maySkipAhead() && found.isEmpty());
             }
             return !ended;
@@ -138,13 +127,13 @@ public final class ScanCursor implements KeyCursor {
         }
     }
 
-    /// Whether a version of the key at the cursor is shown.
-    boolean isShown() {
+    @Override
+    public boolean isShown() {
         return found.isPresent();
     }
 
-    /// The length of the value at the cursor, which must show one.
-    long valueBytes() {
+    @Override
+    public long valueBytes() {
         return found.orElseThrow().value().length();
     }
 
@@ -159,7 +148,7 @@ public final class ScanCursor implements KeyCursor {
         return pair;
     }
 
-    /// The key at the cursor.
+    @Override
     public Key key() {
         return Key.ofStored(place());
     }
@@ -186,7 +175,9 @@ public final class ScanCursor implements KeyCursor {
                 yield key != null && Arrays.compareUnsigned(key, to) < 0;
             }
             case DESCENDING -> {
-                rows.seekBefore(key == null ? to : key, Long.MAX_VALUE);
+                if (!isBeforeKey) {
+                    rows.seekBefore(key == null ? to : key, Long.MAX_VALUE);
+                }
                 key = rows.valid() ? rows.key().clone() : null;
                 yield key != null && Arrays.compareUnsigned(key, from) >= 0;
             }
@@ -202,6 +193,21 @@ public final class ScanCursor implements KeyCursor {
             }
             rows.next();
         }
+    }
+
+    /// Steps back over the rows of the key, and returns whether they are few and it has ended.
+    /// Among many such keys, this spares a descending cursor two seeks for each.
+    private boolean stepsBackOverEnded() throws IOException {
+        for (int steps = 0; steps < STEPS_MAX && reader.seesOneRevision(); steps++) {
+            Change change = VersionReader.changeAt(rows);
+            rows.previous();
+            if (!rows.valid() || !Arrays.equals(rows.key(), key)) {
+                return change instanceof Change.Delete
+                        && change.at().revision() <= reader.revisionMax()
+                        && reader.isDecidedByFirst(change);
+            }
+        }
+        return false;
     }
 
     private Optional<Change.Put> decide() throws IOException {

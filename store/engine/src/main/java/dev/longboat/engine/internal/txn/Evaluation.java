@@ -139,7 +139,7 @@ final class Evaluation {
             case Operation.Get read ->
                 new OperationResult.Get(live(KeyRange.only(read.key())).stream().findFirst());
             case Operation.Range read -> read(read);
-            case Operation.Count count -> new OperationResult.Count(count(count.keys()));
+            case Operation.Count count -> new OperationResult.Count(view.count(count.keys(), own));
             case Operation.Nested _ -> throw new IllegalStateException("a nested transaction is a group of steps");
         };
     }
@@ -355,16 +355,6 @@ final class Evaluation {
             }
         }
         return new OperationResult.Range(found, false);
-    }
-
-    private long count(KeyRange range) throws IOException {
-        long count = 0;
-        try (LiveKeys keys = view.liveKeys(range, Order.ASCENDING, own)) {
-            while (keys.next()) {
-                count++;
-            }
-        }
-        return count;
     }
 
     private List<KeyValue> live(KeyRange range) throws IOException {

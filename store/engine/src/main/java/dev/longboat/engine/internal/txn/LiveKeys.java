@@ -6,7 +6,7 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.Order;
 import dev.longboat.engine.internal.lsm.TransactionBudget;
-import dev.longboat.engine.internal.read.ScanCursor;
+import dev.longboat.engine.internal.read.SteppingCursor;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.Map;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// overlaid with what is in flight, and then with what the transaction itself has done. None of the
 /// three may change meanwhile. Confined to the store-journal thread.
 final class LiveKeys implements AutoCloseable {
-    private final ScanCursor applied;
+    private final SteppingCursor applied;
     private final Order order;
     private final TransactionBudget budget;
     private final Layer flying;
@@ -35,9 +35,9 @@ final class LiveKeys implements AutoCloseable {
 
     /// @param applied the applied keys of the range, in the same order
     /// @param own what the transaction itself has done, which overlays `flying`
-    /// @param budget counts the keys that come from the overlays
+    /// @param budget counts the keys that are passed
     LiveKeys(
-            ScanCursor applied,
+            SteppingCursor applied,
             KeyRange range,
             Order order,
             NavigableMap<Key, KeyState> flying,
@@ -93,6 +93,9 @@ final class LiveKeys implements AutoCloseable {
             if (isAppliedPassed) {
                 isAppliedLeft = isAppliedLeft && applied.next();
                 isAppliedPassed = false;
+                if (isAppliedLeft) {
+                    budget.meet(applied.key().size());
+                }
             }
             Layer upper = upper();
             Key over = upper.head;

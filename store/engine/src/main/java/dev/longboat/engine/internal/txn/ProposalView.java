@@ -19,7 +19,7 @@ import dev.longboat.engine.internal.lsm.SortedRun;
 import dev.longboat.engine.internal.lsm.TableSet;
 import dev.longboat.engine.internal.lsm.TransactionBudget;
 import dev.longboat.engine.internal.lsm.ValueReader;
-import dev.longboat.engine.internal.read.ScanCursor;
+import dev.longboat.engine.internal.read.RangeReader;
 import dev.longboat.engine.internal.read.SiteKeyHistory;
 import dev.longboat.manifest.Past;
 import dev.longboat.rows.Author;
@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /// What a transaction sees before it does anything: the applied state, overlaid with what is in
 /// flight. A budget counts what the transaction looks at. Confined to the store-journal thread.
@@ -50,6 +51,7 @@ public final class ProposalView {
     private final RowSource set;
     private final VersionReader newest;
     private final VersionReader base;
+    private final RangeReader ranges;
     private final ValueReader values;
     private final InFlight inFlight;
     private final Reach reach;
@@ -81,6 +83,7 @@ public final class ProposalView {
         this.inFlight = inFlight;
         this.newest = new VersionReader(set, reach, inFlight.baseRevision(), View.NEWEST);
         this.base = new VersionReader(this.set, reach, inFlight.baseRevision(), View.NEWEST);
+        this.ranges = new RangeReader(state.liveIndex(), set, newest, values);
     }
 
     InFlight inFlight() {
@@ -127,6 +130,10 @@ public final class ProposalView {
     /// the key's versions were removed. Otherwise such a key could become impossible to write.
     private KeyState applied(Key key) throws IOException {
         budget.lookUp();
+        return lookUp(key);
+    }
+
+    private KeyState lookUp(Key key) throws IOException {
         byte[] storedKey = key.stored();
         Optional<Change> last = newest.newestChange(storedKey);
         if (last.isEmpty()) {
@@ -292,8 +299,29 @@ public final class ProposalView {
 
     /// Returns the existing keys of a range, overlaid with what a transaction has done so far.
     LiveKeys liveKeys(KeyRange range, Order order, NavigableMap<Key, KeyState> own) throws IOException {
-        ScanCursor applied = ScanCursor.living(set, base, values, range, order);
-        return new LiveKeys(applied, range, order, inFlight.states(), own, budget);
+        budget.lookUp();
+        return new LiveKeys(ranges.living(range, order, budget), range, order, inFlight.states(), own, budget);
+    }
+
+    /// Counts the keys that [#liveKeys] would return.
+    long count(KeyRange range, NavigableMap<Key, KeyState> own) throws IOException {
+        long count = 0;
+        if (!ranges.isIndexed(range)) {
+            try (LiveKeys keys = liveKeys(range, Order.ASCENDING, own)) {
+                while (keys.next()) {
+                    count++;
+                }
+            }
+            return count;
+        }
+        budget.lookUp();
+        Map<Key, KeyState> changed = new TreeMap<>(LiveKeys.within(range, inFlight.states()));
+        changed.putAll(LiveKeys.within(range, own));
+        for (Map.Entry<Key, KeyState> each : changed.entrySet()) {
+            budget.step();
+            count += each.getValue().count() - lookUp(each.getKey()).count();
+        }
+        return count + ranges.count(range, Long.MAX_VALUE, budget).keys();
     }
 
     /// Returns the keys of a range of which a version can be seen, deleted ones included. Nothing

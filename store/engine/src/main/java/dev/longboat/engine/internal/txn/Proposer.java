@@ -68,6 +68,9 @@ public final class Proposer {
         /// The transaction must wait until what is in flight has been applied.
         record Deferred() implements Outcome {}
 
+        /// The transaction has scanned many rows. It lets others go first, and is evaluated again.
+        record Yielded() implements Outcome {}
+
         /// The transaction costs more than its limit allows.
         ///
         /// @param needed the lowest limit that may be enough for it
@@ -78,15 +81,19 @@ public final class Proposer {
     /// flight. This is the last step, so if an exception is thrown, nothing has been done.
     ///
     /// @param limit what it may cost
+    /// @param yields how often its outcome was [Outcome.Yielded]
     /// @throws StoreException when the transaction is refused
     /// @throws IOException when the applied state cannot be read
-    public Outcome evaluate(Transaction transaction, TransactionBudget.Limit limit) throws IOException {
+    public Outcome evaluate(Transaction transaction, TransactionBudget.Limit limit, int yields) throws IOException {
         view.budget().begin(limit);
+        view.budget().slice(yields);
         if (isSingleMerge(transaction)) {
             view.budget().liftRows();
         }
         try {
             return evaluate(transaction);
+        } catch (TransactionBudget.YieldException _) {
+            return new Outcome.Yielded();
         } catch (TransactionBudget.TakesLongException _) {
             return new Outcome.TakesLong(view.budget().needed());
         } finally {
