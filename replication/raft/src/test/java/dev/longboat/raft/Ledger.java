@@ -82,6 +82,10 @@ final class Ledger {
                 contents.add(List.of(
                         keys.current().version(), Values.nameOf(keys.current().value())));
             }
+            long count = snapshot.count(KeyRange.all());
+            world.require(
+                    count == contents.size() && count == store.statistics().keys(),
+                    () -> "the index of live keys counts " + count + " in " + contents);
         }
         agree("the store at revision " + store.revision(), contents);
     }

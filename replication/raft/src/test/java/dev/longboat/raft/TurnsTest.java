@@ -7,6 +7,7 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
+import dev.longboat.api.OperationResult;
 import dev.longboat.api.Transaction;
 import dev.longboat.engine.Caller;
 import dev.longboat.engine.Store;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -55,6 +57,30 @@ final class TurnsTest {
         follower.commit(range);
 
         assertThat(many.stream().filter(CompletableFuture::isDone).count()).isLessThan(5);
+    }
+
+    @Test
+    void write_passesATransactionThatScansManyDeletedKeys() throws IOException {
+        try (Trio aged = new Trio(new NodeOptions(
+                StoreOptions.builder().zeroAheadBytes(0).ballastBytes(0).build(), 1 << 20, 1 << 20))) {
+            Store leader = aged.store(aged.leader());
+            List<Key> jobs =
+                    IntStream.range(0, 15_000).mapToObj(i -> Key.of("job/" + i)).toList();
+            leader.commit(Transaction.of(jobs.stream()
+                    .map(key -> new Operation.Put(key, NewValue.of(new byte[0])))
+                    .toArray(Operation[]::new)));
+            leader.commit(Transaction.of(jobs.stream()
+                    .map(key -> new Operation.Delete(KeyRange.only(key)))
+                    .toArray(Operation[]::new)));
+            CompletableFuture<Commit> count =
+                    leader.commitAsync(Transaction.of(new Operation.Count(KeyRange.all())), new Caller());
+            aged.stepWithoutTime(1);
+
+            leader.put("other", "");
+
+            aged.await(count);
+            assertThat(count.join().results()).containsExactly(new OperationResult.Count(1));
+        }
     }
 
     @Test

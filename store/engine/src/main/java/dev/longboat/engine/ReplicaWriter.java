@@ -303,6 +303,10 @@ final class ReplicaWriter implements Writer, Replicator, Leader {
                 return Optional.of(new Replica.Batch.Reading());
             }
             endBatch();
+            if (changes.hasYielded()) { // The host first takes in what has come meanwhile.
+                host.wake();
+                break;
+            }
         }
         return Optional.empty();
     }

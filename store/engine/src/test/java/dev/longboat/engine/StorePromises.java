@@ -144,6 +144,7 @@ final class StorePromises {
                         .describedAs("everything at %s of revision %d", view, revision)
                         .isEqualTo(wanted);
             }
+            assertThat(snapshot.count(KeyRange.all())).isEqualTo(wanted.size());
         }
     }
 

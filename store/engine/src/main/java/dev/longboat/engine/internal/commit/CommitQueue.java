@@ -65,6 +65,9 @@ public final class CommitQueue {
     /// Whether the current step has taken a proposal.
     private boolean hasServed;
 
+    /// Whether a transaction has yielded its turn in the current step, or in the last one.
+    private boolean hasYielded;
+
     /// When a normal step last took a proposal.
     private long othersNanos;
 
@@ -142,6 +145,7 @@ public final class CommitQueue {
     public List<Lane> begin() {
         begunNanos = clock.monotonicNanos();
         hasServed = false;
+        hasYielded = false;
         SlowLane next = nextSlow();
         boolean isDue = slowTurn == null && !next.lane.isEmpty() && begunNanos - next.restNanos >= 0;
         if (isDue || othersAreEmpty()) {
@@ -203,9 +207,15 @@ public final class CommitQueue {
     ///
     /// @return whether it has left the lane, so that this step can take more from there
     boolean yieldTurn(Lane lane) {
+        hasYielded = true;
         boolean leaves = lane == transactions;
         lane.yieldTo(leaves ? passedOver : lane);
         return leaves;
+    }
+
+    /// Whether a transaction has yielded its turn in the last step.
+    public boolean hasYielded() {
+        return hasYielded;
     }
 
     /// Puts all proposals of this step back, so that it can be tried again. A caller who was passed
