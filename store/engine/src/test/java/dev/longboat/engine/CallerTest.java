@@ -186,11 +186,11 @@ final class CallerTest {
             CountDownLatch allAsked = new CountDownLatch(1);
             var _ = holdWriter(store, disk, new Caller(), allAsked);
             List<CompletableFuture<Commit>> costliest = IntStream.range(0, 10)
-                    .mapToObj(i -> store.commitAsync(counting(10, "costliest" + i), new Caller()))
+                    .mapToObj(i -> store.commitAsync(listing(10, "costliest" + i), new Caller()))
                     .toList();
             CompletableFuture<Commit> writing = store.commitAsync(
                     Transaction.of(new Operation.Put(Key.of("much"), NewValue.of(new byte[300_000]))), many);
-            CompletableFuture<Commit> reading = store.commitAsync(counting(1, "reading"), one);
+            CompletableFuture<Commit> reading = store.commitAsync(listing(1, "reading"), one);
             allAsked.countDown();
 
             long last = costliest.getLast().get().revision();
@@ -301,9 +301,10 @@ final class CallerTest {
         assertThat(takeAll(1)).containsExactly(one);
     }
 
-    /// Returns a transaction that counts all keys this many times, and puts one.
-    private static Transaction counting(int times, String key) {
-        List<Operation> operations = new ArrayList<>(Collections.nCopies(times, new Operation.Count(KeyRange.all())));
+    /// Returns a transaction that lists all keys this many times, and puts one.
+    private static Transaction listing(int times, String key) {
+        List<Operation> operations =
+                new ArrayList<>(Collections.nCopies(times, new Operation.Range(KeyRange.all(), 0)));
         operations.add(new Operation.Put(Key.of(key), NewValue.of(new byte[1])));
         return Transaction.of(operations.toArray(Operation[]::new));
     }

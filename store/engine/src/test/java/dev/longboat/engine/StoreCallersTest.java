@@ -259,8 +259,9 @@ final class StoreCallersTest {
 
     /// The next write of the same caller waits for it. The writes of other callers do not.
     @Test
-    void transactionThatCountsManyKeys_holdsUpItsOwnCaller() throws Exception {
-        Transaction counting = Transaction.of(new Operation.Count(KeyRange.all()), put("counted"));
+    void transactionThatReadsManyKeys_holdsUpItsOwnCaller() throws Exception {
+        Transaction counting = Transaction.of(
+                new Operation.Count(KeyRange.all()), new Operation.Range(KeyRange.all(), 0), put("counted"));
         try (Store store = open(StoreOptions.defaults())) {
             store.commit(Transaction.of(
                     IntStream.range(0, 1500).mapToObj(i -> put("key " + i)).toArray(Operation[]::new)));
@@ -283,7 +284,8 @@ final class StoreCallersTest {
     /// A program can move the horizon on behalf of a caller, who then waits for his turn.
     @Test
     void trimOfACaller_waitsForHisEarlierRequests() throws Exception {
-        Transaction counting = Transaction.of(new Operation.Count(KeyRange.all()), put("counted"));
+        Transaction counting = Transaction.of(
+                new Operation.Count(KeyRange.all()), new Operation.Range(KeyRange.all(), 0), put("counted"));
         try (Store store = open(StoreOptions.builder().callbacksBlock(false).build())) {
             long revision = store.commit(Transaction.of(IntStream.range(0, 1500)
                             .mapToObj(i -> put("key " + i))

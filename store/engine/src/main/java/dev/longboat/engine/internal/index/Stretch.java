@@ -10,9 +10,13 @@ public sealed interface Stretch {
     /// The part, which is never empty.
     KeyRange range();
 
+    /// The keys are known.
+    ///
     /// @param keys all keys that are alive there, in the order of the read
     record Listed(KeyRange range, List<byte[]> keys) implements Stretch {}
 
+    /// The number of keys is known.
+    ///
     /// @param count how many keys are alive there
     /// @param spans how many counts were added up
     record Counted(KeyRange range, long count, int spans) implements Stretch {}

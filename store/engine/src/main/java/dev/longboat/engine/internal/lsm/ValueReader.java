@@ -152,17 +152,22 @@ public final class ValueReader {
 
     /// Reads the bytes of many pointers at once. Bytes that are close together are read together.
     ///
+    /// @param caches whether bytes from disk are added to the cache
     /// @return the bytes for each pointer, in the order of the pointers
-    public List<byte[]> readAll(List<Pointer> pointers) {
+    public List<byte[]> readAll(List<Pointer> pointers, boolean caches) {
         try {
-            return readAllOnce(pointers);
+            return gather(pointers, caches);
         } catch (IOException e) {
             throw failure(e);
         }
     }
 
-    /// Like [#readAll], but a failure is thrown as it came from the disk.
+    /// Like [#readAll], but caches nothing, and a failure is thrown as it came from the disk.
     public List<byte[]> readAllOnce(List<Pointer> pointers) throws IOException {
+        return gather(pointers, false);
+    }
+
+    private List<byte[]> gather(List<Pointer> pointers, boolean caches) throws IOException {
         byte[][] found = new byte[pointers.size()][];
         List<Integer> cold = new ArrayList<>();
         for (int i = 0; i < pointers.size(); i++) {
@@ -176,6 +181,9 @@ public final class ValueReader {
         List<byte[]> read = journal().readAll(cold.stream().map(pointers::get).toList());
         for (int i = 0; i < cold.size(); i++) {
             found[cold.get(i)] = read.get(i);
+            if (caches) {
+                remember(pointers.get(cold.get(i)), ByteBuffer.wrap(read.get(i)));
+            }
         }
         return List.of(found);
     }

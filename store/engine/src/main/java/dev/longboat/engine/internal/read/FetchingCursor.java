@@ -29,10 +29,15 @@ public final class FetchingCursor implements KeyCursor {
     /// The longest value that is loaded ahead. Longer ones are read when they are asked for.
     private static final int VALUE_BYTES_MAX = 128 << 10;
 
+    /// The first values of a list enter the cache, up to this many bytes. Short lists are read
+    /// again and again, and in an old store their values lie far apart.
+    private static final int CACHED_BYTES_MAX = 1 << 20;
+
     private final KeyCursor keys;
     private final ValueReader values;
     private final Deque<Fetched> ahead = new ArrayDeque<>();
     private int bytesAhead;
+    private long bytesFetched;
     private int aheadMax = AHEAD_MIN;
     private @Nullable KeyValue current;
 
@@ -121,6 +126,7 @@ public final class FetchingCursor implements KeyCursor {
             ahead.add(next);
         }
         List<byte[]> read = readIfWhole(pointers);
+        bytesFetched += bytes;
         for (int i = 0; i < read.size(); i++) {
             small.get(i).bytes = read.get(i);
             bytesAhead += read.get(i).length;
@@ -141,7 +147,7 @@ public final class FetchingCursor implements KeyCursor {
     /// for, so that only the damaged one is refused.
     private List<byte[]> readIfWhole(List<Pointer> pointers) {
         try {
-            return values.readAll(pointers);
+            return values.readAll(pointers, bytesFetched < CACHED_BYTES_MAX);
         } catch (CorruptionException _) {
             return List.of();
         }
