@@ -52,6 +52,7 @@ import dev.longboat.cli.verbs.admin.SiteVerb;
 import dev.longboat.cli.verbs.admin.SlowVerb;
 import dev.longboat.cli.verbs.admin.StatVerb;
 import dev.longboat.cli.verbs.admin.TopVerb;
+import dev.longboat.cli.verbs.admin.VacuumVerb;
 import dev.longboat.cli.verbs.admin.VerifyVerb;
 import dev.longboat.cli.verbs.history.DiffVerb;
 import dev.longboat.cli.verbs.history.HistoryVerb;
@@ -178,6 +179,7 @@ public final class LbClient {
             ExportVerb.class,
             VerifyVerb.class,
             ScrubVerb.class,
+            VacuumVerb.class,
             CompletionVerb.class,
             ShellVerb.class,
             VersionVerb.class,

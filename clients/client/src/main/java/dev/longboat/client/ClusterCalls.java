@@ -4,6 +4,8 @@ import dev.longboat.proto.v1.ClusterChange;
 import dev.longboat.proto.v1.ClusterGrpc;
 import dev.longboat.proto.v1.ClusterStatusRequest;
 import dev.longboat.proto.v1.DescribeNodeRequest;
+import dev.longboat.proto.v1.VacuumRequest;
+import java.util.List;
 
 /// The calls that tell how a cluster is, and change its members or its leader. A single server
 /// answers as a cluster of one. Safe for concurrent use.
@@ -97,6 +99,32 @@ public final class ClusterCalls {
     /// Hands the lead over to this voter.
     public ClusterChanged transfer(String node) {
         return change(ClusterChange.newBuilder().setTransfer(node));
+    }
+
+    /// Has every node write its files anew, without the values that have been purged, erased or
+    /// trimmed, and returns how far each has come. Call it again with the same id until no node is
+    /// running. It needs the right `ADMIN` on all keys.
+    ///
+    /// @param id a new random number for each vacuum, but not 0
+    public List<NodeVacuum> vacuum(long id) {
+        return calls.run(new UnaryCall<>(
+                ClusterGrpc.getVacuumMethod(),
+                Effect.READ,
+                VacuumRequest.newBuilder().setId(id).build(),
+                wire -> wire.getNodesList().stream().map(ClusterCalls::progress).toList()));
+    }
+
+    private static NodeVacuum progress(dev.longboat.proto.v1.NodeVacuum wire) {
+        return new NodeVacuum(
+                wire.getName(),
+                switch (wire.getState()) {
+                    case UNKNOWN, UNRECOGNIZED -> NodeVacuum.State.UNKNOWN;
+                    case RUNNING -> NodeVacuum.State.RUNNING;
+                    case DONE -> NodeVacuum.State.DONE;
+                    case FAILED -> NodeVacuum.State.FAILED;
+                },
+                wire.getBytesLeft(),
+                wire.getDetail());
     }
 
     private ClusterChanged change(ClusterChange.Builder change) {

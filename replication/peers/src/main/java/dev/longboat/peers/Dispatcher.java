@@ -36,6 +36,10 @@ record Dispatcher(
                     from.sender().isPresent()
                             ? answer.setChanged(membershipAdmin.make(question.getChange()))
                             : answer.setRefusal("only a member may ask for a change");
+                case VACUUM ->
+                    from.sender().isPresent()
+                            ? answer.setVacuum(ClusterVacuum.here(nodeHealth, question.getVacuum()))
+                            : answer.setRefusal("only a member may ask for a vacuum");
                 case KIND_NOT_SET -> answer.setRefusal("this node does not know the question");
             };
         } catch (NotLeadingException e) {

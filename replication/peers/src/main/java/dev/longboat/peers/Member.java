@@ -12,6 +12,7 @@ import dev.longboat.proto.v1.ClusterChange;
 import dev.longboat.proto.v1.ClusterChanged;
 import dev.longboat.proto.v1.ClusterStatus;
 import dev.longboat.proto.v1.NodeState;
+import dev.longboat.proto.v1.NodeVacuum;
 import dev.longboat.raft.Members;
 import dev.longboat.raft.Node;
 import dev.longboat.raft.NodeId;
@@ -312,6 +313,11 @@ public final class Member implements Membership, Closeable {
             }
         });
         return changed;
+    }
+
+    @Override
+    public CompletableFuture<List<NodeVacuum>> vacuum(long id) {
+        return new ClusterVacuum(book, nodeHealth, connectedPeers, driver).askAll(id);
     }
 
     /// A removal also withdraws the tickets that this node has issued for the name, even if it

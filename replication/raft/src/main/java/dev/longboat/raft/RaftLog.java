@@ -241,6 +241,15 @@ final class RaftLog {
         }
     }
 
+    /// Lets go of the applied entries in files that the store wants to delete.
+    ///
+    /// @param neededAfter the entries above this index stay, because another node awaits them
+    void dropUnwanted(long neededAfter) {
+        while (base.index() < Math.min(replica.appliedIndex(), neededAfter) && replica.wantsEntriesClosed()) {
+            dropFirst();
+        }
+    }
+
     private void dropFirst() {
         ReplicaEntry first = entries.pollFirstEntry().getValue();
         base = EntryId.of(first);

@@ -64,6 +64,9 @@ final class RaftReplica implements Closeable {
         this.rollbackDetector = new RollbackDetector(sender, log);
         this.forwardServer = new ForwardServer(sender, replica, leaderRole, options.windowBytes());
         this.shutdown = new GracefulShutdown(sender, raft, leaderRole, forwardServer);
+        if (sender.self().isFront()) {
+            replica.neverTrimForSpace();
+        }
     }
 
     Features featuresInUse() {
@@ -139,6 +142,7 @@ final class RaftReplica implements Closeable {
     /// A follower does not, because it needs as much room as its leader.
     private void shortenBacklog() {
         long neededAfter = raft.followers().slowestIndex(snapshotSources::isBorrower);
+        log.dropUnwanted(neededAfter);
         if (replica.isPressed()) {
             long keptBytes = backlogBytes / PRESSED_SHARE;
             log.shorten(keptBytes, neededAfter);

@@ -61,7 +61,7 @@ public final class EtcdFailures {
             case REVISION_TRIMMED, REVISION_LOST, VERSION_FORGOTTEN -> EtcdError.COMPACTED.status();
             case LEASE_NOT_FOUND -> EtcdError.LEASE_NOT_FOUND.status();
             case LEASE_EXISTS -> EtcdError.LEASE_EXISTS.status();
-            case DISK_FULL, QUOTA_REACHED -> EtcdError.NO_SPACE.status();
+            case DISK_FULL, QUOTA_REACHED -> noSpace(failure.message());
             case OVERLOADED, TOO_MANY_FILES -> EtcdError.TOO_MANY_REQUESTS.status();
             case SERVER_STOPPING, STORE_FAILED -> EtcdError.STOPPED.status();
             case NO_LEADER -> EtcdError.NO_LEADER.status();
@@ -69,6 +69,14 @@ public final class EtcdFailures {
             case PERMISSION_DENIED -> EtcdError.PERMISSION_DENIED.status();
             default -> failure.status();
         };
+    }
+
+    /// Clients know this error by its exact text. It is longer only where etcd's remedy has been
+    /// tried and cannot help.
+    private static Status noSpace(String message) {
+        int advice = message.indexOf("; --etcd-history all");
+        Status status = EtcdError.NO_SPACE.status();
+        return advice < 0 ? status : status.withDescription(status.getDescription() + message.substring(advice));
     }
 
     /// Returns the failure that a handler has ended its call with; empty if the status is not one

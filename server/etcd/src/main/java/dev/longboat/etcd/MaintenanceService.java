@@ -150,11 +150,14 @@ final class MaintenanceService implements BindableService {
         return alarms.build();
     }
 
-    /// Does nothing, because compaction gives space back by itself.
+    /// Compaction gives space back by itself, so this only waits for it, if space is short.
     private void defragment(Responder responder) {
         requireAdmin(responder, "defragment the store");
-        responder.answer(
-                Reply.of(DefragmentResponse.newBuilder().setHeader(header()).build()));
+        Reading.when(
+                responder.store().space().relieve(),
+                responder,
+                _ -> responder.answer(Reply.of(
+                        DefragmentResponse.newBuilder().setHeader(header()).build())));
     }
 
     private void hash(Responder responder) {

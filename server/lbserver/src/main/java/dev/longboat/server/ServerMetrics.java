@@ -2,6 +2,7 @@ package dev.longboat.server;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.longboat.calls.CallResources;
+import dev.longboat.disk.Clock;
 import dev.longboat.engine.Store;
 import dev.longboat.web.CallTimer;
 import dev.longboat.web.Metrics;
@@ -31,6 +32,7 @@ final class ServerMetrics implements AutoCloseable {
                     store::statistics,
                     () -> Math.max(0, store.statistics().space().freeBytes()),
                     calls);
+            metrics.measureHistory(store.space()::historySince, Clock.system());
         }
         return metrics;
     }

@@ -13,6 +13,9 @@ import dev.longboat.engine.StoreRestore;
 import dev.longboat.etcdproto.AlarmRequest;
 import dev.longboat.etcdproto.AlarmType;
 import dev.longboat.etcdproto.ClusterGrpc;
+import dev.longboat.etcdproto.CompactionRequest;
+import dev.longboat.etcdproto.DefragmentRequest;
+import dev.longboat.etcdproto.DeleteRangeRequest;
 import dev.longboat.etcdproto.HashKVRequest;
 import dev.longboat.etcdproto.KVGrpc;
 import dev.longboat.etcdproto.MaintenanceGrpc;
@@ -27,6 +30,7 @@ import dev.longboat.etcdproto.SnapshotRequest;
 import dev.longboat.etcdproto.StatusRequest;
 import dev.longboat.etcdproto.StatusResponse;
 import dev.longboat.proto.v1.NodeState;
+import dev.longboat.proto.v1.NodeVacuum;
 import io.grpc.ManagedChannel;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse;
@@ -44,6 +48,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -134,6 +139,57 @@ final class EtcdPortTest {
                         .getAlarmsList())
                 .singleElement()
                 .satisfies(alarm -> assertThat(alarm.getAlarm()).isEqualTo(AlarmType.NOSPACE));
+    }
+
+    @Test
+    void fullStore_takesWritesAgain_afterTheRemedyOfEtcd() throws Exception {
+        ManagedChannel channel = fillAndRemedy("24h");
+
+        put(channel, "key", new byte[10]);
+
+        assertThat(status(channel).getErrorsList()).isEmpty();
+    }
+
+    @Test
+    void fullStore_thatKeepsAllHistory_namesTheOption() throws Exception {
+        ManagedChannel channel = fillAndRemedy("all");
+
+        assertThatThrownBy(() -> put(channel, "key", new byte[10]))
+                .hasMessageContaining("database space exceeded; --etcd-history all keeps");
+    }
+
+    private ManagedChannel fillAndRemedy(String history) throws Exception {
+        ManagedChannel channel =
+                servers.connect(servers.start(Map.of(Setting.QUOTA, "1MiB", Setting.ETCD_HISTORY, history)));
+        put(channel, "key", new byte[600_000]);
+        put(channel, "key", new byte[600_000]);
+        assertThatThrownBy(() -> put(channel, "more", new byte[10])).hasMessageEndingWith("database space exceeded");
+        var kv = KVGrpc.newBlockingStub(channel);
+        long revision = kv.deleteRange(DeleteRangeRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("key"))
+                        .build())
+                .getHeader()
+                .getRevision();
+        var _ = kv.compact(CompactionRequest.newBuilder().setRevision(revision).build());
+        var _ = MaintenanceGrpc.newBlockingStub(channel).defragment(DefragmentRequest.getDefaultInstance());
+        return channel;
+    }
+
+    @Test
+    void vacuum_atOneNode_reachesAll_andNamesOneThatIsDown() throws Exception {
+        List<RunningNode> nodes = startNodes();
+        AtomicLong id = new AtomicLong(1);
+        nodes.getLast().close();
+
+        await().atMost(PATIENCE).untilAsserted(() -> {
+            List<NodeVacuum> all = nodes.getFirst().member().vacuum(id.get()).join();
+            if (all.stream().anyMatch(node -> node.getState() == NodeVacuum.State.FAILED)) {
+                id.incrementAndGet(); // There was no leader yet.
+            }
+            assertThat(all)
+                    .map(node -> node.getName() + " " + node.getState())
+                    .containsExactly("n1 DONE", "n2 DONE", "n3 UNKNOWN");
+        });
     }
 
     @Test

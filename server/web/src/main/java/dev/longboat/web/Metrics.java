@@ -6,6 +6,7 @@ import dev.longboat.api.StoreStatistics;
 import dev.longboat.calls.ByteBudget;
 import dev.longboat.calls.CallResources;
 import dev.longboat.calls.CallStatistics;
+import dev.longboat.disk.Clock;
 import io.grpc.Status;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -18,6 +19,7 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -109,6 +111,19 @@ public final class Metrics implements AutoCloseable {
                 .tag("status", kind.code().name())
                 .serviceLevelObjectives(BUCKETS)
                 .register(registry);
+    }
+
+    /// Adds the metric that says how far back undo reaches.
+    ///
+    /// @param since tells when the oldest change was made that can be undone
+    public void measureHistory(Supplier<Optional<Instant>> since, Clock clock) {
+        gauge(
+                "longboat.history.age",
+                "seconds",
+                "of the oldest change that can be undone",
+                _ -> since.get()
+                        .map(time -> Math.max(0, clock.wallMillis() / 1000 - time.getEpochSecond()))
+                        .orElse(0L));
     }
 
     /// Returns all metrics with their current values.

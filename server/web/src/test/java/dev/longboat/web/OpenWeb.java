@@ -108,6 +108,7 @@ final class OpenWeb implements AutoCloseable {
                 site);
         health = new Health(failure, resources::node, site::health);
         metrics = new Metrics(resources, store::statistics, () -> 12_345_678, calls);
+        metrics.measureHistory(store.space()::historySince, Clock.system());
         port = freePort();
         WebNetwork network = new WebNetwork(loops, this::admit, budget, encryption, Set.of("db1"), Set.of());
         WebContent content =

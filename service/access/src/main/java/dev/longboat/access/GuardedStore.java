@@ -36,6 +36,7 @@ import dev.longboat.engine.Caller;
 import dev.longboat.engine.Conflicts;
 import dev.longboat.engine.Scrub;
 import dev.longboat.engine.Store;
+import dev.longboat.engine.StoreSpace;
 import dev.longboat.engine.Upload;
 import dev.longboat.engine.Watch;
 import java.time.Duration;
@@ -581,6 +582,12 @@ public final class GuardedStore {
     public Scrub scrub() {
         requireOnAll(Right.ADMIN, "search the store for damage");
         return store.scrub();
+    }
+
+    /// See [Store#space].
+    public StoreSpace space() {
+        requireOnAll(Right.ADMIN, "free the space of the store");
+        return store.space();
     }
 
     /// See [Store#image].

@@ -340,6 +340,7 @@ final class Matrix {
         uses.add(new Use("settings/0", "", onAll(Right.READ), GuardedStore::settings));
         uses.add(new Use("scrubStatus/0", "", onAll(Right.READ), GuardedStore::scrubStatus));
         uses.add(new Use("scrub/0", "", onAll(Right.ADMIN), GuardedStore::scrub));
+        uses.add(new Use("space/0", "", onAll(Right.ADMIN), GuardedStore::space));
         uses.add(new Use("image/0", "", onAll(Right.ADMIN), GuardedStore::image));
         uses.add(new Use(
                 "trimToAsync/2", "", onAll(Right.ADMIN), store -> done(store.trimToAsync(store.revision(), CALLER))));

@@ -4,6 +4,8 @@ import dev.longboat.proto.v1.ClusterChange;
 import dev.longboat.proto.v1.ClusterChanged;
 import dev.longboat.proto.v1.ClusterStatus;
 import dev.longboat.proto.v1.NodeState;
+import dev.longboat.proto.v1.NodeVacuum;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /// The place of a server in its cluster, as the APIs tell it. No method blocks, and none checks
@@ -18,4 +20,10 @@ public interface Membership {
     /// Has the leader change the members or hand over. The future fails with a [RefusedException]
     /// that says why, or with a [dev.longboat.api.NotLeadingException].
     CompletableFuture<ClusterChanged> change(ClusterChange change);
+
+    /// Has all nodes begin a vacuum unless they know its id, and tells how far each has come. The
+    /// list is empty for a server that has no cluster.
+    default CompletableFuture<List<NodeVacuum>> vacuum(long id) {
+        return CompletableFuture.completedFuture(List.of());
+    }
 }

@@ -6,6 +6,7 @@ import dev.longboat.api.Lease;
 import dev.longboat.api.LeaseRights;
 import dev.longboat.api.LeaseStatus;
 import dev.longboat.api.Lookup;
+import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.StoreSettings;
 import dev.longboat.api.StoreStatistics;
 import dev.longboat.api.View;
@@ -25,6 +26,7 @@ import dev.longboat.engine.internal.commit.Proposal;
 import dev.longboat.engine.internal.commit.Replicator;
 import dev.longboat.engine.internal.commit.Writer;
 import dev.longboat.engine.internal.compaction.CompactionTally;
+import dev.longboat.engine.internal.compaction.Reclaimer;
 import dev.longboat.engine.internal.lsm.AppliedState;
 import dev.longboat.engine.internal.lsm.EntryLog;
 import dev.longboat.engine.internal.lsm.ReleasedTables;
@@ -70,6 +72,7 @@ record OpenStore(
         ReleasedTables released,
         StoreHealth health,
         SpaceGuard space,
+        Reclaimer reclaimer,
         Background background,
         Writer writer,
         Replicator replicator,
@@ -239,6 +242,7 @@ record OpenStore(
         preload.stop();
         readers.ifPresent(ExecutorService::close);
         background.stopCompacting();
+        reclaimer.end(new StoreClosedException("the store is closed"));
         writer.close();
         background.close();
         try (DataDirectory _ = directory;

@@ -141,6 +141,16 @@ public final class Replica implements AutoCloseable {
         return parts.space().isPressed();
     }
 
+    /// Whether the oldest open [ReplicaEntry] keeps a file that the store wants to delete.
+    public boolean wantsEntriesClosed() {
+        return parts.pins().hasEntriesToLeave();
+    }
+
+    /// Lets a shortage of space at this node cost the cluster no history.
+    public void neverTrimForSpace() {
+        parts.reclaimer().neverTrim();
+    }
+
     /// The bytes of the segments that stay only because [ReplicaEntry]s in them are still open.
     public long bytesKeptByEntries() {
         ManifestState files = parts.manifest().state();

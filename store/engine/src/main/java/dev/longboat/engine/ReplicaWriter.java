@@ -264,7 +264,8 @@ final class ReplicaWriter implements Writer, Replicator, Leader {
     /// Does what [Replica#tend] says.
     boolean tend(Position durable) throws IOException {
         takeWhatCame();
-        if (!local.isEmpty()) {
+        local.stall(wired().committer().stallsCallers());
+        if (local.hasWork()) {
             wired().writeBudget().release(step(local));
             return true;
         }
@@ -294,7 +295,8 @@ final class ReplicaWriter implements Writer, Replicator, Leader {
     /// Does what [Replica#propose] says.
     Optional<Replica.Batch> nextBatch() {
         takeWhatCame();
-        while (!changes.isEmpty()) {
+        changes.stall(wired().committer().stallsCallers());
+        while (changes.hasWork()) {
             step(changes);
             if (proposed.isPresent()) {
                 return Optional.of(new Replica.Batch.Changing(proposed.get(), slips()));

@@ -107,6 +107,7 @@ public final class Store implements AutoCloseable {
     private final AtomicLong nextUpload;
     private final int segmentBytes;
     private final Scrub scrub;
+    private final StoreSpace space;
 
     /// Brings ranges of keys back. Tests use it directly.
     final Reverts reverts;
@@ -123,6 +124,7 @@ public final class Store implements AutoCloseable {
     Store(OpenStore parts, long openedRevision, Compressor compressor, StoreOptions options, StorePorts ports) {
         this.parts = parts;
         this.openedRevision = openedRevision;
+        this.space = new StoreSpace(parts);
         this.scrub = new Scrub(parts.files(), ports.clock(), ports.threads());
         this.intake = new Intake(
                 parts.writer(),
@@ -460,7 +462,8 @@ public final class Store implements AutoCloseable {
 
     /// Raises the [#compactedRevision()], as the `Compact` of etcd does. This takes no revision,
     /// and changes no read. The store trims what is below it when that is older than
-    /// [TrimSettings#compactedHistory], but keeps the revision just before it.
+    /// [TrimSettings#compactedHistory], but keeps the revision just before it. When space is
+    /// short, it trims earlier, and at last that revision too.
     ///
     /// The future fails with a [RevisionException] when the revision is above the newest one, or
     /// not above the compacted one, and with an `InvalidRequestException` until every node of a
@@ -717,6 +720,11 @@ public final class Store implements AutoCloseable {
     /// The scrub, which searches for damaged files.
     public Scrub scrub() {
         return scrub;
+    }
+
+    /// Frees disk space on demand, and removes purged values from the files.
+    public StoreSpace space() {
+        return space;
     }
 
     /// Writes all rows in memory to tables. For a store without threads.

@@ -42,6 +42,8 @@ import dev.longboat.engine.internal.compaction.Flush;
 import dev.longboat.engine.internal.compaction.InlineBackground;
 import dev.longboat.engine.internal.compaction.LongHistories;
 import dev.longboat.engine.internal.compaction.PassedTables;
+import dev.longboat.engine.internal.compaction.ReclaimParts;
+import dev.longboat.engine.internal.compaction.Reclaimer;
 import dev.longboat.engine.internal.compaction.SegmentCollector;
 import dev.longboat.engine.internal.lsm.AppliedState;
 import dev.longboat.engine.internal.lsm.EntryLog;
@@ -55,6 +57,7 @@ import dev.longboat.engine.internal.lsm.ValueReader;
 import dev.longboat.engine.internal.read.ReadPath;
 import dev.longboat.engine.internal.space.LiveBytes;
 import dev.longboat.engine.internal.space.Quota;
+import dev.longboat.engine.internal.space.Shortage;
 import dev.longboat.engine.internal.space.SpaceGuard;
 import dev.longboat.journal.FrameHead;
 import dev.longboat.journal.FrameVisitor;
@@ -338,21 +341,39 @@ final class StoreOpening implements FrameVisitor {
         MemtableLimit limit = new MemtableLimit(log, state, manifest, options, budget, replayedBytes);
         CommitClock commits = new CommitClock(ports.clock());
         Uptime uptime = new Uptime(ports.clock(), () -> replicator.mayUse(Features.LEASE_UPKEEP, log));
-        Committer committer =
-                new Committer(log, replicator, state, values, pins, commits, uptime, health, limit, space, options);
+        Shortage shortage = new Shortage(space, state, ports.clock());
+        space.explainBy(shortage::explain);
+        Committer committer = new Committer(
+                log, replicator, state, values, pins, commits, uptime, health, limit, space, shortage, options);
         Writer writer = writer(committer, health, writeBudget);
         CompactionTally compactions = new CompactionTally();
         DamagedFiles damaged = new DamagedFiles(manifest, writer, ports.clock());
         TablePreload preload = new TablePreload(state, blockCache);
         Flush flush = new Flush(state, manifest, files, preload, space);
+        SegmentCollector collector = new SegmentCollector(
+                manifest, journal, pins, ports.clock(), options.collectBelowPercent(), options.extentBytes());
+        EarlySeal seal = new EarlySeal(state, log, manifest, writer, ports.clock());
+        Reclaimer reclaimer = new Reclaimer(
+                new ReclaimParts(
+                        state,
+                        manifest,
+                        directory.disk(),
+                        pins,
+                        collector,
+                        seal,
+                        space,
+                        damaged,
+                        writer,
+                        replicator,
+                        ports.clock()),
+                shortage);
         Compactor compactor = new Compactor(
                 state,
                 manifest,
                 files,
                 preload,
                 values,
-                new SegmentCollector(
-                        manifest, journal, pins, ports.clock(), options.collectBelowPercent(), options.extentBytes()),
+                collector,
                 damaged,
                 new PassedTables(damaged, ports.clock()),
                 writer,
@@ -360,15 +381,17 @@ final class StoreOpening implements FrameVisitor {
                 options,
                 compactions,
                 new Ageing(state, writer, commits),
-                new EarlySeal(state, log, manifest, writer, ports.clock()),
+                seal,
                 new EagerMerges(state, ports.clock()),
                 new LongHistories(options, ports.clock()),
+                reclaimer,
                 ports.randomness().nextLong());
         Background background = ports.threads()
                 ? new BackgroundDriver(flush, compactor, ports.clock(), health, options.compactionBytesPerSecond())
                 : new InlineBackground(flush, compactor, health);
+        var _ = health.failure().thenRun(() -> health.asException().ifPresent(reclaimer::end));
         limit.attach(background);
-        space.onRoom(background::wake);
+        space.onRoom(background::wake, reclaimer::hasWork);
         if (background instanceof BackgroundDriver driver) {
             driver.start();
         }
@@ -400,6 +423,7 @@ final class StoreOpening implements FrameVisitor {
                 released,
                 health,
                 space,
+                reclaimer,
                 background,
                 writer,
                 replicator,

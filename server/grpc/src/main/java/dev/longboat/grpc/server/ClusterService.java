@@ -10,12 +10,19 @@ import dev.longboat.calls.Limits;
 import dev.longboat.calls.Reading;
 import dev.longboat.calls.Reply;
 import dev.longboat.calls.Responder;
+import dev.longboat.calls.Vacuums;
 import dev.longboat.calls.Writing;
+import dev.longboat.engine.StoreSpace;
+import dev.longboat.grpc.Failure;
+import dev.longboat.grpc.RefusedException;
 import dev.longboat.proto.v1.ClusterChange;
 import dev.longboat.proto.v1.ClusterGrpc;
 import dev.longboat.proto.v1.ClusterStatusRequest;
 import dev.longboat.proto.v1.DescribeNodeRequest;
+import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.proto.v1.NodeState;
+import dev.longboat.proto.v1.VacuumRequest;
+import dev.longboat.proto.v1.VacuumResponse;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 
@@ -50,7 +57,27 @@ public final class ClusterService implements BindableService {
                                         () -> ClusterChanges.change(
                                                 resources, responder.store().principal(), change),
                                         changed -> responder.done(Reply.of(changed)))))
+                .method(
+                        ClusterGrpc.getVacuumMethod(),
+                        received(VacuumRequest.parser()),
+                        new UnaryMethod<>(resources, this::vacuum))
                 .build();
+    }
+
+    private void vacuum(VacuumRequest request, Responder responder) {
+        StoreSpace space = responder.store().space();
+        if (request.getId() == 0) {
+            throw new RefusedException(Failure.of(
+                    ErrorReason.NUMBER_OUT_OF_RANGE, "a vacuum needs a random id, not 0", "field", "id", "value", 0));
+        }
+        Reading.when(resources.membership().vacuum(request.getId()), responder, nodes -> {
+            VacuumResponse.Builder response = VacuumResponse.newBuilder().addAllNodes(nodes);
+            if (nodes.isEmpty()) {
+                response.addNodes(Vacuums.poll(space, request.getId()).toBuilder()
+                        .setName(resources.node().getName()));
+            }
+            responder.answer(Reply.of(response.build()));
+        });
     }
 
     private NodeState describe(GuardedStore store) {

@@ -13,6 +13,7 @@ import java.io.IOException;
 /// Safe for concurrent use.
 public final class WorkerDriver implements Pace {
     private static final long RETRY_MILLIS = 500;
+    private static final long URGENT_MILLIS = 10;
     private static final long NANOS_PER_MILLI = 1_000_000;
 
     /// The work.
@@ -23,6 +24,12 @@ public final class WorkerDriver implements Pace {
         /// @param pace limits the speed; call it for all bytes that are read or written
         /// @return whether there was anything to do
         boolean step(Pace pace) throws IOException;
+
+        /// Whether somebody waits for the work, so that the next step should come soon. Safe for
+        /// concurrent use.
+        default boolean isUrgent() {
+            return false;
+        }
 
         /// Called after the last step when the store closes without a failure.
         default void end() throws IOException {}
@@ -45,6 +52,9 @@ public final class WorkerDriver implements Pace {
 
     @GuardedBy("this")
     private boolean closing;
+
+    /// Whether the work was urgent when the thread last waited.
+    private volatile boolean isPolling;
 
     /// The number of bytes that were spent since the last wait. Confined to the thread.
     private long ahead;
@@ -79,6 +89,13 @@ public final class WorkerDriver implements Pace {
     public synchronized void wake() {
         woken = true;
         notifyAll();
+    }
+
+    /// Wakes the thread if the work has become urgent, and it does not know yet.
+    public void wakeIfUrgent() {
+        if (!isPolling && work.isUrgent()) {
+            wake();
+        }
     }
 
     public synchronized boolean isStuck() {
@@ -127,7 +144,7 @@ public final class WorkerDriver implements Pace {
 
     private void run() {
         try {
-            while (await()) {
+            while (await(work.isUrgent())) {
                 work();
             }
             if (!health.hasFailed()) {
@@ -155,9 +172,10 @@ public final class WorkerDriver implements Pace {
     /// Waits until there may be work.
     ///
     /// @return false when the thread should end
-    private synchronized boolean await() throws InterruptedException {
+    private synchronized boolean await(boolean isUrgent) throws InterruptedException {
         while (!woken && !closing) {
-            wait(stuck ? RETRY_MILLIS : everyMillis);
+            isPolling = isUrgent;
+            wait(stuck ? RETRY_MILLIS : isUrgent ? URGENT_MILLIS : everyMillis);
             woken |= stuck || everyMillis > 0;
         }
         woken = false;

@@ -33,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 public final class CommitQueue {
     private static final int RESTS = 3;
 
+    /// How soon it is asked again whether callers must wait.
+    private static final long STALL_MILLIS = 2;
+
     /// The longest pause of a slow lane, however long its last step took.
     private static final long REST_NANOS_MAX = 1_000_000_000;
 
@@ -56,6 +59,9 @@ public final class CommitQueue {
     private final List<Lane> ownLater = List.of(passedOver, transactions, own, pieces);
 
     private boolean ownTurn;
+
+    /// Whether only the store's own proposals are taken.
+    private boolean isStalled;
 
     /// The slow lane of the current step, or of the last one; null if that is a normal step.
     private @Nullable SlowLane slowTurn;
@@ -109,6 +115,16 @@ public final class CommitQueue {
         return nextSlow().lane.isEmpty() && othersAreEmpty();
     }
 
+    /// Sets whether the proposals of callers wait, because space is being freed for them.
+    public void stall(boolean isSo) {
+        isStalled = isSo;
+    }
+
+    /// Whether a step may begin.
+    public boolean hasWork() {
+        return isStalled ? !own.isEmpty() : !isEmpty();
+    }
+
     /// Whether a lane is one of these.
     public boolean has(Lane lane) {
         return all.contains(lane);
@@ -134,8 +150,11 @@ public final class CommitQueue {
     }
 
     /// How many milliseconds there is nothing to do, because only slow lanes have work and they
-    /// pause.
+    /// pause, or because callers are stalled.
     public long millisToRest() {
+        if (isStalled) {
+            return own.isEmpty() ? STALL_MILLIS : 0;
+        }
         return othersAreEmpty() ? Math.max(0, (nextSlow().restNanos - clock.monotonicNanos()) / 1_000_000) : 0;
     }
 
@@ -146,6 +165,10 @@ public final class CommitQueue {
         begunNanos = clock.monotonicNanos();
         hasServed = false;
         hasYielded = false;
+        if (isStalled) {
+            slowTurn = null;
+            return List.of(own);
+        }
         SlowLane next = nextSlow();
         boolean isDue = slowTurn == null && !next.lane.isEmpty() && begunNanos - next.restNanos >= 0;
         if (isDue || othersAreEmpty()) {

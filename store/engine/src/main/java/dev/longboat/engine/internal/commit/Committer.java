@@ -21,6 +21,7 @@ import dev.longboat.engine.internal.lsm.TableSet;
 import dev.longboat.engine.internal.lsm.TransactionBudget;
 import dev.longboat.engine.internal.lsm.ValueReader;
 import dev.longboat.engine.internal.read.SiteKeys;
+import dev.longboat.engine.internal.space.Shortage;
 import dev.longboat.engine.internal.space.SpaceGuard;
 import dev.longboat.engine.internal.txn.InFlight;
 import dev.longboat.engine.internal.txn.ProposalView;
@@ -66,6 +67,7 @@ public final class Committer {
     private final MemtableLimit limit;
     private final SegmentPins pins;
     private final SpaceGuard space;
+    private final Shortage shortage;
     private final int payloadBytesLimit;
     private final int leasesHeldMax;
     private final Revocations revocations = new Revocations();
@@ -81,6 +83,7 @@ public final class Committer {
             StoreHealth health,
             MemtableLimit limit,
             SpaceGuard space,
+            Shortage shortage,
             StoreOptions options) {
         this.log = log;
         this.replicator = replicator;
@@ -92,6 +95,7 @@ public final class Committer {
         this.health = health;
         this.limit = limit;
         this.space = space;
+        this.shortage = shortage;
         this.payloadBytesLimit = options.frameBytesMax();
         this.leasesHeldMax = options.leasesHeldMax();
     }
@@ -178,6 +182,15 @@ public final class Committer {
                 limit.seal();
             }
         }
+    }
+
+    /// Whether the proposals of callers should wait, because the space for them is being freed.
+    public boolean stallsCallers() {
+        boolean stalls = shortage.stallsWrites();
+        if (stalls) {
+            space.nudge();
+        }
+        return stalls;
     }
 
     /// Makes room for the next entry, in memory and on the disk.

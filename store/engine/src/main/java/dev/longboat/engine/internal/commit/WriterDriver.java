@@ -79,6 +79,7 @@ public final class WriterDriver implements Writer {
             return;
         }
         try {
+            waiting.stall(false);
             waiting.add(proposal);
             step();
         } catch (Throwable e) { // As on the store-journal thread: the store cannot go on.
@@ -99,7 +100,7 @@ public final class WriterDriver implements Writer {
         if (!isIdle() || caller.isVirtual() || caller.isInterrupted() || !turn.tryLock()) {
             return false;
         }
-        if (!isIdle || health.hasFailed()) {
+        if (!isIdle || health.hasFailed() || committer.stallsCallers()) {
             turn.unlock();
             return false;
         }
@@ -185,6 +186,7 @@ public final class WriterDriver implements Writer {
         while (!health.hasFailed()) {
             boolean ending = awaitWork();
             takeWhatCame();
+            waiting.stall(!ending && committer.stallsCallers());
             if (waiting.isEmpty()) {
                 if (ending) {
                     return false;

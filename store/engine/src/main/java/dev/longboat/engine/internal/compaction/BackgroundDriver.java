@@ -30,7 +30,7 @@ public final class BackgroundDriver implements Background {
     public BackgroundDriver(Flush flush, Compactor compactor, Clock clock, StoreHealth health, long bytesPerSecond) {
         this.health = health;
         this.compaction = new WorkerDriver(
-                "store-compaction", compactor::step, clock, health, this::signal, COMPACT_EVERY_MILLIS, bytesPerSecond);
+                "store-compaction", compactor, clock, health, this::signal, COMPACT_EVERY_MILLIS, bytesPerSecond);
         this.flush = new WorkerDriver("store-flush", flush, clock, health, this::flushed, 0, Long.MAX_VALUE);
     }
 
@@ -42,6 +42,7 @@ public final class BackgroundDriver implements Background {
     @Override
     public void wake() {
         flush.wake();
+        compaction.wakeIfUrgent();
     }
 
     private void flushed() {

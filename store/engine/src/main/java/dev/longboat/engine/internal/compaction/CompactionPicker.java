@@ -40,7 +40,7 @@ public record CompactionPicker(int fanIn, long tableBytesMax) {
     private static final int GROWTH_MAX = 2;
 
     /// With more runs than this, the newest ones are merged whatever their sizes.
-    private static final int RUNS_MAX = 12;
+    static final int RUNS_MAX = 12;
 
     /// A bottom that is larger than this many full tables is merged in pieces.
     private static final int WHOLE_TABLES_MAX = 4;
@@ -87,6 +87,43 @@ public record CompactionPicker(int fanIn, long tableBytesMax) {
                         : Stream.empty(),
                 () -> garbageWithin(runs, horizon, Integer.MAX_VALUE),
                 () -> rewrites(runs, reason, outdated).filter(Compaction::bottom));
+    }
+
+    /// Returns a merge that brings one of these tables nearer to the bottom. If all of them are
+    /// there, it writes one anew.
+    Optional<Compaction> pickToSettle(
+            List<SortedRun> runs, UnreadableTables unreadable, List<LiveTable> tables, Predicate<Compaction> fits) {
+        Compaction.Reason reason = Compaction.Reason.LESS_GARBAGE;
+        Set<LiveTable> wanted = Set.copyOf(tables);
+        long newest = tables.stream()
+                .mapToLong(table -> table.entry().revisionMax())
+                .max()
+                .orElse(0);
+        return first(
+                unreadable,
+                fits,
+                () -> sinking(runs, unreadable).anyMatch(wanted::contains)
+                        ? Stream.concat(
+                                sinkAll(runs, reason),
+                                sinkEach(runs, unreadable, reason)
+                                        .filter(merge -> merge.inputs()
+                                                        .getFirst()
+                                                        .entry()
+                                                        .revisionMin()
+                                                <= newest)
+                                        .flatMap(merge -> fits.test(merge) ? Stream.of(merge) : orHalved(merge)))
+                        : Stream.empty(),
+                () -> rewrites(
+                        runs,
+                        reason,
+                        table -> wanted.contains(table)
+                                && table.entry().run() == runs.getLast().id()));
+    }
+
+    /// Returns a merge that moves values out of the victims, if there is one.
+    static Optional<Compaction> pickToMove(
+            List<SortedRun> runs, UnreadableTables unreadable, Set<Integer> victims, Predicate<Compaction> fits) {
+        return first(unreadable, fits, () -> values(runs, victims));
     }
 
     /// Estimates how many rows the tables could do without because of a horizon.

@@ -7,6 +7,7 @@ import dev.longboat.disk.ExhaustedException;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.engine.internal.base.Pace;
 import dev.longboat.engine.internal.base.UnreadableException;
+import dev.longboat.engine.internal.base.WorkerDriver;
 import dev.longboat.engine.internal.commit.DamagedFiles;
 import dev.longboat.engine.internal.commit.Writer;
 import dev.longboat.engine.internal.lsm.AppliedState;
@@ -41,7 +42,7 @@ import java.util.function.Predicate;
 /// The order of the steps follows E4: first the new tables and the moved values are durable, then
 /// the manifest is edited, then readers see the new tables, and what they replace is deleted when
 /// its last reader is done. Confined to the store-compaction thread.
-public final class Compactor {
+public final class Compactor implements WorkerDriver.Work {
     private final AppliedState state;
     private final Manifest manifest;
     private final TableFiles files;
@@ -59,6 +60,7 @@ public final class Compactor {
     private final Ageing ageing;
     private final EarlySeal earlySeal;
     private final EagerMerges eager;
+    private final Reclaimer reclaimer;
     private long nextMove;
 
     /// The ids of the tables that a merge at the bottom has written.
@@ -83,6 +85,7 @@ public final class Compactor {
             EarlySeal earlySeal,
             EagerMerges eager,
             LongHistories longHistories,
+            Reclaimer reclaimer,
             long firstMove) {
         this.state = state;
         this.manifest = manifest;
@@ -101,13 +104,15 @@ public final class Compactor {
         this.ageing = ageing;
         this.earlySeal = earlySeal;
         this.eager = eager;
+        this.reclaimer = reclaimer;
         this.nextMove = firstMove;
     }
 
     /// Does the most urgent piece of work.
     ///
     /// @return whether there was any
-    boolean step(Pace pace) throws IOException {
+    @Override
+    public boolean step(Pace pace) throws IOException {
         Pace deleting = bytes -> {
             files.deleteReleased(); // A merge may take long, and others want the space.
             pace.spend(bytes);
@@ -125,9 +130,14 @@ public final class Compactor {
             }
             space.noteKeptByReaders(collector.bytesKeptByReaders(set));
             Reach reach = state.reach();
+            boolean hasManyRuns = set.runs().size() > CompactionPicker.RUNS_MAX && reclaimer.hasWork();
+            if ((hasManyRuns && compact(set, reach, Set.of(), false, pace))
+                    || reclaimer.step(set, merges(set, reach, pace))) {
+                return true;
+            }
             boolean pressed = space.isPressed();
             if (pressed) {
-                collector.findDroppedResults();
+                collector.findDroppedResults(false);
             }
             Set<Integer> kept = !pressed && space.isTight() ? collector.segmentsOfReaders() : Set.of();
             Set<Integer> victims = collector.victims(set, pressed, kept, space.bytesForMoves());
@@ -144,6 +154,35 @@ public final class Compactor {
             set.release();
             files.deleteReleased();
         }
+    }
+
+    @Override
+    public boolean isUrgent() {
+        return reclaimer.hasWork();
+    }
+
+    private ReclaimPass.Merges merges(TableSet set, Reach reach, Pace pace) {
+        return new ReclaimPass.Merges() {
+            @Override
+            public boolean settle(List<LiveTable> tables) throws IOException {
+                UnreadableTables unreadable = passed.among(set.runs());
+                Optional<Compaction> picked = picker.pickToSettle(set.runs(), unreadable, tables, fitting(Set.of()));
+                return attempt(picked, unreadable, reach, Set.of(), pace);
+            }
+
+            @Override
+            public boolean move(Set<Integer> victims) throws IOException {
+                UnreadableTables unreadable = passed.among(set.runs());
+                Optional<Compaction> picked =
+                        CompactionPicker.pickToMove(set.runs(), unreadable, victims, fitting(victims));
+                return attempt(picked, unreadable, reach, victims, pace);
+            }
+
+            @Override
+            public boolean isSettled(LiveTable table) {
+                return settled.contains(table.entry().id());
+            }
+        };
     }
 
     /// Merges tables that have removals, or has the memtable flushed if it has some.

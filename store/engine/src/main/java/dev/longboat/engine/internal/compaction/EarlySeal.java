@@ -98,6 +98,12 @@ public final class EarlySeal {
         var _ = seal(Proposal.Seal.Scope.MEMTABLE);
     }
 
+    /// Seals the memtable and the segment, and returns a segment in which nothing older lies.
+    int sealSegment() throws IOException {
+        var _ = seal(Proposal.Seal.Scope.SEGMENT);
+        return log.journal().durable().segment();
+    }
+
     private Position seal(Proposal.Seal.Scope scope) throws IOException {
         CompletableFuture<Position> applied = new CompletableFuture<>();
         writer.proposeOwn(new Proposal.Seal(scope, applied));

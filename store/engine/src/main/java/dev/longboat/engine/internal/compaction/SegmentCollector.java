@@ -17,10 +17,12 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 
 /// Gives the space of journal segments back. Segments to which nothing refers any more leave the
@@ -59,6 +61,8 @@ public final class SegmentCollector {
     private static final long PAUSE_NANOS_MIN = TimeUnit.SECONDS.toNanos(10);
 
     private static final long PAUSE_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
+
+    private static final long URGENT_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
 
     private final Manifest manifest;
     private final Journal journal;
@@ -129,9 +133,12 @@ public final class SegmentCollector {
     /// Calls the garbage collector if results alone keep segments. A full store cannot wait for it,
     /// because a process whose puts are refused makes little garbage. The calls become ever
     /// rarer until a segment is retired.
-    void findDroppedResults() {
+    ///
+    /// @param isUrgent whether writes stall for it, so that only a short pause is kept
+    void findDroppedResults(boolean isUrgent) {
         if (applied().stream().anyMatch(segment -> pins.isKeptByResultsAlone(segment.id()))
-                && (pauseNanos == 0 || clock.monotonicNanos() - collectedNanos >= pauseNanos)) {
+                && (pauseNanos == 0
+                        || clock.monotonicNanos() - collectedNanos >= (isUrgent ? URGENT_PAUSE_NANOS : pauseNanos))) {
             System.gc();
             collectedNanos = clock.monotonicNanos();
             pauseNanos = Math.clamp(2 * pauseNanos, PAUSE_NANOS_MIN, PAUSE_NANOS_MAX);
@@ -174,24 +181,45 @@ public final class SegmentCollector {
     /// @param roomBytes how many bytes may be written before any are freed. Moved values get three
     ///     quarters at most, because they take several merges, and others write meanwhile
     Set<Integer> victims(TableSet set, boolean pressed, Set<Integer> kept, long roomBytes) {
+        movedFromKept.keySet().retainAll(kept);
+        return victims(
+                set,
+                applied(),
+                (segment, move) -> move.liveBytes() > 0
+                        && (pressed ? isWorthMoving(segment, move) : isSparseAndFree(segment, move.liveBytes())),
+                kept,
+                roomBytes);
+    }
+
+    /// Chooses victims among these segments, however much of them is live. The one with the least
+    /// live bytes comes first.
+    Set<Integer> victimsAmong(TableSet set, List<ChainedSegment> segments, long roomBytes) {
+        return victims(set, segments, (segment, _) -> !pins.hasEntries(segment.id()), Set.of(), roomBytes);
+    }
+
+    private Set<Integer> victims(
+            TableSet set,
+            List<ChainedSegment> segments,
+            BiPredicate<ChainedSegment, Move> isWanted,
+            Set<Integer> kept,
+            long roomBytes) {
         Set<Long> tables = ids(set.tables());
         stubborn.values().removeIf(left -> Collections.disjoint(left, tables));
         Map<Integer, Long> live = live(set);
         Map<Integer, List<LiveTable>> referring = referring(set);
         List<Move> moves = new ArrayList<>();
-        for (ChainedSegment segment : applied()) {
+        for (ChainedSegment segment : segments) {
             Move move = new Move(
                     segment.id(), live.getOrDefault(segment.id(), 0L), referring.getOrDefault(segment.id(), List.of()));
-            if (move.liveBytes() > 0
-                    && (pressed ? isWorthMoving(segment, move) : isSparseAndFree(segment, move.liveBytes()))
+            if (live.containsKey(segment.id())
+                    && isWanted.test(segment, move)
                     && !stubborn.containsKey(segment.id())
                     && !pins.isPinned(segment.id())) {
                 moves.add(move);
             }
         }
         moves.sort(Comparator.comparingLong(Move::liveBytes));
-        movedFromKept.keySet().retainAll(kept);
-        Set<Integer> victims = new HashSet<>();
+        Set<Integer> victims = new LinkedHashSet<>();
         long moving = 0;
         int merges = 0;
         for (Move move : moves) {
@@ -206,6 +234,40 @@ public final class SegmentCollector {
             }
         }
         return victims;
+    }
+
+    /// Returns the segments before `firstNew` of which at most this share is live.
+    List<ChainedSegment> sparse(TableSet set, int firstNew, int livePercentMax) {
+        Map<Integer, Long> live = live(set);
+        return applied().stream()
+                .filter(segment -> segment.id() < firstNew)
+                // After a revert, several rows count the same bytes.
+                .filter(segment ->
+                        Math.min(100, live.getOrDefault(segment.id(), 0L) * 100 / segment.end()) <= livePercentMax)
+                .toList();
+    }
+
+    /// Returns the first of the newest segments before `firstNew` that together fit into `bytes`.
+    int firstOfNewest(int firstNew, long bytes) {
+        long left = bytes;
+        for (ChainedSegment segment : applied().reversed()) {
+            left -= segment.id() < firstNew ? segment.end() : 0;
+            if (left < 0) {
+                return segment.id() + 1;
+            }
+        }
+        return 0;
+    }
+
+    /// Whether one of these segments has no live values, and so only waits to be deleted.
+    boolean hasEmptied(TableSet set, List<ChainedSegment> segments) {
+        Map<Integer, Long> live = live(set);
+        return segments.stream().anyMatch(segment -> !live.containsKey(segment.id()));
+    }
+
+    /// Whether a reader holds a retired table with a lower id than this.
+    boolean isTableHeldBelow(long id) {
+        return retired.stream().anyMatch(table -> table.entry().id() < id && table.isHeld());
     }
 
     /// Allows a move out of a segment that readers keep, if all such moves together stay small.
@@ -302,7 +364,7 @@ public final class SegmentCollector {
         return state.segments().stream().filter(segment -> segment.id() < first).toList();
     }
 
-    private static long sum(Map<Integer, Long> live) {
+    static long sum(Map<Integer, Long> live) {
         return live.values().stream().mapToLong(Long::longValue).sum();
     }
 

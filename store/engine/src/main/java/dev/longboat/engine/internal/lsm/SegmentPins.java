@@ -48,6 +48,9 @@ public final class SegmentPins {
     @GuardedBy("this")
     private final Set<Integer> retired = new HashSet<>();
 
+    /// Entries in segments before this one are to be closed as soon as no node awaits them.
+    private volatile int entriesFrom;
+
     /// A set of segments that are kept because they may still be read. Ranges are compared by
     /// identity.
     public final class Range implements AutoCloseable {
@@ -209,6 +212,21 @@ public final class SegmentPins {
     /// The oldest segment with bytes of an open entry; the highest number if there is none.
     public synchronized int oldestOfEntries() {
         return entries.keySet().stream().reduce(Integer.MAX_VALUE, Math::min);
+    }
+
+    /// Asks the replica to close its entries in the segments before this one.
+    public synchronized void askEntriesToLeave(int firstKept) {
+        entriesFrom = Math.max(entriesFrom, firstKept);
+    }
+
+    /// Whether entries are open that have been asked to leave.
+    public boolean hasEntriesToLeave() {
+        return entriesFrom > 0 && oldestOfEntries() < entriesFrom;
+    }
+
+    /// Whether open entries lie in the segment, and may stay.
+    public boolean isKeptAsBacklog(int segment) {
+        return segment >= entriesFrom && hasEntries(segment);
     }
 
     /// Whether entries lie in the segment that are still open.

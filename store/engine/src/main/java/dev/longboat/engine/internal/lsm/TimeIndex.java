@@ -1,5 +1,6 @@
 package dev.longboat.engine.internal.lsm;
 
+import dev.longboat.engine.internal.base.UnreadableException;
 import dev.longboat.manifest.Totals;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.EntryCodec;
@@ -10,7 +11,9 @@ import dev.longboat.rows.VersionReader;
 import dev.longboat.table.RowCursor;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// Tells how far the store had come at a time, to the second. The first entry of each second adds a
 /// row to the store's own keyspace:
@@ -52,7 +55,59 @@ public final class TimeIndex {
     /// @param next the revision of the first transaction after that
     /// @param puts how often a key had got a value
     /// @param deletes how often a key had been deleted
-    public record Mark(long next, long puts, long deletes) {}
+    public record Mark(long next, long puts, long deletes) {
+        public long changes() {
+            return puts + deletes;
+        }
+    }
+
+    /// A second in which something was committed, and how far the store had come before.
+    public record Second(Instant time, Mark mark) {}
+
+    /// Returns the first second whose mark passes a test, which all later ones must pass too.
+    public static Optional<Second> first(TableSet set, AppliedState state, Predicate<Mark> test) throws IOException {
+        try (RowCursor rows = set.cursor()) {
+            long from = firstSecond(rows, state, test) * MILLIS;
+            return find(rows, from, state.revision())
+                    .map(mark -> new Second(Instant.ofEpochMilli(millis(rows.key())), mark));
+        }
+    }
+
+    /// Returns the second after the last one whose mark fails a test; 0 if none does.
+    private static long firstSecond(RowCursor rows, AppliedState state, Predicate<Mark> test) throws IOException {
+        long low = 0;
+        long high = state.commitTime() / MILLIS + 1;
+        while (low < high) {
+            long middle = (low + high) / 2;
+            if (find(rows, middle * MILLIS, state.revision()).map(test::test).orElse(true)) {
+                high = middle;
+            } else {
+                low = middle + 1;
+            }
+        }
+        return low;
+    }
+
+    /// Returns the second of the first change above the horizon; empty if there is none, or if
+    /// damage hides it.
+    public static Optional<Instant> oldest(TableSet set, AppliedState state) throws IOException {
+        long oldest = Math.max(1, state.reach().horizon());
+        if (oldest >= state.revision()) {
+            return Optional.empty();
+        }
+        try {
+            return UnreadableException.unlessDamaged(() -> {
+                try (RowCursor rows = set.cursor()) {
+                    long after = firstSecond(rows, state, mark -> mark.next() > oldest + 1);
+                    return after > 0
+                            ? Optional.of(Instant.ofEpochSecond(after - 1))
+                            : first(set, state, _ -> true).map(Second::time);
+                }
+            });
+        } catch (UnreadableException _) {
+            return Optional.empty();
+        }
+    }
 
     /// Whether an entry was committed in another second than the one before it.
     static boolean isDue(long lastCommitTime, long commitTime) {

@@ -2,7 +2,6 @@ package dev.longboat.engine.internal.space;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.longboat.api.ResourceExhaustedException;
-import dev.longboat.api.StoreException;
 import dev.longboat.disk.Clock;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -77,7 +76,7 @@ public final class Quota {
     }
 
     /// Returns the exception for new values while the quota is exceeded.
-    StoreException refusal() {
+    ResourceExhaustedException refusal() {
         return ResourceExhaustedException.overQuota(usedBytes(), bytes);
     }
 

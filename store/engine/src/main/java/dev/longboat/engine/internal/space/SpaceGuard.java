@@ -13,7 +13,9 @@ import dev.longboat.engine.internal.lsm.TableSet;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 
 /// Decides whether there is room for new values. When there is not, they are refused, so that the
 /// remaining space can be used by work that frees space: deletes and removals, flushes, merges and
@@ -94,7 +96,12 @@ public final class SpaceGuard {
     private volatile long freeBytesAtRest = Long.MAX_VALUE;
 
     private volatile Reserve reserve;
+    private volatile BooleanSupplier isWanted = () -> false;
     private volatile Runnable wake = () -> {};
+    private volatile UnaryOperator<ResourceExhaustedException> explanation = UnaryOperator.identity();
+
+    /// Written by the store-compaction thread.
+    private volatile boolean areReadersAwaited;
 
     /// How much the journal had written at the last look for room. Only store-journal uses it.
     private long lookedAtBytes;
@@ -192,16 +199,25 @@ public final class SpaceGuard {
 
     /// Sets what is run when the ballast could be made, and while space is pressed. It must lead to
     /// a call of [#restore()].
-    public void onRoom(Runnable housekeeping) {
+    ///
+    /// @param hasWork whether it is to be run for another reason
+    public void onRoom(Runnable housekeeping, BooleanSupplier hasWork) {
+        isWanted = hasWork;
         wake = housekeeping;
+    }
+
+    /// Sets what adds advice to the refusals of new values.
+    public void explainBy(UnaryOperator<ResourceExhaustedException> advice) {
+        explanation = advice;
     }
 
     /// The reason why new values are refused now; empty when they are accepted.
     public Optional<StoreException> refusal() {
         if (reserve instanceof Reserve.Spent spent) {
-            return Optional.of(ResourceExhaustedException.diskFull(spent.reason(), freeBytes(), shares.toMakeIt()));
+            return Optional.of(explanation.apply(
+                    ResourceExhaustedException.diskFull(spent.reason(), freeBytes(), shares.toMakeIt())));
         }
-        return quota.isExceeded() ? Optional.of(quota.refusal()) : Optional.empty();
+        return quota.isExceeded() ? Optional.of(explanation.apply(quota.refusal())) : Optional.empty();
     }
 
     /// The reason why deletes are refused now; empty when they are accepted.
@@ -294,6 +310,38 @@ public final class SpaceGuard {
         return Math.clamp(roomBytes() - (isReplica ? shares.keptByReplicas() : 0), 0, quota.bytesLeft());
     }
 
+    /// How many more bytes the store may take within its quota, and so that the ballast could be
+    /// made if it were missing. It is negative if the store takes too much.
+    public long headroomBytes() {
+        return Math.min(diskHeadroomBytes(), quota.bytes() == 0 ? Long.MAX_VALUE : quota.bytes() - usedBytes());
+    }
+
+    private long diskHeadroomBytes() {
+        long free = freeBytes();
+        long held = reserve instanceof Reserve.Held ? ballast.bytes() : 0;
+        return Math.min(free < 0 ? Long.MAX_VALUE : free, Long.MAX_VALUE / 4) + held - shares.toMakeIt();
+    }
+
+    /// Whether the quota leaves less than the disk.
+    public boolean isLimitedByQuota() {
+        return quota.bytesLeft() <= diskHeadroomBytes();
+    }
+
+    /// The size of the store's live files.
+    public long usedBytes() {
+        return quota.usedBytes();
+    }
+
+    /// Whether no ballast is left to give up.
+    public boolean isBallastGone() {
+        return ballast.bytes() == 0 || reserve instanceof Reserve.Spent;
+    }
+
+    /// Notes whether a vacuum waits for the readers of old files.
+    public void noteReadersAwaited(boolean isSo) {
+        areReadersAwaited = isSo;
+    }
+
     /// Notes that housekeeping can give nothing more back until something else is removed.
     public void noteRest() {
         freeBytesAtRest = isPressed() ? freeBytes() : Long.MAX_VALUE;
@@ -307,7 +355,7 @@ public final class SpaceGuard {
 
     /// Whether the holder of this set keeps files from being deleted while their room is needed.
     public boolean isHinderedBy(TableSet set) {
-        return (isCrowded || isPressed()) && set.hasRetiredTables();
+        return (isCrowded || areReadersAwaited || isPressed()) && set.hasRetiredTables();
     }
 
     /// Returns the temporary files of readers.
@@ -318,7 +366,7 @@ public final class SpaceGuard {
     /// Starts housekeeping if space is pressed, or if the ballast is missing and could be made.
     /// Cheap when neither is so.
     public void nudge() {
-        if (isPressed() || isRestorable()) {
+        if (isPressed() || isRestorable() || isWanted.getAsBoolean()) {
             wake.run();
         }
     }

@@ -62,11 +62,22 @@ function backupNews({ taken_ms: taken, failing }) {
   return failing ? `${age} ${text.overview.backupFails}` : age;
 }
 
+/**
+ * How far back undo reaches, once the store has forgotten something.
+ * @param {{moment?: {oldest: number}}} props
+ */
+function UndoReach({ moment }) {
+  const oldest = moment?.oldest ?? 1;
+  const stamp = useAnswer(oldest > 1 && '/moment', { at: `r${oldest}` }).data?.stamp_ms;
+  return oldest > 1 && html`<p class="quiet">${text.overview.undoReach(oldest, format.since(stamp ?? Date.now()))}</p>`;
+}
+
 const Present = ({ store, moment, cluster }) => html`
   <div class="verdict">
     <h1>${news(store, cluster)}</h1>
     <p class="quiet">${nodeName(cluster.data)}${text.overview.running(store.version, format.since(store.started_ms))}</p>
     ${store.backup && html`<p class="quiet">${backupNews(store.backup)}</p>`}
+    <${UndoReach} moment=${moment} />
   </div>
   <${Pulse} />
   <div class="figures">

@@ -132,6 +132,8 @@ export default {
     held: ({ keys: count, estimated, revision }) =>
       `The store held ${keys(count, estimated)} at revision ${number(revision)}.`,
     pastHint: 'Rates, latency and nodes are only known for the present.',
+    undoReach: (/** @type {number} */ revision, /** @type {string} */ when) =>
+      `Undo reaches back to revision ${revision} (${when}).`,
     backup: (/** @type {string} */ when) => `The last good backup was taken ${when}.`,
     noBackup: 'No backup is known yet.',
     backupFails: 'The last attempt failed; the log says why.',

@@ -137,6 +137,8 @@ export default {
     held: ({ keys: count, estimated, revision }) =>
       `El almacén tenía ${keys(count, estimated)} en la revisión ${number(revision)}.`,
     pastHint: 'El ritmo, la latencia y los nodos solo se conocen para el presente.',
+    undoReach: (/** @type {number} */ revision, /** @type {string} */ when) =>
+      `Se puede deshacer hasta la revisión ${revision} (${when}).`,
     backup: (/** @type {string} */ when) => `La última copia de seguridad válida se hizo ${when}.`,
     noBackup: 'Aún no se conoce ninguna copia de seguridad.',
     backupFails: 'El último intento falló; el registro dice por qué.',

@@ -137,6 +137,8 @@ export default {
     held: ({ keys: count, estimated, revision }) =>
       `O armazenamento tinha ${keys(count, estimated)} na revisão ${number(revision)}.`,
     pastHint: 'O ritmo, a latência e os nós só são conhecidos para o presente.',
+    undoReach: (/** @type {number} */ revision, /** @type {string} */ when) =>
+      `É possível desfazer até a revisão ${revision} (${when}).`,
     backup: (/** @type {string} */ when) => `O último backup válido foi feito ${when}.`,
     noBackup: 'Ainda não se conhece nenhum backup.',
     backupFails: 'A última tentativa falhou; o log diz por quê.',

@@ -1,0 +1,198 @@
+package dev.longboat.engine;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.Operation;
+import dev.longboat.api.Sweep;
+import dev.longboat.api.Transaction;
+import dev.longboat.api.VacuumStatus;
+import dev.longboat.api.View;
+import dev.longboat.testkit.CrashChoice;
+import dev.longboat.testkit.SimClock;
+import dev.longboat.testkit.SimDisk;
+import dev.longboat.testkit.SimRandomness;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// After a vacuum, removed values are in no file, and all others can be read as before. A vacuum
+/// that cannot do this says so.
+final class VacuumTest {
+    private static final String SECRET = "LEAKED123";
+    private static final Key TOKEN = Key.of("key/5/token");
+    private static final StoreOptions OPTIONS =
+            StoreOptions.tiny().toBuilder().tableBytesMax(4096).build();
+
+    private final SimClock clock = new SimClock(ModelledStore.EPOCH_MILLIS);
+    private SimDisk disk = new SimDisk();
+
+    /// The lengths are those of a value in a row, in a frame, and in extents.
+    @ParameterizedTest
+    @CsvSource({
+        "1, 0, purge",
+        "1, 400, purge",
+        "100, 40, purge",
+        "3000, 40, purge",
+        "100, 40, trim",
+        "1, 40, horizon",
+        "100, 400, horizon"
+    })
+    void removedValue_isInNoFile_andTheRestStays(int repeats, int others, String way) {
+        Map<Key, String> before;
+        try (Store store = open(OPTIONS)) {
+            write(store, others);
+            store.put(TOKEN, SECRET.repeat(repeats).getBytes(ISO_8859_1));
+            write(store, others);
+            store.put(TOKEN, new byte[1]);
+            switch (way) {
+                case "purge" -> purge(store);
+                case "trim" -> store.commit(Transaction.of(new Operation.Trim(KeyRange.only(TOKEN), 1)));
+                default -> store.trimTo(store.revision());
+            }
+            long oldest = store.oldestRevision();
+            before = SmallStore.contents(store);
+            assertThat(leaks()).isNotEmpty();
+
+            assertThat(finish(store).state()).isEqualTo(VacuumStatus.State.DONE);
+
+            assertThat(leaks()).isEmpty();
+            assertThat(store.oldestRevision()).isEqualTo(oldest);
+            disk = disk.crash(CrashChoice.dropAll());
+        }
+        assertThat(leaks()).isEmpty();
+        try (Store store = open(OPTIONS)) {
+            assertThat(SmallStore.contents(store)).isEqualTo(before);
+        }
+    }
+
+    @Test
+    void history_andValuesThatARevertHasBroughtBack_stay() {
+        try (Store store = open(OPTIONS)) {
+            long first = store.put("kept", "a".repeat(500)).revision();
+            store.put("kept", "b".repeat(500));
+            leak(store);
+            store.revert(KeyRange.prefix("kept"), first);
+            purge(store);
+
+            assertThat(finish(store).state()).isEqualTo(VacuumStatus.State.DONE);
+
+            assertThat(leaks()).isEmpty();
+            assertThat(store.get("kept").orElseThrow().value().text()).startsWith("a");
+            assertThat(store.get(Key.of("kept"), View.at(first + 1))
+                            .orElseThrow()
+                            .value()
+                            .text())
+                    .startsWith("b");
+        }
+    }
+
+    @Test
+    void earlierReader_isWaitedFor() {
+        try (Store store = open(OPTIONS)) {
+            leak(store);
+            try (Snapshot earlier = store.snapshot()) {
+                purge(store);
+
+                assertThat(finish(store).detail()).startsWith("waits for reads");
+                assertThat(earlier.get(TOKEN).orElseThrow().value().text()).startsWith(SECRET);
+            }
+
+            assertThat(finish(store).state()).isEqualTo(VacuumStatus.State.DONE);
+            assertThat(leaks()).isEmpty();
+        }
+    }
+
+    @Test
+    void storeBeyondItsQuota_isVacuumed() {
+        try (Store store = open(OPTIONS)) {
+            leak(store);
+        }
+        try (Store store = open(OPTIONS.toBuilder().quotaBytes(10_000).build())) {
+            purge(store);
+
+            assertThat(finish(store).state()).isEqualTo(VacuumStatus.State.DONE);
+            assertThat(leaks()).isEmpty();
+        }
+    }
+
+    @Test
+    void fullDisk_failsIt_andLosesNothing() {
+        try (Store store = open(OPTIONS)) {
+            leak(store);
+            purge(store);
+            Map<Key, String> before = SmallStore.contents(store);
+            disk.capacityBytes(0);
+
+            assertThat(finish(store).detail()).contains("too little free space");
+
+            disk.capacityBytes(1 << 30);
+            assertThat(store.space().vacuum(2).state()).isEqualTo(VacuumStatus.State.DONE);
+            assertThat(SmallStore.contents(store)).isEqualTo(before);
+        }
+    }
+
+    @Test
+    void damagedValueBesideTheSecret_failsIt() {
+        try (Store store = open(OPTIONS)) {
+            store.put("neighbour", "rotten".repeat(100));
+            store.put(TOKEN, SECRET.repeat(100).getBytes(ISO_8859_1));
+            assertThat(finish(store).state()).isEqualTo(VacuumStatus.State.DONE);
+        }
+        String file = leaks().getFirst();
+        disk.atRest().flipBit(file, 8L * text(file).indexOf("rotten"));
+        try (Store store = open(OPTIONS)) {
+            purge(store);
+
+            VacuumStatus status = finish(store);
+
+            assertThat(status.state()).isEqualTo(VacuumStatus.State.FAILED);
+            assertThat(status.detail()).contains("damaged");
+        }
+    }
+
+    /// Gives a vacuum some seconds. A store without threads works when its statistics are read.
+    private VacuumStatus finish(Store store) {
+        for (int i = 0; i < 5 && store.space().vacuum(1).state() == VacuumStatus.State.RUNNING; i++) {
+            clock.advance(Duration.ofSeconds(1));
+            var _ = store.statistics();
+        }
+        return store.space().vacuum(1);
+    }
+
+    private static void leak(Store store) {
+        store.put(TOKEN, SECRET.repeat(100).getBytes(ISO_8859_1));
+        write(store, 40);
+    }
+
+    private static void purge(Store store) {
+        store.sweep(KeyRange.only(TOKEN), new Sweep.Purge());
+    }
+
+    private static void write(Store store, int count) {
+        Random random = new Random(store.revision());
+        for (int i = 0; i < count; i++) {
+            store.put("key/" + random.nextInt(1000), "v".repeat(random.nextInt(4000)));
+        }
+    }
+
+    private List<String> leaks() {
+        return disk.atRest().files().stream()
+                .filter(file -> text(file).contains(SECRET))
+                .toList();
+    }
+
+    private String text(String file) {
+        return new String(disk.atRest().bytes(file), ISO_8859_1);
+    }
+
+    private Store open(StoreOptions options) {
+        return Store.open(new StorePorts(disk, clock, new SimRandomness(7), false), options);
+    }
+}
