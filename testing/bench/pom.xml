@@ -21,6 +21,8 @@
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-engine</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-client</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-proto</artifactId></dependency>
+    <dependency><groupId>dev.longboat</groupId><artifactId>longboat-etcdproto</artifactId></dependency>
+    <dependency><groupId>dev.longboat</groupId><artifactId>longboat-junit</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-picocli</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-netty</artifactId></dependency>
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId></dependency>

@@ -29,6 +29,7 @@ import picocli.CommandLine.Spec;
             CatchUpExperiment.class,
             SiteCostExperiment.class,
             EtcdApiExperiment.class,
+            AgedExperiment.class,
             AllExperiments.class,
             ReportCommand.class,
             Fill.class,

@@ -12,9 +12,9 @@
 /// [Charts], and the [Paper]. The experiments are [LatencyExperiment], [RestartExperiment],
 /// [ScaleExperiment], [EngineExperiment], [OverwriteExperiment], [PrefixExperiment],
 /// [SyncExperiment], [MemoryExperiment], [RejoinExperiment], [FrontsExperiment],
-/// [CatchUpExperiment], [SiteCostExperiment], [ClusterExperiment] and [GrowthExperiment]. A [Plan]
-/// lists those that run together. [JournalBench] and [TableBench] measure the most frequent calls
-/// with JMH.
+/// [CatchUpExperiment], [SiteCostExperiment], [ClusterExperiment], [AgedExperiment] and
+/// [GrowthExperiment]. A [Plan] lists those that run together. [JournalBench] and [TableBench]
+/// measure the most frequent calls with JMH.
 ///
 /// **Files.** Scratch data, removed at the end. Figures go below `target/bench` or to the directory
 /// that `--out` names; those worth keeping go to `testing/bench/results`.

@@ -17,8 +17,14 @@ public final class EtcdApi {
     ///
     /// @param directory has its data and its log
     public static ServerProcess launchLongboat(Path directory) throws IOException {
+        return launchLongboat(ServerSettings.ours(), directory);
+    }
+
+    /// Like [#launchLongboat(Path)], with the `lbserver` of any build.
+    public static ServerProcess launchLongboat(Path program, Path directory) throws IOException {
         int port = Ports.free();
-        ServerSettings settings = ServerSettings.below(directory).arguments("--etcd-port=" + port, "--http-port=off");
+        ServerSettings settings =
+                ServerSettings.below(directory).launcher(program).arguments("--etcd-port=" + port, "--http-port=off");
         return launch(settings.command(0), settings, port, 0);
     }
 
