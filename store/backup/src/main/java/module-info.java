@@ -1,4 +1,5 @@
 /// Copies of a store: backups and checkpoints.
+@SuppressWarnings("module") // The engine is compiled later.
 module dev.longboat.backup {
     requires transitive dev.longboat.api;
     requires transitive dev.longboat.disk;
@@ -6,4 +7,5 @@ module dev.longboat.backup {
     requires static org.jspecify;
 
     exports dev.longboat.backup;
+    exports dev.longboat.backup.internal to dev.longboat.engine;
 }

@@ -43,7 +43,9 @@ import dev.longboat.cli.verbs.access.RoleVerb;
 import dev.longboat.cli.verbs.access.TokenVerb;
 import dev.longboat.cli.verbs.access.UserVerb;
 import dev.longboat.cli.verbs.access.WhoamiVerb;
+import dev.longboat.cli.verbs.admin.BackupKeyVerb;
 import dev.longboat.cli.verbs.admin.BackupVerb;
+import dev.longboat.cli.verbs.admin.BackupsVerb;
 import dev.longboat.cli.verbs.admin.ClusterVerb;
 import dev.longboat.cli.verbs.admin.PingVerb;
 import dev.longboat.cli.verbs.admin.RestoreVerb;
@@ -174,6 +176,8 @@ public final class LbClient {
             TopVerb.class,
             SlowVerb.class,
             BackupVerb.class,
+            BackupsVerb.class,
+            BackupKeyVerb.class,
             RestoreVerb.class,
             ImportVerb.class,
             ExportVerb.class,

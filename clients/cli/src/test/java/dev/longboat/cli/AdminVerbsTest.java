@@ -99,6 +99,32 @@ final class AdminVerbsTest {
     }
 
     @Test
+    void encryptedBackup_needsItsKey_isListed_andIsDeletedOnlyWithYes() {
+        String key = "--backup-key-file=" + path("key");
+        assertThat(served.lbclient("backup-key", path("key"))).isZero();
+        assertThat(served.lbclient("backup", "--to", path("kept"), key)).isZero();
+        assertThat(served.lbclient("backup-key", path("key"), "--rotate")).isZero();
+        assertThat(served.lbclient("backup", "--to", path("kept"), "--incremental", key))
+                .isZero();
+        assertThat(served.lbclient("backup", "--to", path("kept"), "--incremental"))
+                .isEqualTo(10);
+        assertThat(served.err()).contains("is encrypted");
+
+        assertThat(served.lbclient("backups", path("kept"), key, "--delete-line", "manual"))
+                .isEqualTo(2);
+        assertThat(served.lbclient("backups", path("kept"), key, "--delete-before", "3", "--yes"))
+                .isEqualTo(2);
+        assertThat(served.lbclient("backups", path("kept"), key)).isZero();
+        assertThat(served.out()).contains("backups/0000000002", "lbclient", String.valueOf(store.revision()));
+        assertThat(served.lbclient("restore", "--from", path("kept"), "--data", path("back"), key))
+                .isZero();
+
+        assertThat(served.lbclient("backups", path("kept"), key, "--delete-line", "manual", "--yes"))
+                .isZero();
+        assertThat(directory.resolve("kept/pieces")).isEmptyDirectory();
+    }
+
+    @Test
     void repository_isWritten_verified_andRestored_alsoAsOfAMoment() throws IOException {
         Files.createDirectories(directory.resolve("kept/backups"));
         assertThat(served.lbclient("backup", "--to", path("kept"))).isZero();

@@ -96,6 +96,13 @@ record ClusterJoin(
         if (seeding.isPending()) {
             return Optional.of(seeding.make(listed, answering));
         }
+        Optional<PeerHello> survivor = handshaker.survivor().filter(seeding::isBehind);
+        if (survivor.isPresent()) {
+            return Optional.of(
+                    listed.name() + " founds no cluster, because it has seen one with newer data at "
+                            + survivor.get().name() + ". Start " + listed.name()
+                            + " again: with --found-from and the store from lbserver recover, or unchanged to give that data up.");
+        }
         List<Contact> others =
                 seeding.cofounders(answering.stream().map(PeerHello::contact).toList());
         Cluster cluster = ClusterBootstrap.newCluster(book.knownPeers().self(), others, memberDirectory.randomness());

@@ -31,6 +31,9 @@ final class Handshaker {
     private final ClusterSigns signs;
     private final long begunNanos;
 
+    /// A node of the list that had a cluster without a leader while this one was empty.
+    private final AtomicReference<Optional<PeerHello>> survivor = new AtomicReference<>(Optional.empty());
+
     /// The last list of peers of which the log was told that it cannot be replaced.
     private final AtomicReference<Optional<KnownPeers>> outdated = new AtomicReference<>(Optional.empty());
 
@@ -121,6 +124,9 @@ final class Handshaker {
                 signs.noteNode(peerHello.name() + " at " + peerHello.contact().address()
                         + " has one, and joins that only when it has a leader. If most disks are lost, stop all"
                         + " nodes, this one too, and use lbserver recover");
+                survivor.updateAndGet(known -> known.filter(seen ->
+                                seen.state().getRevision() > peerHello.state().getRevision())
+                        .or(() -> Optional.of(peerHello)));
                 return Optional.of(peerHello);
             }
             if (connection.isSecretProved()) {
@@ -250,6 +256,11 @@ final class Handshaker {
             return Optional.of("makes sure that there is no cluster yet");
         }
         return signs.clearest().map(clause -> "founds no new cluster, because " + clause);
+    }
+
+    /// Returns a node whose data may be newer than all that this one was started with.
+    Optional<PeerHello> survivor() {
+        return survivor.get();
     }
 
     /// Notes that a caller has not trusted this newcomer's certificate.

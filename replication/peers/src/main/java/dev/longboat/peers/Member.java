@@ -84,7 +84,7 @@ public final class Member implements Membership, Closeable {
                 duplicateGuard,
                 duplicateShutdown,
                 memberDirectory.clock(),
-                new Handshaker.OwnOptions(options.node().store().leasesHeldMax(), seed.isPresent()));
+                new Handshaker.OwnOptions(options.node().store().leasesHeldMax(), Seeding.isGiven(seed)));
         this.dialers = new PeerDialers(
                 address -> new PeerDialer(
                         address, transport, handshaker, connectedPeers, duplicateGuard, memberDirectory.clock()),

@@ -1,6 +1,9 @@
 package dev.longboat.peers;
 
+import dev.longboat.api.CorruptionException;
 import dev.longboat.api.StoreException;
+import dev.longboat.disk.DamagedFileException;
+import dev.longboat.disk.Disk;
 import dev.longboat.disk.FileErrors;
 import dev.longboat.disk.LockedException;
 import dev.longboat.engine.Features;
@@ -10,7 +13,10 @@ import dev.longboat.raft.ClusterSeed;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /// Copies the [SeedSource] of a node, if it has one, just before that node founds a cluster. A seed
@@ -24,7 +30,11 @@ final class Seeding {
     private final StorePorts ports;
     private final NodeHealth nodeHealth;
     private final PeersDriver driver;
-    private boolean isMade;
+
+    /// How far the seed reaches; empty until it is made.
+    private OptionalLong madeRevision = OptionalLong.empty();
+
+    private boolean beginsEmpty;
 
     Seeding(Optional<SeedSource> source, MemberDirectory directory, NodeHealth nodeHealth, PeersDriver driver) {
         this.source = source;
@@ -33,21 +43,55 @@ final class Seeding {
         this.driver = driver;
     }
 
-    /// Whether there is a source that has not been copied yet.
-    boolean isPending() {
-        return source.isPresent() && !isMade;
+    /// Whether the operator has named a source.
+    static boolean isGiven(Optional<SeedSource> source) {
+        return source.filter(it -> !(it instanceof FoundingRule rule) || rule.hasSource())
+                .isPresent();
     }
 
-    /// Says why the founder waits if only other nodes have a source. Their data is wanted, and an
-    /// empty cluster would look as if it were lost.
+    /// Whether there is a source that is wanted, and has not been copied yet.
+    boolean isPending() {
+        return isGiven(source) && !beginsEmpty && madeRevision.isEmpty();
+    }
+
+    /// Whether a new cluster would begin with less than another node has had.
+    boolean isBehind(PeerHello other) {
+        return madeRevision.orElse(0) < other.state().getRevision();
+    }
+
+    private Optional<String> objectionOfRule(Entrance.Listed founder) {
+        if (source.orElse(null) instanceof FoundingRule rule) {
+            CompletableFuture<FoundingRule.Decision> asked =
+                    CompletableFuture.supplyAsync(() -> rule.decide(madeRevision), driver);
+            while (asked.thenApply(_ -> false)
+                    .completeOnTimeout(true, RETRY_MILLIS, TimeUnit.MILLISECONDS)
+                    .join()) {
+                if (driver.isClosed()) {
+                    throw new CancellationException("the node stops");
+                }
+                nodeHealth.waits(founder.name() + " founds no cluster until it can tell whether there are backups.");
+            }
+            beginsEmpty = asked.join() instanceof FoundingRule.Empty;
+            if (asked.join() instanceof FoundingRule.Wait wait) {
+                String sentence = founder.name() + " founds no cluster, because " + wait.reason() + ".";
+                nodeHealth.waits(sentence);
+                var _ = driver.pause(RETRY_MILLIS);
+                return Optional.of(sentence);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /// Says why the founder waits: because of its [FoundingRule], or because only other nodes have a
+    /// source. Their data is wanted, and an empty cluster would look as if it were lost.
     Optional<String> objection(Entrance.Listed founder, List<PeerHello> answering) {
         List<String> others = answering.stream()
                 .filter(PeerHello::hasSeedSource)
                 .map(PeerHello::name)
                 .sorted()
                 .toList();
-        if (source.isPresent() || others.isEmpty()) {
-            return Optional.empty();
+        if (isGiven(source) || others.isEmpty()) {
+            return objectionOfRule(founder);
         }
         return Optional.of(founder.name() + " founds no empty cluster, because " + Phrases.listed(others, "has", "have")
                 + " --found-from. Only the first node of the list uses that option: give it to " + founder.name()
@@ -77,7 +121,9 @@ final class Seeding {
                     + " upgraded.";
         }
         try {
-            report(copy(founder.name() + " copies " + from + " to found the cluster"));
+            Recovered seed = copy(founder.name() + " copies " + from + " to found the cluster");
+            report(seed);
+            madeRevision = OptionalLong.of(seed.lastRevision());
         } catch (LockedException e) {
             throw refusal("stop its server first, or name a backup of it: " + e.getMessage());
         } catch (IOException | StoreException e) {
@@ -90,16 +136,27 @@ final class Seeding {
             var _ = driver.pause(RETRY_MILLIS);
             return sentence;
         }
-        isMade = true;
-        return founder.name() + " has copied " + from + ", and founds the cluster.";
+
+        return founder.name() + " has copied " + from + ".";
     }
 
     private Recovered copy(String activity) throws IOException {
         note(activity + ".");
         try (SeedSource from = source.orElseThrow()) {
             Consumer<String> progress = line -> note(activity + ": " + line + ".");
-            return ClusterSeed.make(from.open(progress), ports, progress);
+            Disk disk = from.open(progress);
+            try {
+                return ClusterSeed.make(disk, ports, progress);
+            } catch (DamagedFileException e) {
+                throw explained(from, new CorruptionException(FileErrors.describe(e), e));
+            } catch (CorruptionException e) {
+                throw explained(from, e);
+            }
         }
+    }
+
+    private static StoreException explained(SeedSource from, StoreException damage) {
+        return from instanceof FoundingRule rule ? rule.explain(damage) : damage;
     }
 
     private void note(String sentence) {
@@ -129,9 +186,9 @@ final class Seeding {
     /// Returns the nodes that found the cluster together with this one: none if it has a seed. A
     /// sole founder without a source must not keep the seed of an earlier run.
     List<Contact> cofounders(List<Contact> others) throws IOException {
-        if (!isMade && others.isEmpty()) {
+        if (madeRevision.isEmpty() && others.isEmpty()) {
             ClusterSeed.discard(ports);
         }
-        return isMade ? List.of() : others;
+        return madeRevision.isPresent() ? List.of() : others;
     }
 }

@@ -60,6 +60,25 @@ final class SeedingTest extends MemberFixture {
     }
 
     @Test
+    void founderThatHasSeenNewerData_doesNotFoundFromItsOldSource() throws IOException {
+        options = options.withSeed(SeedSource.at(single()));
+        List<Member> former = List.of(node("a1", "n1"), node("a2", "n2"), node("a3", "n3"));
+        awaitVerdict(former.getFirst(), HEALTHY);
+        former.get(1).close();
+        former.getFirst().close();
+        await(() -> former.getLast().here().getLeader().isEmpty());
+        Member first = node("b1", "n1");
+        var _ = node("b2", "n2");
+        await(() -> first.here().getTrouble().contains("has one"));
+
+        former.getLast().close();
+        var _ = node("b3", "n3");
+
+        await(() -> first.here().getTrouble().contains("has seen one with newer data at n3"));
+        assertThat(first.node()).isNotDone();
+    }
+
+    @Test
     void wipedFounder_joins_andNeedsNoSource() throws IOException {
         options = options.withSeed(SeedSource.at(single()));
         Member first = node("n1", "n1");

@@ -36,7 +36,7 @@ final class NodeDirectory implements Closeable {
     private static final String UPGRADING = ".upgrading";
 
     private static final Set<String> IN_AN_EMPTY_ONE =
-            Set.of(DataDirectory.LOCK, SealedText.beingMade(NodeFile.NAME), DataDirectory.TLS, "lost+found");
+            Set.of(DataDirectory.LOCK, SealedText.beingMade(NodeFile.NAME), DataDirectory.TLS);
 
     private static final long ELECTION_BYTES = 8L * Disk.BLOCK_BYTES;
 
@@ -53,7 +53,9 @@ final class NodeDirectory implements Closeable {
     /// Opens the directory of a node, or makes a new node in an empty one. The file is written
     /// again, because the last run may have ended before its name was durable.
     static NodeDirectory open(Disk disk, Supplier<NodeId> newId) throws IOException {
-        if (!disk.exists(NodeFile.NAME) && !IN_AN_EMPTY_ONE.containsAll(disk.list(""))) {
+        if (!disk.exists(NodeFile.NAME)
+                && !disk.list("").stream()
+                        .allMatch(name -> IN_AN_EMPTY_ONE.contains(name) || DataDirectory.isOfTheSystem(name))) {
             throw new ForeignFormatException(disk + " is neither empty nor the directory of a node");
         }
         Closeable lock = disk.lock(DataDirectory.LOCK);

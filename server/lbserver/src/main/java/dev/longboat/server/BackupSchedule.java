@@ -1,195 +1,342 @@
 package dev.longboat.server;
 
-import dev.longboat.api.BackupException;
-import dev.longboat.backup.BackupCatalogue;
-import dev.longboat.backup.BackupPart;
-import dev.longboat.backup.BackupRepository;
-import dev.longboat.backup.ObjectStore;
-import dev.longboat.backup.RepositoryUpload;
+import dev.longboat.api.NotLeadingException;
+import dev.longboat.backup.Image;
+import dev.longboat.backup.internal.BackupIndex;
+import dev.longboat.backup.internal.BackupListing;
+import dev.longboat.backup.internal.ImageUpload;
+import dev.longboat.backup.internal.IndexCodec;
+import dev.longboat.backup.internal.IndexHeader;
+import dev.longboat.backup.internal.KeepPolicy;
+import dev.longboat.backup.internal.Lines;
+import dev.longboat.backup.internal.Piece;
 import dev.longboat.calls.BackupStatus;
 import dev.longboat.disk.Clock;
+import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.FileErrors;
-import dev.longboat.engine.Store;
+import dev.longboat.engine.StoreImages;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
 
-/// Takes the backups of `--backup-to` when they are due. The repository alone says when the last
-/// one was taken, so that a restart or a new leader keeps the rhythm, and every node knows the age.
-/// Confined to one thread, but for [#guardSpace] and [#stop].
+/// Takes the backups of `--backup-to` when they are due and the store has changed. The repository
+/// alone says when the last one was taken, so that a restart or another sender keeps the rhythm,
+/// and every node knows the age. Confined to one thread, but for [#upkeep], [#guard] and [#stop].
 final class BackupSchedule {
-    private static final System.Logger LOGGER = System.getLogger(BackupSchedule.class.getName());
-
-    /// How long a server at most goes without looking at the repository.
-    private static final long PAUSE_MILLIS_MAX = 60_000;
+    /// How long a server at most goes without a look at its store, and how old a listing may be
+    /// while a backup is due.
+    private static final long LOOK_MILLIS = 5000;
 
     /// The pause after a first failure. It doubles with each further one.
-    private static final long RETRY_MILLIS_MIN = 2000;
+    private static final long RETRY_MILLIS_MIN = 1000;
 
-    private final Origin origin;
-    private final Destination destination;
+    private static final long RETRY_MILLIS_MAX = 60_000;
+
+    /// An election that is over within this time is no failure.
+    private static final long ELECTION_MILLIS = 15_000;
+
+    private final BackupOrigin origin;
     private final long everyMillis;
-    private final int keep;
     private final Clock clock;
-    private final Consumer<BackupStatus> listener;
-    private BackupStatus status = BackupStatus.UNKNOWN;
-    private OptionalLong termAtLastStep = OptionalLong.empty();
-    private long nextLookNanos;
+    private final BackupLog log;
+    private final BackupConnection place;
+    private final StoreImages images;
+    private final RevocableImage source;
+    private final Lineage lineage;
+    private final SenderChoice choice;
+    private final BackupUpkeep upkeep;
+    private final BackupListing listing = new BackupListing();
+    private final Map<String, String> fingerprints = new HashMap<>();
+
+    /// The index that was published or read last.
+    private Optional<BackupIndex> lastIndex = Optional.empty();
+
+    /// The number of the backup that the last attempt has published; 0 if it has failed.
+    private long published;
+
+    /// When the newest backup was last found to have all changes, by the wall clock.
+    private long confirmedMillis;
+
+    // These three are times of the monotonic clock.
+    private long nextLookMillis;
+    private long listedMillis;
+    private long ledMillis;
+
     private long retryMillis = RETRY_MILLIS_MIN;
-    private volatile @Nullable RevocableSource sending;
-    private volatile boolean isStopped;
+    private boolean wasLeading;
 
-    /// The server whose store is backed up. Safe for concurrent use.
-    interface Origin {
-        Store store();
-
-        /// Returns the name of its series, which all nodes of a cluster share.
-        String series() throws IOException;
-
-        /// Returns the term in which it leads; empty while it does not.
-        OptionalLong leadingTerm();
-    }
-
-    /// Opens the repository. That is done for each look, so that renewed keys are used.
-    interface Destination {
-        ObjectStore open() throws IOException;
+    /// Says that another writer has published a backup meanwhile.
+    private static final class OvertakenException extends IOException {
+        private static final long serialVersionUID = 1L;
     }
 
     /// @param listener is told each new status, the first one at once
     BackupSchedule(
-            Origin origin,
-            Destination destination,
+            BackupOrigin origin,
+            BackupConnection.Opener opener,
             Duration every,
-            int keep,
+            KeepPolicy keep,
             Clock clock,
             Consumer<BackupStatus> listener) {
         this.origin = origin;
-        this.destination = destination;
         this.everyMillis = every.toMillis();
-        this.keep = keep;
         this.clock = clock;
-        this.listener = listener;
-        this.nextLookNanos = clock.monotonicNanos();
-        listener.accept(status);
+        this.log = new BackupLog(clock, listener);
+        this.place = new BackupConnection(opener, clock);
+        this.images = new StoreImages(origin.store());
+        this.source = new RevocableImage(origin.store(), images);
+        this.lineage = new Lineage(origin, images, place, log);
+        this.choice = new SenderChoice(origin, place, clock);
+        this.upkeep = new BackupUpkeep(origin.store(), new BackupConnection(opener, clock), keep, clock, log);
+        this.nextLookMillis = nowMillis();
+        this.ledMillis = nextLookMillis;
+    }
+
+    private long nowMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos());
     }
 
     /// Does what is due. This may wait for the bucket.
     void step() {
-        OptionalLong term = origin.leadingTerm();
-        boolean isElected = term.isPresent() && !term.equals(termAtLastStep);
-        termAtLastStep = term;
-        if (isStopped || (!isElected && clock.monotonicNanos() - nextLookNanos < 0)) {
-            return;
+        boolean isLeading = origin.isLeading();
+        boolean isElected = isLeading && !wasLeading;
+        wasLeading = isLeading;
+        if (isElected || nowMillis() >= nextLookMillis) {
+            long pauseMillis = attempt();
+            nextLookMillis = nowMillis() + pauseMillis;
         }
-        long pauseMillis;
-        try (ObjectStore objects = destination.open()) {
-            pauseMillis = look(objects, term);
-            retryMillis = RETRY_MILLIS_MIN;
-            report(status.after(false));
-        } catch (IOException | RuntimeException e) {
-            pauseMillis = retryMillis;
-            retryMillis = Math.min(2 * retryMillis, PAUSE_MILLIS_MAX);
-            report(status.after(true));
-            String what = term.isPresent() ? "the backup has failed: " : "the age of the last backup is unknown: ";
-            LOGGER.log(isStopped ? Level.DEBUG : Level.WARNING, what + FileErrors.describe(e));
-        }
-        nextLookNanos = clock.monotonicNanos() + TimeUnit.MILLISECONDS.toNanos(Math.min(pauseMillis, PAUSE_MILLIS_MAX));
     }
 
     /// @return the milliseconds until the next look
-    private long look(ObjectStore objects, OptionalLong term) throws IOException {
-        BackupRepository repository = new BackupRepository(objects);
-        Optional<BackupCatalogue> newest = repository.newest(origin.series(), _ -> true);
-        Optional<BackupCatalogue> good = newest.isEmpty() || isGood(newest.get())
-                ? newest
-                : repository.newest(origin.series(), BackupSchedule::isGood);
-        report(status.withTaken(
-                good.stream().mapToLong(BackupCatalogue::takenMillis).findAny()));
-        if (term.isEmpty()) {
-            return everyMillis;
+    private long attempt() {
+        try {
+            list();
+            long beganMillis = clock.wallMillis();
+            origin.store().barrier().join();
+            Optional<String> objection = lineage.objection(listing.lines());
+            if (objection.isPresent()) {
+                upkeep.pause();
+                log.protectedUntil(OptionalLong.empty());
+                return failed(Level.ERROR, "no backup is taken: " + objection.get());
+            }
+            long pauseMillis = look(beganMillis);
+            ledMillis = nowMillis();
+            retryMillis = RETRY_MILLIS_MIN;
+            log.works();
+            return Math.min(pauseMillis, LOOK_MILLIS);
+        } catch (OvertakenException _) {
+            place.close();
+            return origin.store().isReplica()
+                    ? 0
+                    : failed(Level.WARNING, "somebody else has published a backup meanwhile");
+        } catch (IOException | RuntimeException e) {
+            Throwable cause = e instanceof CompletionException && e.getCause() != null ? e.getCause() : e;
+            if (cause instanceof NotLeadingException) {
+                return withoutLeader();
+            }
+            return failed(Level.WARNING, "the backup has failed: " + FileErrors.describe(cause));
         }
-        long millisLeft = newest.map(this::millisUntilNext).orElse(0L);
-        return millisLeft > 0 ? millisLeft : millisUntilNext(take(repository, objects, term));
     }
 
-    private static boolean isGood(BackupCatalogue backup) {
-        return backup.damaged().isEmpty();
+    /// The next backup must follow an election at once, so there is no growing pause.
+    private long withoutLeader() {
+        choice.forgetWait();
+        if (nowMillis() - ledMillis >= ELECTION_MILLIS) {
+            ledMillis = nowMillis();
+            log.failure(Level.WARNING, "the backup has failed: this node has no leader, or lags behind it");
+        }
+        return 0;
+    }
+
+    private long failed(Level level, String message) {
+        log.failure(level, message);
+        place.close();
+        choice.forgetWait();
+        long pauseMillis = retryMillis;
+        retryMillis = Math.min(2 * retryMillis, Math.clamp(everyMillis, LOOK_MILLIS, RETRY_MILLIS_MAX));
+        return pauseMillis;
+    }
+
+    /// Lists the place once a minute, and more often while a backup is due.
+    private void list() throws IOException {
+        Optional<IndexHeader> last = listing.lines().newestOf(origin.series());
+        if (place.renew()) {
+            listing.refresh(place);
+            listedMillis = nowMillis();
+        } else if (nowMillis() - listedMillis >= LOOK_MILLIS
+                && (last.isEmpty() || (millisUntilNext(last.get()) == 0 && hasChanged(last.get())))) {
+            var _ = listing.advance(place);
+            listedMillis = nowMillis();
+        }
+        if (last.isEmpty()) {
+            reportAge(); // It is then known even while there is no leader.
+        }
+    }
+
+    /// @param beganMillis the store has all that was acknowledged before this time
+    private long look(long beganMillis) throws IOException {
+        Lines lines = listing.lines();
+        Optional<IndexHeader> last = lines.newestOf(origin.series());
+        boolean isOwn = last.filter(choice::continues).isPresent();
+        Optional<BackupIndex> own = isOwn ? indexOf(last.orElseThrow()) : Optional.empty();
+        boolean isUrgent = last.isEmpty() || (isOwn && (lineage.reportRival(lines, last.get()) || isSpoilt(own)));
+        boolean hasChanged = isUrgent || hasChanged(last.orElseThrow());
+        if (!hasChanged && last.orElseThrow().isSound()) {
+            confirmedMillis = beganMillis;
+        }
+        reportAge();
+        own.ifPresentOrElse(index -> upkeep.tend(lines.of(index.header().series()), index), upkeep::pause);
+        long millisLeft = isUrgent ? 0 : millisUntilNext(last.orElseThrow());
+        if (millisLeft > 0) {
+            return millisLeft;
+        }
+        boolean isWanted = hasChanged
+                || own.filter(index -> images.hasDroppedFileOf(index.catalogue()))
+                        .isPresent();
+        return isWanted && choice.sends(last, listing.nextNumber()) ? millisUntilNext(take(lines, last)) : everyMillis;
+    }
+
+    /// Whether a restore would fail, because the newest index or a piece of this one is damaged.
+    private boolean isSpoilt(Optional<BackupIndex> own) {
+        return own.isEmpty()
+                || listing.damaged().higherKey(own.get().number()) != null
+                || own.get().storedPieces().anyMatch(upkeep::isLost);
+    }
+
+    private boolean hasChanged(IndexHeader last) {
+        return last.provenance().map(from -> images.hasEntryAfter(from.entry())).orElse(true);
+    }
+
+    private void reportAge() throws IOException {
+        log.protectedUntil(listing.lines().of(origin.series()).reversed().stream()
+                .filter(IndexHeader::isSound)
+                .mapToLong(good -> Math.max(good.takenMillis(), confirmedMillis))
+                .findFirst());
     }
 
     /// A backup from far in the future, by a clock that was wrong, holds up no other.
-    private long millisUntilNext(BackupCatalogue last) {
+    private long millisUntilNext(IndexHeader last) {
         long ageMillis = clock.wallMillis() - last.takenMillis();
         return ageMillis < -everyMillis ? 0 : Math.max(0, everyMillis - ageMillis);
     }
 
-    private BackupCatalogue take(BackupRepository repository, ObjectStore objects, OptionalLong term)
-            throws IOException {
-        RepositoryUpload upload = repository.upload(origin.series(), clock);
-        send(upload, term);
-        RepositoryUpload.Published published = upload.publish(() -> {
-            origin.store().barrier().join(); // A leader that has been replaced learns of it here.
-            checkMayGoOn(term);
-        });
-        BackupCatalogue backup = published.catalogue();
-        if (isGood(backup)) {
-            report(status.withTaken(OptionalLong.of(backup.takenMillis())));
-            LOGGER.log(Level.INFO, "revision " + backup.revision() + " is backed up to " + objects);
-        } else {
-            LOGGER.log(Level.ERROR, "the backup in " + objects + " has the damage of the store: " + backup.damaged());
-        }
-        try {
-            published.prune(keep);
-        } catch (IOException e) {
-            LOGGER.log(Level.WARNING, "older backups stay for now: " + FileErrors.describe(e));
-        }
-        return backup;
-    }
-
-    private void send(RepositoryUpload upload, OptionalLong term) throws IOException {
-        RevocableSource source = new RevocableSource(origin.store(), upload.held());
-        sending = source;
-        try {
-            checkMayGoOn(term);
-            for (Optional<BackupPart> part = source.next(); part.isPresent(); part = source.next()) {
-                upload.accept(part.get());
-                checkMayGoOn(term);
+    /// Returns the index of a backup; empty if it is damaged.
+    private Optional<BackupIndex> indexOf(IndexHeader header) throws IOException {
+        if (lastIndex.filter(index -> index.header().equals(header)).isEmpty()) {
+            try {
+                lastIndex = Optional.of(new IndexCodec(place).read(header.number()));
+            } catch (DamagedFileException _) {
+                lastIndex = Optional.empty(); // The upkeep reports it.
             }
-        } finally {
-            source.revoke("it has ended");
-            sending = null;
+        }
+        return lastIndex;
+    }
+
+    private IndexHeader take(Lines lines, Optional<IndexHeader> last) throws IOException {
+        long number = listing.nextNumber();
+        boolean isSteady = published > 0
+                && published == number - 1
+                && last.filter(it -> it.number() == published).isPresent();
+        published = 0;
+        Optional<IndexHeader> shared = last.or(() ->
+                lines.headers().stream().filter(it -> it.number() == number - 1).findAny());
+        Optional<BackupIndex> before = shared.isPresent() ? indexOf(shared.get()) : Optional.empty();
+        Map<String, Long> present = isSteady ? Map.of() : place.list(Piece.FOLDER);
+        Predicate<Piece> isLost = piece -> upkeep.isLost(piece) || !(isSteady || piece.isIn(present));
+        long takenMillis = clock.wallMillis();
+        BackupIndex index;
+        try (Image image = source.take(isSteady && !isSpoilt(before))) {
+            index = new ImageUpload(
+                            place,
+                            image,
+                            number,
+                            new ImageUpload.Known(before, isLost, present, fingerprints),
+                            this::checkNotOvertaken)
+                    .send(origin.series(), takenMillis, provenance(lines, last, number));
+        }
+        checkNotOvertaken();
+        if (!BackupListing.publish(place, index)) {
+            throw new OvertakenException();
+        }
+        notePublished(index);
+        return index.header();
+    }
+
+    private Optional<IndexHeader.Provenance> provenance(Lines lines, Optional<IndexHeader> last, long number)
+            throws IOException {
+        if (last.flatMap(IndexHeader::provenance).isEmpty() && !origin.allKnowLines()) {
+            return Optional.empty();
+        }
+        Optional<RunsFile> runs = origin.runs();
+        return Optional.of(new IndexHeader.Provenance(
+                last.map(lines::first).orElse(number),
+                last.isPresent() ? lines.follows(last.get()) : lineage.follows(lines, number),
+                origin.name(),
+                runs.isPresent() ? runs.get().current() : 0,
+                images.lastEntry(),
+                images.lastCommitMillis()));
+    }
+
+    /// Ends a long backup early if it can no longer be published.
+    private void checkNotOvertaken() throws IOException {
+        if (nowMillis() - listedMillis >= LOOK_MILLIS) {
+            if (listing.advance(place)) {
+                throw new OvertakenException();
+            }
+            listedMillis = nowMillis();
         }
     }
 
-    private void checkMayGoOn(OptionalLong term) {
-        if (isStopped || !origin.leadingTerm().equals(term)) {
-            throw new BackupException(isStopped ? "the server stops" : "this node no longer leads");
+    private void notePublished(BackupIndex index) throws IOException {
+        IndexHeader header = index.header();
+        published = header.number();
+        listedMillis = nowMillis();
+        lastIndex = Optional.of(index);
+        listing.add(header);
+        lineage.published(header);
+        upkeep.tend(listing.lines().of(header.series()), index);
+        if (header.isSound()) {
+            confirmedMillis = header.takenMillis();
+            reportAge();
+            log.published(header, place);
+        } else {
+            log.failure(
+                    Level.ERROR,
+                    "the backup in " + place + " has the damage of the store: "
+                            + index.catalogue().damaged());
         }
     }
 
-    private void report(BackupStatus next) {
-        status = next;
-        listener.accept(next);
+    /// Returns the work that must not hold up a backup, and so belongs on another thread.
+    BackupUpkeep upkeep() {
+        return upkeep;
     }
 
-    /// Gives up the backup under way if the store needs the space of its files.
-    void guardSpace() {
-        RevocableSource source = sending;
-        if (source != null) {
-            source.revokeIfInTheWay();
-        }
+    /// Reports a stalled request, and gives up a backup if the store needs the space of its files.
+    void guard() {
+        place.reportStall(log);
+        upkeep.reportStall();
+        source.revokeIfInTheWay();
     }
 
     /// Lets go of the store, without waiting for the bucket.
     void stop() {
-        isStopped = true;
-        RevocableSource source = sending;
-        if (source != null) {
-            source.revoke("the server stops");
-        }
+        log.stop();
+        place.stop();
+        upkeep.stop();
+        source.stop();
+    }
+
+    /// Closes the place, after the last step.
+    void disconnect() {
+        place.close();
     }
 }

@@ -99,12 +99,7 @@ final class ConfigReading {
                 Math.clamp(network / 4, BasicService.COMMON_ANSWER_BYTES_MAX, BasicService.ANSWER_BYTES_MAX);
         Optional<NodeConfig> node = node();
         Path data = path(Setting.DATA, "directory");
-        if (node.flatMap(NodeConfig::foundFrom).filter(it -> it.contains(data)).isPresent()) {
-            fault(
-                    Setting.FOUND_FROM,
-                    "must stay as it is, but this node would keep its data there, in " + data + ": give "
-                            + Setting.DATA.option() + " another directory");
-        }
+
         return new ServerConfig(
                 ports(),
                 addresses(),
@@ -134,8 +129,7 @@ final class ConfigReading {
                 (int) number(Setting.STREAMS_MAX, 1, 100_000),
                 size(Setting.SCRUB_RATE, 8 * MIB, 1),
                 (int) number(Setting.SCRUB_HOURS, 0, 8760),
-                BackupConfig.read(
-                        given, (int) number(Setting.BACKUP_KEEP, 1, 1000), flag(Setting.S3_INSTANCE_ROLE), this::fault),
+                BackupConfig.read(given, file(Setting.BACKUP_KEY_FILE), flag(Setting.S3_INSTANCE_ROLE), this::fault),
                 ballast(),
                 diskSize(Setting.QUOTA),
                 leasesMax(),

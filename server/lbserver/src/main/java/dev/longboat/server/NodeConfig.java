@@ -12,17 +12,15 @@ import java.util.Optional;
 /// @param listenAddress where it listens for them, if that is given
 /// @param clientAddress where clients reach it, if that is given
 /// @param secretFile the file with the cluster secret
-/// @param foundFrom gives the cluster its data, if this node founds it
 record NodeConfig(
         Entrance entrance,
         Optional<Address> address,
         Optional<Address> listenAddress,
         Optional<Address> clientAddress,
-        Optional<Path> secretFile,
-        Optional<FoundFrom> foundFrom) {
+        Optional<Path> secretFile) {
     /// A node that is given nothing but its entrance and its address.
     NodeConfig(Entrance entrance, Optional<Address> address) {
-        this(entrance, address, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+        this(entrance, address, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /// Whether it is the first of its list, which founds the cluster.

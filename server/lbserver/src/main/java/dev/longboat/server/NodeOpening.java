@@ -75,7 +75,7 @@ final class NodeOpening {
     void checkUsers(Listening listening, RootUser rootUser) throws ConfigException {
         try {
             if (node.isFounder()
-                    && node.foundFrom().isEmpty()
+                    && config.backups().foundFrom().isEmpty()
                     && config.isEncrypted()
                     && RootUser.isExposed(config, listening)
                     && !rootUser.isWanted()
@@ -95,7 +95,7 @@ final class NodeOpening {
     Optional<Member> open(String version, Listening listening, SecretFiles secrets, WebPort webPort) {
         MemberOptions options = memberOptions(version, listening);
         PeerOptions peerOptions = peerOptions(listening, secrets);
-        if (node.foundFrom().isPresent() && !node.isFounder()) {
+        if (config.backups().foundFrom().isPresent() && !node.isFounder()) {
             LOGGER.log(System.Logger.Level.INFO, "--found-from counts only at the first node of --cluster");
         }
         while (true) {
@@ -139,10 +139,7 @@ final class NodeOpening {
         PeerOptions options =
                 listening.isEverywhere() ? PeerOptions.DEFAULTS.withListeningEverywhere() : PeerOptions.DEFAULTS;
         options = secrets.clusterSecret().map(options::withSecret).orElse(options);
-        options = node.foundFrom()
-                .map(from -> from.source(config.backups().s3()))
-                .map(options::withSeed)
-                .orElse(options);
+        options = options.withSeed(new Founding(config.backups()));
         return node.listenAddress().map(options::withListenAddress).orElse(options);
     }
 

@@ -18,12 +18,8 @@ import java.util.stream.Stream;
 /// @param fault is told what is wrong with a setting
 record NodeReading(Map<Setting, Given> given, boolean isEncrypted, boolean isFront, BiConsumer<Setting, String> fault) {
     /// The settings that mean nothing without an entrance.
-    static final List<Setting> OF_ANY_NODE = List.of(
-            Setting.PEER_ADDRESS,
-            Setting.PEER_LISTEN,
-            Setting.CLIENT_ADDRESS,
-            Setting.CLUSTER_SECRET_FILE,
-            Setting.FOUND_FROM);
+    static final List<Setting> OF_ANY_NODE =
+            List.of(Setting.PEER_ADDRESS, Setting.PEER_LISTEN, Setting.CLIENT_ADDRESS, Setting.CLUSTER_SECRET_FILE);
 
     /// Returns the node; empty when a setting is wrong, or when none is given.
     Optional<NodeConfig> node() {
@@ -38,8 +34,8 @@ record NodeReading(Map<Setting, Given> given, boolean isEncrypted, boolean isFro
                 && entrance.filter(it -> !it.isSecure()).isPresent()) {
             fault.accept(Setting.CLUSTER_SECRET_FILE, "needs TLS: add --secure, or --tls-cert and --tls-key");
         }
-        Optional<FoundFrom> foundFrom = read(Setting.FOUND_FROM, FoundFrom::parse);
-        return entrance.map(it -> new NodeConfig(it, address, listenAddress, clientAddress, secretFile, foundFrom));
+
+        return entrance.map(it -> new NodeConfig(it, address, listenAddress, clientAddress, secretFile));
     }
 
     private static Address reachable(String text) {

@@ -78,6 +78,12 @@ final class RunningServer implements Running {
     ///     be used
     /// @throws IOException when an address cannot be listened on
     static RunningServer start(ServerConfig config, String version) throws ConfigException, IOException {
+        return start(config, version, new CompletableFuture<>());
+    }
+
+    /// Does the same, but `stop` ends the wait of an [EmptyStart].
+    static RunningServer start(ServerConfig config, String version, CompletableFuture<?> stop)
+            throws ConfigException, IOException {
         Protection.check(config);
         if (config.site().isPresent()) {
             var _ = config.site().get().brokerOptions(); // Fails before a store has been made.
@@ -86,6 +92,7 @@ final class RunningServer implements Running {
         Listening listening = Listening.of(config);
         Startup startup = Startup.of(config, listening, secrets);
         try (FreePorts _ = listening.free()) {
+            EmptyStart.await(config, startup.webPort(), stop);
             boolean isOlder = StoreVerifier.isOlderFormat(config.data());
             if (isOlder) {
                 listening.tryPorts(config); // After the upgrade there is no way back.
@@ -127,6 +134,7 @@ final class RunningServer implements Running {
                 },
                 work -> Thread.ofPlatform().daemon().name("lb-network").start(work));
         Store store = Store.open(config.data(), storeOptions(config));
+        RunsFile.endLastRun(config.data(), store.revision());
         try {
             new TrimSetup(config).begin(store);
         } catch (ConfigException | RuntimeException e) {

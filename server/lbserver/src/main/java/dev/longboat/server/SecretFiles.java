@@ -1,7 +1,9 @@
 package dev.longboat.server;
 
+import dev.longboat.api.BackupException;
 import dev.longboat.disk.FileErrors;
 import dev.longboat.peers.ClusterSecret;
+import dev.longboat.s3.BackupKey;
 import dev.longboat.text.TextReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +20,13 @@ record SecretFiles(Optional<ClusterSecret> clusterSecret, Optional<String> rootP
 
     /// @throws ConfigException when a file cannot be used. The message never shows what it holds
     static SecretFiles read(ServerConfig config) throws ConfigException {
+        try {
+            config.backups().keyFile().ifPresent(file -> {
+                var _ = BackupKey.read(file);
+            });
+        } catch (BackupException e) {
+            throw fault(Setting.BACKUP_KEY_FILE, FileErrors.describe(e));
+        }
         Optional<Path> secret = config.node().flatMap(NodeConfig::secretFile);
         Optional<Path> password = config.rootPasswordFile();
         return new SecretFiles(

@@ -32,6 +32,7 @@ import java.net.BindException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
@@ -75,8 +76,11 @@ final class ServerRun {
     }
 
     private ExitCode runAlone(String version) throws ConfigException, IOException {
-        try (RunningServer server = RunningServer.start(config, version)) {
+        try (RunningServer server = RunningServer.start(config, version, end)) {
             return serve(server, StartScreen.lines(config, server, version, secondsSinceStart()));
+        } catch (CancellationException _) {
+            LOGGER.log(System.Logger.Level.INFO, "{0}: stopped", end.join());
+            return ExitCode.STOPPED;
         }
     }
 

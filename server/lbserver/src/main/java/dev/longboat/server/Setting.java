@@ -55,7 +55,7 @@ enum Setting {
             "DIR",
             "off",
             "a stopped store or a backup, also in s3://BUCKET/PREFIX, whose data the first node gives to a new"
-                    + " cluster; it counts only while all nodes of --cluster are empty"),
+                    + " cluster; it counts only while all nodes of --cluster are empty. An empty single server takes a backup too. If it is the place of --backup-to, that may be empty"),
     JOIN(
             "join",
             "HOST:PORT",
@@ -172,10 +172,19 @@ enum Setting {
             "backup-to",
             "DIR",
             "off",
-            "a directory or s3://BUCKET/PREFIX to which the server, or the leader of a cluster, takes incremental"
+            "a directory or s3://BUCKET/PREFIX to which the server, or one node of a cluster, takes incremental"
                     + " backups"),
     BACKUP_EVERY("backup-every", "TIME", "1h", "the time from one backup to the next, 1s to 365d"),
-    BACKUP_KEEP("backup-keep", "N", "24", "how many backups stay, 1 to 1000"),
+    BACKUP_KEEP(
+            "backup-keep",
+            "N",
+            "auto",
+            "which backups stay: a count from 1 to 1000, or an age such as 30d, within which older ones are thinned out; auto is a day, and at least 24"),
+    BACKUP_KEY_FILE(
+            "backup-key-file",
+            "FILE",
+            "off",
+            "encrypts the backups of --backup-to, and decrypts that of --found-from; make it with: lbclient backup-key FILE"),
     S3_ENDPOINT(
             "s3-endpoint",
             "URL",

@@ -6,7 +6,14 @@ import static org.awaitility.Awaitility.await;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.Retention;
+import dev.longboat.backup.BackupCatalogue;
+import dev.longboat.backup.BackupRepository;
+import dev.longboat.backup.FinishedBackup;
 import dev.longboat.backup.ObjectStore;
+import dev.longboat.backup.internal.BackupListing;
+import dev.longboat.backup.internal.IndexHeader;
+import dev.longboat.backup.internal.KeepPolicy;
+import dev.longboat.backup.internal.ReaderPin;
 import dev.longboat.calls.BackupStatus;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
@@ -21,10 +28,14 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Random;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +46,7 @@ final class BackupScheduleTest {
     private static final Duration EVERY = Duration.ofHours(1);
 
     private final SimClock clock = new SimClock();
+
     private final Store store = Store.open(
             new StorePorts(new SimDisk(), clock, new SimRandomness(1), false),
             StoreOptions.tiny().toBuilder()
@@ -42,12 +54,19 @@ final class BackupScheduleTest {
                     .quotaBytes(5 << 20)
                     .build());
     private final ObjectStore objects = ObjectStore.on(new SimDisk());
-    private OptionalLong term = OptionalLong.of(1);
+    private String name = "n1";
+    private boolean isLeading = true;
+    private boolean reachesOthers = true;
+    private boolean allKnowLines = true;
+    private KeepPolicy keep = new KeepPolicy(2, Duration.ZERO);
+    private final Random random = new Random(1);
+    private long sentBytes;
+    private int requests;
     private Runnable duringNextUpload = () -> {};
     private BackupStatus status = BackupStatus.UNKNOWN;
     private BackupSchedule schedule = start();
 
-    private final class Server implements BackupSchedule.Origin {
+    private final class Server implements BackupOrigin {
         @Override
         public Store store() {
             return store;
@@ -59,19 +78,36 @@ final class BackupScheduleTest {
         }
 
         @Override
-        public OptionalLong leadingTerm() {
-            return term;
+        public String name() {
+            return name;
+        }
+
+        @Override
+        public boolean isLeading() {
+            return isLeading;
+        }
+
+        @Override
+        public boolean reaches(String node) {
+            return reachesOthers;
+        }
+
+        @Override
+        public boolean allKnowLines() {
+            return allKnowLines;
         }
     }
 
     private final class Bucket implements ObjectStore {
         @Override
         public SortedMap<String, Long> list(String folder) throws IOException {
+            requests++;
             return objects.list(folder);
         }
 
         @Override
         public byte[] read(String name) throws IOException {
+            requests++;
             return objects.read(name);
         }
 
@@ -80,6 +116,8 @@ final class BackupScheduleTest {
             Runnable now = duringNextUpload;
             duringNextUpload = () -> {};
             now.run();
+            requests++;
+            sentBytes += bytes.length;
             return objects.create(name, bytes);
         }
 
@@ -90,7 +128,11 @@ final class BackupScheduleTest {
     }
 
     private BackupSchedule start() {
-        return new BackupSchedule(new Server(), Bucket::new, EVERY, 2, clock, next -> status = next);
+        return start(EVERY);
+    }
+
+    private BackupSchedule start(Duration every) {
+        return new BackupSchedule(new Server(), Bucket::new, every, keep, clock, next -> status = next);
     }
 
     @AfterEach
@@ -105,13 +147,38 @@ final class BackupScheduleTest {
     private void stepAfter(Duration time) {
         clock.advance(time);
         schedule.step();
+        schedule.upkeep().step();
+    }
+
+    private void change() {
+        byte[] value = new byte[2000];
+        random.nextBytes(value);
+        store.put(Key.of("key" + random.nextInt(500)), value);
+    }
+
+    private BackupCatalogue verifyNewest() throws IOException {
+        return FinishedBackup.on(new BackupRepository(objects).open()).verify();
+    }
+
+    private void verifyAll() throws IOException {
+        for (String number : backups()) {
+            FinishedBackup.on(new BackupRepository(objects).open(Long.parseLong(number)))
+                    .verify();
+        }
+    }
+
+    private void damage(String place) throws IOException {
+        byte[] bytes = objects.read(place);
+        bytes[bytes.length / 2] ^= 1;
+        objects.delete(place);
+        objects.create(place, bytes);
     }
 
     /// Writes a thousand keys, while the space is guarded.
     private void write(String prefix, int valueBytes) {
         for (int i = 0; i < 1000; i++) {
             store.put(Key.of(prefix + i), new byte[valueBytes]);
-            schedule.guardSpace();
+            schedule.guard();
         }
     }
 
@@ -119,11 +186,13 @@ final class BackupScheduleTest {
     void backups_areTakenWhenDue_alsoAcrossARestart() throws IOException {
         schedule.step();
         long first = clock.wallMillis();
+        change();
         schedule = start();
         stepAfter(EVERY.dividedBy(2));
         assertThat(status.takenMillis()).hasValue(first);
 
         stepAfter(EVERY.dividedBy(2));
+        change();
         stepAfter(EVERY);
 
         assertThat(backups()).containsExactly("0000000002", "0000000003");
@@ -131,28 +200,178 @@ final class BackupScheduleTest {
     }
 
     @Test
-    void follower_knowsTheAge_andTakesABackupOnlyOnceElected() throws IOException {
+    void idleStore_sendsNothing_andItsAgeStaysTrue() {
+        change();
         schedule.step();
-        long first = clock.wallMillis();
-        term = OptionalLong.empty();
+        sentBytes = 0;
         schedule = start();
-        stepAfter(EVERY);
-        assertThat(status.takenMillis()).hasValue(first);
 
-        term = OptionalLong.of(2);
+        stepAfter(EVERY.multipliedBy(5));
+
+        assertThat(sentBytes).isZero();
+        assertThat(status.takenMillis()).hasValue(clock.wallMillis());
+    }
+
+    @Test
+    void roundEverySecond_costsWhatHasChanged_andEveryKeptBackupStaysWhole() throws IOException {
+        write("old/", 1000);
+        keep = KeepPolicy.DEFAULT;
+        schedule = start(Duration.ofSeconds(1));
         schedule.step();
+        List<Long> bytes = new ArrayList<>();
+        List<Integer> counts = new ArrayList<>();
+        for (int round = 0; round < 41; round++) {
+            change();
+            sentBytes = 0;
+            requests = 0;
+            clock.advance(Duration.ofSeconds(1));
+            schedule.step();
+            bytes.add(sentBytes);
+            counts.add(requests);
+        }
+        assertThat(bytes.stream().sorted().toList().get(20)).isLessThan(12_000);
+        assertThat(counts.stream().sorted().toList().get(20)).isEqualTo(3);
+
+        stepAfter(Duration.ofMinutes(5));
+        stepAfter(Duration.ofMinutes(1));
+        int pieces = objects.list("pieces").size();
+        stepAfter(Duration.ofMinutes(10));
+
+        assertThat(objects.list("pieces")).hasSizeLessThan(pieces);
+        assertThat(verifyNewest().revision()).isEqualTo(store.revision());
+        verifyAll();
+        assertThat(status.failures()).isZero();
+    }
+
+    @Test
+    void sender_goesOnWhenItNoLongerLeads() throws IOException {
+        schedule.step();
+        isLeading = false;
+        change();
+
+        stepAfter(EVERY);
 
         assertThat(backups()).hasSize(2);
     }
 
     @Test
-    void leaderWhoIsDeposedMeanwhile_publishesNothing() throws IOException {
-        duringNextUpload = () -> term = OptionalLong.of(3);
+    void leader_knowsTheAge_andTakesOverOnlyFromASenderThatIsGone() throws IOException {
+        schedule.step();
+        long first = clock.wallMillis();
+        name = "n2";
+        schedule = start();
+        change();
+        stepAfter(EVERY);
+        stepAfter(Duration.ofSeconds(20));
+        assertThat(status.takenMillis()).hasValue(first);
+
+        reachesOthers = false;
+        stepAfter(Duration.ofSeconds(5));
+
+        assertThat(BackupListing.of(objects).headers())
+                .extracting(IndexHeader::writer)
+                .containsExactly("n1", "n2");
+    }
+
+    @Test
+    void clusterWithAnOlderNode_writesFormat1_whosePiecesAreKeptAfterwards() throws IOException {
+        write("old/", 1000);
+        allKnowLines = false;
+        schedule.step();
+        allKnowLines = true;
+        schedule = start();
+        long whole = sentBytes;
+
+        stepAfter(EVERY);
+
+        assertThat(BackupListing.of(objects).headers())
+                .extracting(header -> header.provenance().isPresent())
+                .containsExactly(false, true);
+        assertThat(sentBytes - whole).isLessThan(whole / 10);
+        verifyAll();
+    }
+
+    @Test
+    void anyDamagedOrMissingObject_isCountedAndMended() throws IOException {
+        IntStream.range(0, 150).forEach(_ -> change());
+        stepAfter(Duration.ZERO);
+        List<String> pieces = List.copyOf(objects.list("pieces").keySet());
+        for (String piece : pieces) {
+            damage("pieces/" + piece);
+        }
+        objects.delete("pieces/" + pieces.getFirst());
+        damage("backups/0000000001");
+
+        stepAfter(Duration.ofMinutes(1));
+
+        assertThat(status.failures()).isEqualTo(pieces.size() + 1);
+        assertThat(backups()).hasSize(1);
+        verifyAll();
+    }
+
+    @Test
+    void damagedNewestIndex_isFollowedByABackup_evenIfNothingChanges() throws IOException {
+        schedule.step();
+        change();
+        stepAfter(EVERY);
+        damage("backups/0000000002");
+        schedule = start();
+
+        stepAfter(Duration.ZERO);
+
+        assertThat(verifyNewest().revision()).isEqualTo(store.revision());
+        assertThat(status.failures()).isOne();
+    }
+
+    @Test
+    void pinnedBackup_staysReadable_whileItIsPruned() throws IOException {
+        change();
+        schedule.step();
+        FinishedBackup read = FinishedBackup.on(new BackupRepository(objects).open());
+        write("key", 10);
+        try (ReaderPin pin = new ReaderPin(objects, 1, clock)) {
+            for (int round = 0; round < 10; round++) {
+                pin.renew();
+                change();
+                stepAfter(EVERY.dividedBy(2));
+            }
+            assertThat(backups()).doesNotContain("0000000001");
+            read.verify();
+        }
+        stepAfter(EVERY);
+        stepAfter(EVERY);
+
+        assertThatThrownBy(read::verify).hasMessageContaining("missing");
+    }
+
+    @Test
+    void stalledRequest_isCountedWhileItLasts() {
+        duringNextUpload = () -> {
+            clock.advance(Duration.ofSeconds(30));
+            schedule.guard();
+            schedule.guard();
+        };
 
         schedule.step();
 
-        assertThat(backups()).isEmpty();
-        assertThat(status.isFailing()).isTrue();
+        assertThat(status.failures()).isOne();
+    }
+
+    @Test
+    void keep_takesACountOrAnAge_andWarnsOfAShortCount(@TempDir Path folder) throws ConfigException {
+        try (EtcdServers servers = new EtcdServers(folder)) {
+            for (String text : List.of("auto", "30d", "24")) {
+                BackupConfig config = servers.config(Map.of(
+                                Setting.BACKUP_TO,
+                                folder + "/kept",
+                                Setting.BACKUP_EVERY,
+                                "1s",
+                                Setting.BACKUP_KEEP,
+                                text))
+                        .backups();
+                assertThat(config.warning().isPresent()).isEqualTo(text.equals("24"));
+            }
+        }
     }
 
     @Test

@@ -3,13 +3,16 @@ package dev.longboat.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchException;
 
+import dev.longboat.backup.internal.KeepPolicy;
 import dev.longboat.peers.SeedSource;
+import dev.longboat.s3.BackupLocation;
 import dev.longboat.s3.S3Options;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -30,7 +33,13 @@ final class FoundFromTest {
 
     private static boolean failsTemporarily(URI endpoint, Map<String, String> variables) throws IOException {
         S3Options options = new S3Options(variables, Optional.of(endpoint), false);
-        try (SeedSource source = FoundFrom.parse("s3://bucket/prefix").source(options)) {
+        try (SeedSource source = new Founding(new BackupConfig(
+                Optional.empty(),
+                Duration.ZERO,
+                KeepPolicy.DEFAULT,
+                options,
+                Optional.empty(),
+                BackupLocation.parse("s3://bucket/prefix")))) {
             Exception failure = catchException(() -> source.open(_ -> {}));
             assertThat(failure).hasMessageContaining("s3://bucket/prefix");
             return source.isTemporary(failure);

@@ -198,14 +198,14 @@ public final class Metrics implements AutoCloseable {
 
     /// Without a backup the age is infinite, so that an alert on it fires.
     private void backups(CallStatistics server) {
-        gauge("longboat.backup.age", "seconds", "of the last good backup that was taken by schedule", _ -> {
+        gauge("longboat.backup.age", "seconds", "since a good scheduled backup last had all changes", _ -> {
             OptionalLong millis = server.backupAgeMillis();
             return millis.isPresent() ? millis.getAsLong() / 1000.0 : Double.POSITIVE_INFINITY;
         });
         counter(
                 "longboat.backup.failures",
                 "",
-                "attempts to take a backup, or to list them, that have failed",
+                "failed or stalled attempts, damaged objects, and rival writers",
                 _ -> server.backups().orElseThrow().failures());
     }
 

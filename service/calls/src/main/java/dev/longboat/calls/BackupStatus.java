@@ -4,9 +4,10 @@ import java.util.OptionalLong;
 
 /// How the backups go that a server or its cluster takes by itself. Immutable.
 ///
-/// @param takenMillis when the last good one was taken, in milliseconds since the epoch; empty
+/// @param takenMillis when a good one last had all changes, in milliseconds since 1970; empty
 ///     while none is known
-/// @param failures how many attempts to take one, or to list them, have failed at this server
+/// @param failures how many attempts to take one, or to list them, have failed or stalled at this
+///     server, and how many damaged objects and rival writers it has found
 /// @param isFailing whether the last attempt has failed
 public record BackupStatus(OptionalLong takenMillis, long failures, boolean isFailing) {
     /// The status before the first attempt.

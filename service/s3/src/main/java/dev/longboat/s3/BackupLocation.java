@@ -2,15 +2,19 @@ package dev.longboat.s3;
 
 import dev.longboat.api.BackupException;
 import dev.longboat.backup.BackupRepository;
-import dev.longboat.backup.FinishedBackup;
 import dev.longboat.backup.ObjectStore;
+import dev.longboat.backup.internal.BackupIndex;
+import dev.longboat.backup.internal.Piece;
+import dev.longboat.disk.DataDirectory;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.LinuxDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -24,18 +28,51 @@ public final class BackupLocation {
     private static final Pattern BUCKET = Pattern.compile(
             "(?i:" + SCHEME + ")([A-Za-z0-9][\\w.-]{1,61}[A-Za-z0-9])((?:/(?!\\.\\.?(?:/|$))[^/]+)*)/?");
     private static final Pattern ONE_BACKUP = Pattern.compile("(.+)/backups/([0-9]{10})");
-    private static final Set<String> IN_A_REPOSITORY = Set.of("backups", "pieces", "LOCK", "INCOMING", "lost+found");
+    private static final Set<String> IN_A_REPOSITORY = Set.of("backups", "pieces", "LOCK", "INCOMING");
 
     private final String text;
+    private final Optional<Path> keyFile;
 
-    private BackupLocation(String text) {
+    private BackupLocation(String text, Optional<Path> keyFile) {
         this.text = text;
+        this.keyFile = keyFile;
+    }
+
+    /// Returns this location with the file of its [BackupKey], which is read at each opening.
+    public BackupLocation withKeyFile(Optional<Path> file) {
+        return new BackupLocation(text, file);
+    }
+
+    public boolean isEncrypted() {
+        return keyFile.isPresent();
+    }
+
+    /// Returns the number of the one backup that is named; empty for a whole repository.
+    public OptionalLong number() {
+        Matcher one = ONE_BACKUP.matcher(text);
+        return one.matches() ? OptionalLong.of(Long.parseLong(one.group(2))) : OptionalLong.empty();
+    }
+
+    /// Whether another location is in the same repository.
+    public boolean isBeside(BackupLocation other) {
+        return normalRoot().equals(other.normalRoot());
+    }
+
+    private String normalRoot() {
+        return isUrl(text)
+                ? root().replaceFirst("/$", "")
+                : Path.of(root()).toAbsolutePath().normalize().toString();
+    }
+
+    private String root() {
+        Matcher one = ONE_BACKUP.matcher(text);
+        return one.matches() ? one.group(1) : text;
     }
 
     /// Returns the location that a text names; empty if it is a URL, but not that of a bucket.
     public static Optional<BackupLocation> parse(String text) {
         boolean isValid = isUrl(text) ? BUCKET.matcher(text).matches() : !text.contains("\0");
-        return isValid ? Optional.of(new BackupLocation(text)) : Optional.empty();
+        return isValid ? Optional.of(new BackupLocation(text, Optional.empty())) : Optional.empty();
     }
 
     /// Whether a text has the form of a URL, and so is no path.
@@ -71,14 +108,44 @@ public final class BackupLocation {
         if (!isUrl(text)) {
             LinuxDisk disk = LinuxDisk.at(Path.of(text));
             disk.createRoot();
-            for (String name : disk.list("")) {
-                if (!IN_A_REPOSITORY.contains(name)) {
+            for (String name : isInUse(disk) ? List.<String>of() : disk.list("")) {
+                if (!IN_A_REPOSITORY.contains(name) && !DataDirectory.isOfTheSystem(name)) {
                     throw new BackupException(text + " holds \"" + name + "\": name a directory that is new, empty, or"
                             + " one to which a server has taken its backups");
                 }
             }
         }
-        return open(text, options);
+        ObjectStore objects = open(options);
+        try {
+            checkNotMixed(objects instanceof EncryptedObjects encrypted ? encrypted.stored() : objects);
+            return objects;
+        } catch (IOException | RuntimeException e) {
+            objects.close();
+            throw e;
+        }
+    }
+
+    private static boolean isInUse(Disk disk) throws IOException {
+        return disk.exists(Piece.FOLDER) && disk.exists(BackupIndex.FOLDER);
+    }
+
+    /// Refuses to encrypt beside what an interrupted first backup has left readable. A finished one
+    /// is refused when its index is read.
+    private void checkNotMixed(ObjectStore stored) throws IOException {
+        if (isEncrypted()
+                && stored.list(BackupIndex.FOLDER).isEmpty()
+                && stored.list(Piece.FOLDER).keySet().stream().anyMatch(Piece.NAME.asMatchPredicate())) {
+            throw new BackupException(text + " has pieces that are not encrypted. Encryption starts in an empty place");
+        }
+    }
+
+    /// Opens the repository as it is.
+    public ObjectStore open(S3Options options) throws IOException {
+        if (keyFile.isEmpty()) {
+            return openStored(root(), options);
+        }
+        BackupKey key = BackupKey.read(keyFile.get());
+        return new EncryptedObjects(openStored(root(), options), key);
     }
 
     /// Opens one backup of the repository: the one that is named, or else the newest.
@@ -87,27 +154,18 @@ public final class BackupLocation {
     ///     newest
     /// @throws dev.longboat.api.StoreException when there is no such backup, or it cannot be read
     public OpenBackup openBackup(S3Options options, Optional<Instant> since) throws IOException {
-        Matcher one = ONE_BACKUP.matcher(text);
-        ObjectStore objects = open(one.matches() ? one.group(1) : text, options);
+        BackupReader reader = new BackupReader(this, open(options), Optional.empty(), name -> "--found-from " + name);
         try {
-            BackupRepository repository = new BackupRepository(objects);
-            if (one.matches()) {
-                return new OpenBackup(repository.open(Long.parseLong(one.group(2))), objects);
-            }
-            return new OpenBackup(
-                    since.isPresent() ? repository.openFirstSince(since.get()) : repository.open(), objects);
-        } catch (IOException e) {
-            objects.close();
-            throw FinishedBackup.failure(e);
+            return new OpenBackup(reader.open(since), reader);
         } catch (RuntimeException e) {
-            objects.close();
+            reader.close();
             throw e;
         }
     }
 
-    private static ObjectStore open(String repository, S3Options options) throws IOException {
+    private static ObjectStore openStored(String repository, S3Options options) throws IOException {
         if (!isUrl(repository)) {
-            return ObjectStore.on(LinuxDisk.at(Path.of(repository)));
+            return new SharedDirectory(ObjectStore.on(LinuxDisk.at(Path.of(repository))));
         }
         Matcher url = BUCKET.matcher(repository);
         if (!url.matches()) {
@@ -124,10 +182,10 @@ public final class BackupLocation {
     /// A backup that can be read until this is closed. Confined to one thread at a time.
     ///
     /// @param disk has the backup in its root, and is called by its location
-    public record OpenBackup(Disk disk, ObjectStore objects) implements AutoCloseable {
+    public record OpenBackup(Disk disk, BackupReader reader) implements AutoCloseable {
         @Override
         public void close() {
-            objects.close();
+            reader.close();
         }
     }
 }

@@ -3,6 +3,7 @@
 /// **Nouns.** A [BackupLocation] is what a user names. It opens an [S3Bucket] with the [S3Options]
 /// of the process, to which [AwsSettings] adds the user's profile. Whatever goes wrong there is a
 /// [BucketException]. The layout of the objects belongs to the module `backup`.
+/// [EncryptedObjects] hides them with a [BackupKey], and a [BackupReader] finds the one to restore.
 ///
 /// **Files.** It reads `~/.aws/config` and `~/.aws/credentials`.
 ///

@@ -4,8 +4,10 @@ import dev.longboat.api.BackupException;
 import dev.longboat.api.CorruptionException;
 import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.api.StoreException;
+import dev.longboat.backup.internal.RepositoryDisk;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.DamagedFileException;
+import dev.longboat.disk.DataDirectory;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;
 import dev.longboat.disk.DiskFullException;
@@ -52,8 +54,7 @@ public final class BackupDirectory implements Closeable {
     private static final String FILES = "files";
     private static final String LOCK = "LOCK";
     private static final String CATALOGUE_BEING_MADE = BackupCatalogue.NAME + ".new";
-    private static final Set<String> NAMES =
-            Set.of(FILES, LOCK, BackupCatalogue.NAME, CATALOGUE_BEING_MADE, "lost+found");
+    private static final Set<String> NAMES = Set.of(FILES, LOCK, BackupCatalogue.NAME, CATALOGUE_BEING_MADE);
 
     private final Disk disk;
     private final Clock clock;
@@ -101,7 +102,7 @@ public final class BackupDirectory implements Closeable {
     /// Opens the root of a disk to receive a backup.
     public static BackupDirectory open(Disk disk, Clock clock) throws IOException {
         for (String name : disk.list("")) {
-            if (!NAMES.contains(name)) {
+            if (!NAMES.contains(name) && !DataDirectory.isOfTheSystem(name)) {
                 throw new BackupException(disk + " holds \"" + name
                         + "\", which belongs to no backup: name a directory that is new," + " empty, or a backup's");
             }
@@ -136,7 +137,7 @@ public final class BackupDirectory implements Closeable {
 
     /// Returns the name under which the directory stores a file.
     static String storedName(HeldFile file) {
-        return FILES + "/" + flat(file.name()) + "." + BackupCatalogue.hex(file.crc32c());
+        return RepositoryDisk.storedName(file);
     }
 
     private static String partName(String name) {

@@ -1,17 +1,23 @@
 package dev.longboat.backup;
 
 import dev.longboat.api.BackupException;
+import dev.longboat.backup.internal.BackupIndex;
+import dev.longboat.backup.internal.BackupListing;
+import dev.longboat.backup.internal.IndexCodec;
+import dev.longboat.backup.internal.IndexHeader;
+import dev.longboat.backup.internal.KeepPolicy;
+import dev.longboat.backup.internal.Piece;
+import dev.longboat.backup.internal.PieceSweep;
+import dev.longboat.backup.internal.RepositoryDisk;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.Disk;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
+import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /// Several backups of one store in an [ObjectStore], which share what they have in common. Confined
@@ -23,9 +29,9 @@ import java.util.function.Predicate;
 /// ```
 ///
 /// Writers need no lock. A writer that has seen backup N as the newest uses only the pieces of that
-/// backup and pieces with the number N + 1, and publishes by creating the index N + 1, which only
-/// one can do. So whoever has published M may delete every piece with a number up to M that no
-/// index up to M lists: no later backup can come to need it (BK2).
+/// backup or of the newest of its own series, and pieces with the number N + 1. It publishes by
+/// creating the index N + 1, which only one can do. So whoever has published M may delete every
+/// piece with a number up to M that no index lists: no later backup can come to need it (BK2).
 ///
 /// A store and those restored from it have the same id. The *series* of a backup tells them apart,
 /// and a writer prunes only its own.
@@ -55,7 +61,7 @@ public final class BackupRepository {
 
     /// Returns the newest backup of a series that meets a condition.
     public Optional<BackupCatalogue> newest(String series, Predicate<BackupCatalogue> condition) throws IOException {
-        return newestWhere(index -> index.series().equals(series) && condition.test(index.catalogue()))
+        return newestWhere(index -> index.header().series().equals(series) && condition.test(index.catalogue()))
                 .map(BackupIndex::catalogue);
     }
 
@@ -69,7 +75,7 @@ public final class BackupRepository {
     /// Returns a certain backup, as [#open()] does.
     public Disk open(long number) throws IOException {
         try {
-            return new RepositoryDisk(objects, read(number));
+            return new RepositoryDisk(objects, read(number), () -> {});
         } catch (NoSuchFileException e) {
             throw new BackupException(objects + " has no backup " + number + ", or has it no longer", e);
         }
@@ -82,7 +88,7 @@ public final class BackupRepository {
         for (long number : numbers.reversed()) {
             Optional<BackupIndex> index = readIfWhole(number);
             if (index.isPresent() && index.get().catalogue().takenMillis() >= time.toEpochMilli()) {
-                return new RepositoryDisk(objects, index.get());
+                return new RepositoryDisk(objects, index.get(), () -> {});
             }
         }
         return open(numbers.getFirst());
@@ -98,10 +104,7 @@ public final class BackupRepository {
 
     /// Returns the numbers of all backups, the newest first.
     private List<Long> numbers() throws IOException {
-        return objects.list(BackupIndex.FOLDER).reversed().keySet().stream()
-                .filter(BackupIndex.NAME.asMatchPredicate())
-                .map(Long::valueOf)
-                .toList();
+        return BackupListing.numbersAfter(objects, 0).reversed();
     }
 
     private long newestNumber() throws IOException {
@@ -119,7 +122,7 @@ public final class BackupRepository {
     }
 
     private BackupIndex read(long number) throws IOException {
-        return BackupIndex.decode(number, objects.read(BackupIndex.placeOf(number)));
+        return new IndexCodec(objects).read(number);
     }
 
     private Optional<BackupIndex> readIfWhole(long number) throws IOException {
@@ -135,14 +138,11 @@ public final class BackupRepository {
     /// @param permit runs as late as possible before that, and throws to prevent it
     /// @throws BackupException when another writer has published one since this one began
     void publish(BackupIndex index, Runnable permit) throws IOException {
-        String place = BackupIndex.placeOf(index.number());
+
         if (newestNumber() == index.number() - 1) {
             permit.run();
-            if (objects.create(place, index.encode())) {
-                if (newestNumber() == index.number()) {
-                    return;
-                }
-                objects.delete(place); // The name may have been free only because it was pruned.
+            if (BackupListing.publish(objects, index)) {
+                return;
             }
         }
         throw new BackupException("somebody else has put a backup into " + objects + " meanwhile; try again");
@@ -151,48 +151,22 @@ public final class BackupRepository {
     /// Deletes the older backups of a series, and then the pieces that no backup needs. The newest
     /// backup without damage stays in any case, and so does all that a damaged index may list.
     ///
+    /// A manual backup of another data directory stays too, since it may be of another history.
+    ///
     /// @param published has just been published by the caller
     /// @param keep how many backups of its series stay
-    void prune(BackupIndex published, int keep) throws IOException {
-        List<BackupIndex> kept = new ArrayList<>(List.of(published));
-        int ownCount = 1;
-        boolean hasGoodOne = published.catalogue().damaged().isEmpty();
-        long unknownUpTo = 0;
-        for (long number : numbers()) {
-            if (number >= published.number()) {
-                continue;
-            }
-            BackupIndex index = readIfWhole(number).orElse(null);
-            if (index == null) {
-                unknownUpTo = Math.max(unknownUpTo, number);
-            } else if (!isOfSameSeries(index, published)) {
-                kept.add(index);
-            } else if (++ownCount <= keep
-                    || (!hasGoodOne && index.catalogue().damaged().isEmpty())) {
-                kept.add(index);
-                hasGoodOne |= index.catalogue().damaged().isEmpty();
-            } else {
-                objects.delete(BackupIndex.placeOf(number));
-            }
+    void prune(BackupIndex published, int keep, long nowMillis) throws IOException {
+        IndexHeader own = published.header();
+        List<IndexHeader> line = BackupListing.of(objects).lines().of(own.series()).stream()
+                .filter(other -> other.number() <= own.number() && other.store().equals(own.store()))
+                .filter(other -> !own.isManual() || other.identity() == own.identity())
+                .toList();
+        for (IndexHeader expired : new KeepPolicy(Math.max(1, keep), Duration.ZERO).expired(line, nowMillis)) {
+            objects.delete(BackupIndex.placeOf(expired.number()));
         }
-        deletePieces(unknownUpTo + 1, published.number(), kept);
-    }
-
-    private static boolean isOfSameSeries(BackupIndex one, BackupIndex other) {
-        return one.series().equals(other.series())
-                && one.catalogue().store().equals(other.catalogue().store());
-    }
-
-    private void deletePieces(long firstBackup, long lastBackup, List<BackupIndex> kept) throws IOException {
-        Set<String> needed = new HashSet<>();
-        kept.forEach(index -> index.allPieces().forEach(piece -> needed.add(piece.name())));
-        for (String name : objects.list(Piece.FOLDER).keySet()) {
-            if (Piece.NAME.matcher(name).matches()
-                    && Piece.backupOf(name) >= firstBackup
-                    && Piece.backupOf(name) <= lastBackup
-                    && !needed.contains(name)) {
-                objects.delete(Piece.FOLDER + "/" + name);
-            }
+        for (String piece :
+                new PieceSweep().run(objects, own.number(), nowMillis).garbage()) {
+            objects.delete(piece);
         }
     }
 }

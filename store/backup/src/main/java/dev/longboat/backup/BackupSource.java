@@ -1,6 +1,7 @@
 package dev.longboat.backup;
 
 import dev.longboat.api.ScrubFinding;
+import dev.longboat.backup.internal.Checksums;
 import dev.longboat.disk.DataDirectory;
 import dev.longboat.journal.JournalFiles;
 import java.nio.ByteBuffer;
@@ -28,9 +29,6 @@ import org.jspecify.annotations.Nullable;
 public final class BackupSource implements AutoCloseable {
     /// The size of a chunk in bytes. The last chunk of a file may be shorter.
     public static final int CHUNK_BYTES = 256 << 10;
-
-    /// The polynomial of CRC32C, its lowest power first.
-    private static final int CRC32C_POLYNOMIAL = 0x82f63b78;
 
     private final Image image;
 
@@ -184,7 +182,7 @@ public final class BackupSource implements AutoCloseable {
         damage = damage.or(() -> unreadable);
         data.flip();
         crc.update(data.duplicate());
-        difference = behind(difference, data.remaining());
+        difference = Checksums.shifted(difference, data.remaining());
         BackupPart.Chunk chunk = new BackupPart.Chunk(offset, data, sumOf(data));
         offset += data.remaining();
         sentBytes += data.remaining();
@@ -200,16 +198,6 @@ public final class BackupSource implements AutoCloseable {
     private BackupPart end() {
         file = null;
         return new BackupPart.FileEnd((int) crc.getValue() ^ difference, damage);
-    }
-
-    /// Returns what the difference between the checksums of two files becomes when the same bytes
-    /// are added to both. It depends only on their number.
-    static int behind(int difference, int bytes) {
-        int after = difference;
-        for (int bit = 0; bit < 8 * bytes && after != 0; bit++) {
-            after = (after >>> 1) ^ ((after & 1) * CRC32C_POLYNOMIAL);
-        }
-        return after;
     }
 
     @Override

@@ -19,10 +19,17 @@ record DiskObjectStore(Disk disk) implements ObjectStore {
 
     @Override
     public SortedMap<String, Long> list(String folder) throws IOException {
+        return listAfter(folder, "");
+    }
+
+    @Override
+    public SortedMap<String, Long> listAfter(String folder, String start) throws IOException {
         SortedMap<String, Long> sizes = new TreeMap<>();
         if (disk.exists(folder)) {
             for (String name : disk.list(folder)) {
-                sizes.put(name, size(folder + "/" + name));
+                if (name.compareTo(start) > 0) {
+                    sizes.put(name, size(folder + "/" + name));
+                }
             }
         }
         return sizes;

@@ -13,6 +13,11 @@ public interface ObjectStore extends Closeable {
     /// Returns the objects of a folder: their sizes in bytes, by their names within the folder.
     SortedMap<String, Long> list(String folder) throws IOException;
 
+    /// Returns those objects of a folder whose names sort after a text, as [#list] does.
+    default SortedMap<String, Long> listAfter(String folder, String name) throws IOException {
+        return list(folder).tailMap(name + '\0');
+    }
+
     /// Returns the bytes of an object.
     ///
     /// @throws NoSuchFileException when there is none

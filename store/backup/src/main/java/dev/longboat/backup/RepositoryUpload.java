@@ -1,16 +1,25 @@
 package dev.longboat.backup;
 
 import dev.longboat.api.BackupException;
+import dev.longboat.backup.internal.BackupIndex;
+import dev.longboat.backup.internal.Checksums;
+import dev.longboat.backup.internal.IndexHeader;
+import dev.longboat.backup.internal.Piece;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.DamagedFileException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -22,11 +31,17 @@ public final class RepositoryUpload {
     /// frequent backups do not leave thousands of tiny objects.
     private static final int SHORT_PIECE_BYTES = 1 << 20;
 
+    /// Each backup reads back so many pieces of the one before, and one in 30 of the rest.
+    private static final int READ_BACK_MIN = 8;
+
+    private static final int READ_BACK_SHARE = 30;
+
     private final BackupRepository repository;
     private final ObjectStore objects;
     private final long number;
     private final String series;
     private final Optional<BackupIndex> before;
+    private final Clock clock;
     private final long takenMillis;
 
     /// The sizes of the pieces that the repository had at the beginning, by their names.
@@ -55,7 +70,11 @@ public final class RepositoryUpload {
         this.number = number;
         this.series = series;
         this.before = before;
-        this.present = objects.list(Piece.FOLDER);
+        this.clock = clock;
+        this.present = new HashMap<>(objects.list(Piece.FOLDER));
+        if (before.isPresent()) {
+            readBack(before.get());
+        }
         before.filter(index -> index.number() == number - 1)
                 .ifPresent(index -> index.catalogue().files().stream()
                         .filter(file -> index.piecesOf(file).stream().allMatch(this::isPresent))
@@ -63,8 +82,33 @@ public final class RepositoryUpload {
         this.takenMillis = clock.wallMillis();
     }
 
+    /// Checks a share of the pieces, and those that may be sent again with what follows them. The
+    /// file of a damaged one is sent anew.
+    private void readBack(BackupIndex index) throws IOException {
+        List<Piece> all =
+                new ArrayList<>(index.storedPieces().filter(this::isPresent).toList());
+        Collections.shuffle(all, new Random(number));
+        Set<Piece> share =
+                new LinkedHashSet<>(all.subList(0, Math.min(all.size(), READ_BACK_MIN + all.size() / READ_BACK_SHARE)));
+        index.catalogue().files().reversed().stream()
+                .filter(file -> file.name().startsWith("journal/"))
+                .limit(2) // The segment that was being written, and the empty one after it.
+                .forEach(file -> share.add(index.piecesOf(file).getLast()));
+        for (Piece piece : share) {
+            try {
+                var _ = piece.read(objects);
+            } catch (DamagedFileException e) {
+                present.remove(piece.name());
+                System.getLogger("dev.longboat.engine")
+                        .log(
+                                Level.WARNING,
+                                "a piece of the last backup is damaged, so its file is sent again: " + e.getMessage());
+            }
+        }
+    }
+
     private boolean isPresent(Piece piece) {
-        return present.getOrDefault(piece.name(), -1L) == piece.bytes();
+        return piece.isIn(present);
     }
 
     /// Returns the catalogue of the newest backup so far; empty when there is none.
@@ -133,17 +177,24 @@ public final class RepositoryUpload {
             throw new BackupException("the backup ended before it was whole");
         }
         BackupCatalogue catalogue = new BackupCatalogue(begin.store(), begin.revision(), takenMillis, files, damaged);
-        BackupIndex index = new BackupIndex(number, series, catalogue, pieces);
+        BackupIndex index = new BackupIndex(
+                IndexHeader.of(number, series, catalogue, Optional.empty()),
+                catalogue,
+                pieces,
+                Map.of(),
+                Optional.empty());
         repository.publish(index, permit);
-        return new Published(repository, index);
+        return new Published(repository, index, clock);
     }
 
     /// A backup that is whole, and was the newest a moment ago. Confined to one thread at a time.
     public static final class Published {
         private final BackupRepository repository;
         private final BackupIndex index;
+        private final Clock clock;
 
-        private Published(BackupRepository repository, BackupIndex index) {
+        private Published(BackupRepository repository, BackupIndex index, Clock clock) {
+            this.clock = clock;
             this.repository = repository;
             this.index = index;
         }
@@ -154,7 +205,7 @@ public final class RepositoryUpload {
 
         /// Deletes all but so many backups of its series, and what interrupted attempts have left.
         public void prune(int keep) throws IOException {
-            repository.prune(index, keep);
+            repository.prune(index, keep, clock.wallMillis());
         }
     }
 
@@ -197,7 +248,7 @@ public final class RepositoryUpload {
             }
             pending.writeBytes(bytes);
             sumOfSent.update(bytes);
-            sumOfKept = BackupSource.behind(sumOfKept, bytes.length);
+            sumOfKept = Checksums.shifted(sumOfKept, bytes.length);
             offset += bytes.length;
         }
 
@@ -205,9 +256,8 @@ public final class RepositoryUpload {
             byte[] bytes = pending.toByteArray();
             pending.reset();
             Piece piece = Piece.of(number, bytes);
-            if (!isPresent(piece) && !objects.create(piece.place(), bytes)) {
-                objects.delete(piece.place()); // Its name says what it should hold, so it is damaged.
-                throw new DamagedFileException(piece.place(), 0, "an earlier attempt has left other bytes; try again");
+            if (!isPresent(piece)) {
+                piece.write(objects, bytes);
             }
             stored.add(piece);
         }

@@ -53,9 +53,9 @@ public final class StagedDirectory implements Closeable {
             DataDirectory.IDENTITY,
             DataDirectory.IDENTITY + ".new");
 
-    /// The names that may be in a directory that counts as empty. The file system makes the first;
-    /// a start that was refused may have left the second, and a server its certificates.
-    private static final Set<String> IN_AN_EMPTY_ONE = Set.of("lost+found", DataDirectory.LOCK, DataDirectory.TLS);
+    /// The names that may be in a directory that counts as empty. A start that was refused may have
+    /// left the first, and a server its certificates.
+    private static final Set<String> IN_AN_EMPTY_ONE = Set.of(DataDirectory.LOCK, DataDirectory.TLS);
 
     private final Disk parent;
     private final String name;
@@ -109,7 +109,7 @@ public final class StagedDirectory implements Closeable {
     private List<String> found() throws IOException {
         try {
             return parent.list(name).stream()
-                    .filter(entry -> !IN_AN_EMPTY_ONE.contains(entry))
+                    .filter(entry -> !IN_AN_EMPTY_ONE.contains(entry) && !DataDirectory.isOfTheSystem(entry))
                     .toList();
         } catch (NotDirectoryException _) {
             throw taken();

@@ -9,8 +9,8 @@
 /// [Checkpoint] of an image. Checkpoints and restored stores are made in a [StagedDirectory]. An
 /// [ArchiveSource] makes an [Archive], which is a backup in one file.
 ///
-/// A [BackupRepository] keeps several backups in an [ObjectStore]. Each is a [BackupIndex] that
-/// lists [Piece]s, comes in through a [RepositoryUpload], and is read through a [RepositoryDisk].
+/// A [BackupRepository] keeps several backups in an [ObjectStore]. They come in through a
+/// [RepositoryUpload], or by the steps of the package `internal`, which has their format.
 ///
 /// **Files.** Those of a backup, described in `docs/formats/backup.md`.
 ///

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /// The root directory of one store. One process owns it for as long as this object is open (D4).
 ///
@@ -38,9 +39,16 @@ public final class DataDirectory implements Closeable {
     /// leaves it alone.
     public static final String TLS = "tls";
 
+    /// The name of the file by which a single server knows its own scheduled backups.
+    public static final String RUNS = "RUNS";
+
     static final String IDENTITY_BEING_MADE = SealedText.beingMade(IdentityFile.NAME);
 
-    private static final Set<String> IN_NO_STORE = Set.of(LOCK, IDENTITY_BEING_MADE, TLS, "lost+found");
+    private static final Set<String> IN_NO_STORE = Set.of(LOCK, IDENTITY_BEING_MADE, TLS);
+    private static final Pattern OF_THE_SYSTEM = Pattern.compile(
+            "lost\\+found|[.~#]snapshots?|\\.snap|\\.zfs|\\.nfs\\p{XDigit}+|\\.Trash.*|#recycle|@eaDir|\\.directory"
+                    + "|\\.DS_Store|\\._.*|\\.fseventsd|\\.Spotlight-V100|\\.TemporaryItems"
+                    + "|Thumbs\\.db|desktop\\.ini|\\$RECYCLE\\.BIN|System Volume Information");
     private static final Set<String> IN_EVERY_STORE = Set.of("journal", "manifest");
 
     private final Disk disk;
@@ -125,7 +133,7 @@ public final class DataDirectory implements Closeable {
                             + " or a copy into this directory was interrupted, repeat it into an empty one");
         }
         Optional<String> stranger =
-                names.stream().filter(name -> !IN_NO_STORE.contains(name)).findFirst();
+                names.stream().filter(name -> !isInNoStore(name)).findFirst();
         if (stranger.isPresent()) {
             throw new ForeignFormatException("%s: no %s, but \"%s\" is there: this is not a Longboat data directory;"
                             .formatted(disk, IdentityFile.NAME, stranger.get())
@@ -145,7 +153,16 @@ public final class DataDirectory implements Closeable {
     /// renamed again at every opening: the sync of its name may have failed, and repeating a failed
     /// sync proves nothing.
     private static boolean isInUse(Disk disk) throws IOException {
-        return disk.list("").stream().anyMatch(name -> !IN_NO_STORE.contains(name) && !name.equals(IdentityFile.NAME));
+        return disk.list("").stream().anyMatch(name -> !isInNoStore(name) && !name.equals(IdentityFile.NAME));
+    }
+
+    private static boolean isInNoStore(String name) {
+        return IN_NO_STORE.contains(name) || isOfTheSystem(name);
+    }
+
+    /// Whether file systems or desktops put this name into directories, which still count as empty.
+    public static boolean isOfTheSystem(String name) {
+        return OF_THE_SYSTEM.matcher(name).matches();
     }
 
     private static Identity make(Disk disk, Identity identity) throws IOException {

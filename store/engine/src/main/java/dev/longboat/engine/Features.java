@@ -28,9 +28,12 @@ public record Features(long bits) {
     /// A store whose id is not that of its cluster.
     public static final Features SEEDED = new Features(ManifestState.SEEDED);
 
+    /// Scheduled backups with indexes of format 2. It is only announced, and is in no manifest.
+    public static final Features BACKUP_LINES = new Features(0x100);
+
     /// What this release announces.
     public static final Features SUPPORTED =
-            LEASE_UPKEEP.union(TRIM_STATE).union(ETCD_SETUP).union(SEEDED);
+            LEASE_UPKEEP.union(TRIM_STATE).union(ETCD_SETUP).union(SEEDED).union(BACKUP_LINES);
 
     /// Whether this set has every feature of another one.
     public boolean containsAll(Features other) {

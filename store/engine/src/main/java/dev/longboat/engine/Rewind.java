@@ -11,6 +11,7 @@ import dev.longboat.api.Order;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
+import dev.longboat.backup.internal.MomentLostException;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -29,9 +30,11 @@ final class Rewind {
 
     private final Store store;
     private final long revision;
+    private final boolean hasDamage;
     private long leftOut;
 
-    private Rewind(Store store, long revision) {
+    private Rewind(Store store, long revision, boolean hasDamage) {
+        this.hasDamage = hasDamage;
         this.store = store;
         this.revision = revision;
     }
@@ -47,16 +50,18 @@ final class Rewind {
             }
             return revision;
         } catch (RevisionException e) {
-            throw new BackupException("the backup does not reach back to " + time + ": " + e.getMessage(), e);
+            throw new BackupException(
+                    "the backup does not reach back to " + time + ": " + e.getMessage(), new MomentLostException(0));
         }
     }
 
     /// Makes the keys what they were at a revision.
     ///
+    /// @param hasDamage whether files of the store are known to be damaged
     /// @return how many keys are missing because their lease has ended
     /// @throws BackupException when the version that a key had then is forgotten or damaged
-    static long to(Store store, long revision, Consumer<String> progress) {
-        Rewind rewind = new Rewind(store, revision);
+    static long to(Store store, long revision, boolean hasDamage, Consumer<String> progress) {
+        Rewind rewind = new Rewind(store, revision, hasDamage);
         try {
             Optional<byte[]> from = Optional.of(new byte[0]);
             for (int ranges = 1; from.isPresent(); ranges++) {
@@ -69,7 +74,9 @@ final class Rewind {
             }
             return rewind.leftOut;
         } catch (RevisionException e) {
-            throw new BackupException("the backup no longer has all keys of that moment: " + e.getMessage(), e);
+            throw new BackupException(
+                    "the backup no longer has all keys of that moment: " + e.getMessage(),
+                    new MomentLostException(revision));
         }
     }
 
@@ -106,9 +113,13 @@ final class Rewind {
                 }
             }
         }
-        long damaged = store.revert(range, revision).unknown() - missing;
-        if (damaged > 0) {
-            throw new BackupException(damaged + " keys of that moment are damaged in the backup");
+        long lost = store.revert(range, revision).unknown() - missing;
+        if (lost > 0) {
+            throw new BackupException(
+                    "the backup cannot tell what " + lost
+                            + " keys were at that moment: their versions have been purged or forgotten since"
+                            + (hasDamage ? ", or are damaged" : ""),
+                    new MomentLostException(revision));
         }
         leftOut += missing;
     }

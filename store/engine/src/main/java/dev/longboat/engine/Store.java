@@ -105,7 +105,7 @@ public final class Store implements AutoCloseable {
     private final Intake intake;
     private final Compressor compressor;
     private final AtomicLong nextUpload;
-    private final int segmentBytes;
+    final int segmentBytes;
     private final Scrub scrub;
     private final StoreSpace space;
 

@@ -77,13 +77,13 @@ final class StoreImage implements Image {
     private @Nullable DiskFile open;
     private boolean closed;
 
+    /// What an image is taken with. Immutable.
+    ///
+    /// @param earlier how far an earlier image reached; the journal up to there is not read again
+    record Plan(int segmentBytes, Optional<RevisionScan> earlier) {}
+
     private StoreImage(
-            OpenStore store,
-            TableSet held,
-            SegmentPins.Range pinned,
-            ManifestState live,
-            Position durable,
-            int segmentBytes)
+            OpenStore store, TableSet held, SegmentPins.Range pinned, ManifestState live, Position durable, Plan plan)
             throws IOException {
         this.store = store;
         this.held = held;
@@ -96,7 +96,7 @@ final class StoreImage implements Image {
         for (ChainedSegment segment : state.segments()) {
             String name = JournalFiles.nameOf(segment.id());
             if (segment.isOpen()) {
-                make(name, JournalFiles.emptySegment(id(), segment, segmentBytes));
+                make(name, JournalFiles.emptySegment(id(), segment, plan.segmentBytes()));
             } else {
                 ImageFile.Kind kind = segment.id() == last.id() ? ImageFile.Kind.TAIL : ImageFile.Kind.SEGMENT;
                 files.add(new ImageFile(name, segment.end(), kind));
@@ -106,7 +106,12 @@ final class StoreImage implements Image {
             files.add(new ImageFile(Table.nameOf(table.id()), table.fileBytes(), ImageFile.Kind.TABLE));
         }
         make(MANIFEST, ManifestFile.whole(id(), 1, state));
-        this.reached = RevisionScan.of(disk(), id(), state);
+        this.reached = RevisionScan.of(disk(), id(), state, plan.earlier());
+    }
+
+    /// How far the image reaches.
+    RevisionScan reached() {
+        return reached;
     }
 
     /// Takes an image of a store as it is now. What cannot be read in the journal is first written
@@ -118,8 +123,12 @@ final class StoreImage implements Image {
     /// been added meanwhile. This is briefly not so between an edit and its effect, and then the
     /// method tries again.
     static StoreImage of(OpenStore store, int segmentBytes) {
+        return of(store, new Plan(segmentBytes, Optional.empty()));
+    }
+
+    static StoreImage of(OpenStore store, Plan plan) {
         try {
-            return takeReadable(store, segmentBytes);
+            return takeReadable(store, plan);
         } catch (IOException e) {
             throw Failures.ofRead(e);
         }
@@ -131,6 +140,10 @@ final class StoreImage implements Image {
     ///
     /// @throws NotLeadingException when that cannot be told
     static StoreImage ofCommitted(Store replica, int segmentBytes) {
+        return ofCommitted(replica, new Plan(segmentBytes, Optional.empty()));
+    }
+
+    static StoreImage ofCommitted(Store replica, Plan plan) {
         OpenStore store = replica.parts;
         store.replicator().awaitCurrent(); // An empty commit is answered even if this node lags.
         for (int tries = 0; tries < TRIES_MAX; tries++) {
@@ -139,10 +152,13 @@ final class StoreImage implements Image {
             if (!isBehindTables(truncation, store.manifest().state())) {
                 settle(store);
             }
-            StoreImage image = of(store, segmentBytes);
+            StoreImage image = of(store, plan);
             boolean isGood = false;
             try {
                 replica.commit(Transaction.of()); // It is answered after the entry that is under way.
+                if (store.state().index() < image.reached.index()) {
+                    store.replicator().awaitCurrent();
+                }
                 isGood = store.state().index() >= image.reached.index()
                         && store.log().truncation().equals(truncation)
                         && isBehindTables(truncation, image.state);
@@ -172,17 +188,21 @@ final class StoreImage implements Image {
         }
     }
 
-    private static StoreImage takeReadable(OpenStore store, int segmentBytes) throws IOException {
+    private static StoreImage takeReadable(OpenStore store, Plan plan) throws IOException {
         try {
-            return UnreadableException.unlessDamaged(() -> take(store, segmentBytes));
+            return UnreadableException.unlessDamaged(() -> take(store, plan));
         } catch (UnreadableException _) {
             store.settle();
-            return take(store, segmentBytes);
+            return take(store, plan);
         }
     }
 
     /// Takes an image of the files as they are, with entries that are not committed.
     static StoreImage take(OpenStore store, int segmentBytes) throws IOException {
+        return take(store, new Plan(segmentBytes, Optional.empty()));
+    }
+
+    private static StoreImage take(OpenStore store, Plan plan) throws IOException {
         while (true) {
             store.health().check();
             TableSet set = store.state().hold();
@@ -199,7 +219,7 @@ final class StoreImage implements Image {
                         && live.features() == store.manifest().state().features()) {
                     // From here on the live segments are kept, and later ones may be deleted.
                     segments.forEach(pinned::cover);
-                    StoreImage image = new StoreImage(store, set, pinned, live, durable, segmentBytes);
+                    StoreImage image = new StoreImage(store, set, pinned, live, durable, plan);
                     taken = true;
                     return image;
                 }

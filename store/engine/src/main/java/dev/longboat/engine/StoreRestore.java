@@ -249,7 +249,7 @@ public final class StoreRestore {
         long leftOut = 0;
         if (moment < catalogue.revision()) {
             try (Store store = openStore()) {
-                leftOut = Rewind.to(store, moment, progress);
+                leftOut = Rewind.to(store, moment, !catalogue.damaged().isEmpty(), progress);
                 revision = store.revision();
             }
         }

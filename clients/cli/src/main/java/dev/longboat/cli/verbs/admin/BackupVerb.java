@@ -1,10 +1,13 @@
 package dev.longboat.cli.verbs.admin;
 
+import dev.longboat.api.BackupException;
 import dev.longboat.backup.BackupCatalogue;
 import dev.longboat.backup.BackupDirectory;
+import dev.longboat.backup.BackupPart;
 import dev.longboat.backup.BackupRepository;
 import dev.longboat.backup.ObjectStore;
 import dev.longboat.backup.RepositoryUpload;
+import dev.longboat.backup.internal.IndexHeader;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
@@ -16,6 +19,7 @@ import dev.longboat.s3.BackupLocation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -36,8 +40,6 @@ import picocli.CommandLine.Option;
             "  lbclient backup --to s3://bucket/prefix --incremental"
         })
 public final class BackupVerb implements Verb {
-    /// The series of these backups in a repository. Like a directory, it has one backup.
-    private static final String SERIES = "manual";
 
     @Option(
             names = "--to",
@@ -57,8 +59,8 @@ public final class BackupVerb implements Verb {
 
     @Override
     public ExitCode run(Call call) throws IOException {
-        BackupLocation location = BucketOptions.location(call, to);
-        return location.isRepository()
+        BackupLocation location = bucket.location(call, to);
+        return location.isRepository() || location.isEncrypted()
                 ? toRepository(call, location)
                 : toDirectory(call, location.path().orElseThrow());
     }
@@ -66,16 +68,18 @@ public final class BackupVerb implements Verb {
     private ExitCode toDirectory(Call call, Path path) throws IOException {
         try (BackupDirectory directory = BackupDirectory.open(path)) {
             directory.catalogue().ifPresent(this::requireIncremental);
-            BackupReceiver receiver = BackupReceiver.receive(call, directory.held(), directory::accept);
+            BackupReceiver receiver =
+                    BackupReceiver.receive(call, directory.held(), notBehind(directory.catalogue(), directory::accept));
             return report(call, directory.received().orElseThrow(), receiver);
         }
     }
 
     private ExitCode toRepository(Call call, BackupLocation location) throws IOException {
         try (ObjectStore objects = location.openToWrite(bucket.s3(call))) {
-            RepositoryUpload upload = new BackupRepository(objects).upload(SERIES, Clock.system());
+            RepositoryUpload upload = new BackupRepository(objects).upload(IndexHeader.MANUAL, Clock.system());
             upload.catalogue().ifPresent(this::requireIncremental);
-            BackupReceiver receiver = BackupReceiver.receive(call, upload.held(), upload::accept);
+            BackupReceiver receiver =
+                    BackupReceiver.receive(call, upload.held(), notBehind(upload.catalogue(), upload::accept));
             RepositoryUpload.Published published = upload.publish(() -> {});
             try {
                 published.prune(1);
@@ -84,6 +88,22 @@ public final class BackupVerb implements Verb {
             }
             return report(call, published.catalogue(), receiver);
         }
+    }
+
+    /// Refuses a store that lacks changes of the backup which it would supersede.
+    private BackupReceiver.Destination notBehind(
+            Optional<BackupCatalogue> present, BackupReceiver.Destination destination) {
+        return part -> {
+            if (part instanceof BackupPart.Begin begin
+                    && present.isPresent()
+                    && present.get().store().equals(begin.store())
+                    && present.get().revision() > begin.revision()) {
+                throw new BackupException(
+                        to + " holds a backup of revision " + present.get().revision() + ", but the store is at "
+                                + begin.revision() + " and lacks its changes: name another place");
+            }
+            destination.accept(part);
+        };
     }
 
     private void requireIncremental(BackupCatalogue present) {

@@ -1,14 +1,16 @@
 package dev.longboat.cli.verbs.admin;
 
+import dev.longboat.api.BackupException;
 import dev.longboat.backup.FinishedBackup;
 import dev.longboat.cli.process.PathConverter;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.s3.BackupLocation;
+import dev.longboat.s3.BackupReader;
 import dev.longboat.s3.S3Options;
 import java.io.IOException;
 import java.net.URI;
-import java.time.Instant;
+import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -28,20 +30,21 @@ final class BucketOptions {
             description = "Ask the metadata service of this machine or container for the keys.")
     private boolean instanceRole;
 
-    /// Does something with a backup.
-    interface Reader<T> {
-        /// Reads it. `name` says where it is, if its location may have several
-        T read(FinishedBackup backup, Optional<String> name) throws IOException;
-    }
+    @Option(
+            names = "--backup-key-file",
+            paramLabel = "FILE",
+            description = "The key of encrypted backups, from lbclient backup-key.")
+    private @Nullable Path keyFile;
 
     /// Returns the location that the value of an option names.
-    static BackupLocation location(Call call, String text) {
+    BackupLocation location(Call call, String text) {
         String expanded = BackupLocation.isUrl(text)
                 ? text
                 : new PathConverter(call.here().env()).convert(text).toString();
         return BackupLocation.parse(expanded)
                 .orElseThrow(
-                        () -> new UsageException("'%s' is neither a path nor of the form s3://bucket/prefix", text));
+                        () -> new UsageException("'%s' is neither a path nor of the form s3://bucket/prefix", text))
+                .withKeyFile(Optional.ofNullable(keyFile));
     }
 
     S3Options s3(Call call) {
@@ -52,17 +55,28 @@ final class BucketOptions {
         return new S3Options(call.here().env(), url, instanceRole);
     }
 
-    /// Lets a reader have the backup at a location.
+    /// Returns the one backup in a directory or an archive, which is never encrypted.
+    static FinishedBackup plain(BackupLocation location) {
+        FinishedBackup backup = FinishedBackup.at(location.path().orElseThrow());
+        if (location.isEncrypted()) {
+            throw new BackupException(location + " is not encrypted, and so is refused with --backup-key-file");
+        }
+        return backup;
+    }
+
+    /// Opens a repository to read one of its backups.
     ///
-    /// @param since chooses among several backups, as in [BackupLocation#openBackup]
-    <T> T read(Call call, String text, Optional<Instant> since, Reader<T> reader) throws IOException {
-        BackupLocation location = location(call, text);
-        if (!location.isRepository()) {
-            return reader.read(FinishedBackup.at(location.path().orElseThrow()), Optional.empty());
-        }
-        try (BackupLocation.OpenBackup backup = location.openBackup(s3(call), since)) {
-            return reader.read(
-                    FinishedBackup.on(backup.disk()), Optional.of(backup.disk().toString()));
-        }
+    /// @param command the words that a message puts before the name of another backup
+    BackupReader reader(Call call, BackupLocation location, Optional<String> line, String command) throws IOException {
+        String options = (endpoint == null ? "" : " --s3-endpoint " + quoted(endpoint))
+                + (instanceRole ? " --s3-instance-role" : "")
+                + (keyFile == null ? "" : " --backup-key-file " + quoted(keyFile.toString()));
+        return new BackupReader(
+                location, location.open(s3(call)), line, name -> command + " " + quoted(name) + options);
+    }
+
+    /// Returns a text as one word of a shell.
+    static String quoted(String text) {
+        return text.matches("[\\w./:@+=-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 }

@@ -11,6 +11,8 @@ import dev.longboat.cli.run.LocalVerb;
 import dev.longboat.cli.verbs.options.PastTime;
 import dev.longboat.engine.RestoredAsOf;
 import dev.longboat.engine.StoreRestore;
+import dev.longboat.s3.BackupLocation;
+import dev.longboat.s3.BackupReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -68,6 +70,12 @@ public final class RestoreVerb implements LocalVerb {
                     + " left out.")
     private @Nullable String asOf;
 
+    @Option(
+            names = "--line",
+            paramLabel = "LINE",
+            description = "Use only the backups of this line, as lbclient backups names it.")
+    private @Nullable String line;
+
     @Mixin
     private BucketOptions bucket = new BucketOptions();
 
@@ -78,21 +86,34 @@ public final class RestoreVerb implements LocalVerb {
         }
         ZonedDateTime now = ZonedDateTime.now(call.here().zone());
         Optional<Instant> time = Optional.ofNullable(asOf).map(text -> PastTime.parse("--as-of", text, now));
-        call.report().facts(bucket.read(call, from, time, (backup, name) -> {
-            Facts facts = restore(call, backup, time);
-            name.ifPresent(text -> facts.text("backup", text));
-            return facts;
-        }));
+        BackupLocation location = bucket.location(call, from);
+        if (!location.isRepository()) {
+            call.report().facts(restore(call, BucketOptions.plain(location), time));
+            return ExitCode.OK;
+        }
+        String command = "lbclient restore --data " + BucketOptions.quoted(data.toString()) + " --from";
+        try (BackupReader reader = bucket.reader(call, location, Optional.ofNullable(line), command)) {
+            call.report()
+                    .facts(reader.restore(
+                            time,
+                            (backup, moment) -> restore(call, FinishedBackup.on(backup), moment)
+                                    .text("backup", backup.toString()),
+                            note -> call.here().say(Phrase.exactly(note))));
+        }
         return ExitCode.OK;
     }
 
     private Facts restore(Call call, FinishedBackup backup, Optional<Instant> time) {
         OptionalLong distance = bump == null ? OptionalLong.empty() : OptionalLong.of(bump);
-        Consumer<String> progress = line -> call.here().say(Phrase.exactly(line));
+        Consumer<String> progress = note -> call.here().say(Phrase.exactly(note));
         if (time.isEmpty()) {
-            return factsOf(StoreRestore.restore(backup, data, distance, progress));
+            Restored whole = StoreRestore.restore(backup, data, distance, progress);
+            return asOf == null ? factsOf(whole) : factsOf(new RestoredAsOf(whole, whole.backupRevision(), 0));
         }
-        RestoredAsOf moment = StoreRestore.restoreAsOf(backup, data, time.get(), distance, progress);
+        return factsOf(StoreRestore.restoreAsOf(backup, data, time.get(), distance, progress));
+    }
+
+    private static Facts factsOf(RestoredAsOf moment) {
         return factsOf(moment.restored())
                 .number("as_of_revision", moment.momentRevision())
                 .number("leased_keys_left_out", moment.leasedKeysLeftOut());

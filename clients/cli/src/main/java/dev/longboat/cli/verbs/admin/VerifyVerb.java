@@ -1,5 +1,6 @@
 package dev.longboat.cli.verbs.admin;
 
+import dev.longboat.api.CorruptionException;
 import dev.longboat.api.Finding;
 import dev.longboat.api.StoreReport;
 import dev.longboat.backup.BackupCatalogue;
@@ -10,7 +11,10 @@ import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.LocalVerb;
+import dev.longboat.disk.Disk;
 import dev.longboat.engine.StoreVerifier;
+import dev.longboat.s3.BackupLocation;
+import dev.longboat.s3.BackupReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -48,7 +52,18 @@ public final class VerifyVerb implements LocalVerb {
         if (backup == null || data != null) {
             throw new UsageException("give either --data or --backup");
         }
-        return bucket.read(call, backup, Optional.empty(), (finished, name) -> verifyBackup(call, finished, name));
+        BackupLocation location = bucket.location(call, backup);
+        if (!location.isRepository()) {
+            return verifyBackup(call, BucketOptions.plain(location), Optional.empty());
+        }
+        try (BackupReader reader = bucket.reader(call, location, Optional.empty(), "lbclient verify --backup")) {
+            Disk disk = reader.open(Optional.empty());
+            try {
+                return verifyBackup(call, FinishedBackup.on(disk), Optional.of(disk.toString()));
+            } catch (CorruptionException e) {
+                throw reader.advised(e);
+            }
+        }
     }
 
     private static ExitCode verifyBackup(Call call, FinishedBackup finished, Optional<String> name) throws IOException {

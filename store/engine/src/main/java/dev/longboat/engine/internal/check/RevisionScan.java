@@ -14,6 +14,7 @@ import dev.longboat.manifest.ManifestState;
 import dev.longboat.rows.EntryCodec;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.UUID;
 
 /// Finds the revision that a store's files have reached, by reading the heads of the entries that
@@ -21,21 +22,39 @@ import java.util.UUID;
 public final class RevisionScan implements FrameVisitor {
     private long index;
     private long revision;
+    private long commitMillis;
+    private Position end;
 
-    private RevisionScan(Applied applied) {
-        this.index = applied.index();
-        this.revision = applied.revision();
+    private RevisionScan(long index, long revision, long commitMillis, Position end) {
+        this.index = index;
+        this.revision = revision;
+        this.commitMillis = commitMillis;
+        this.end = end;
     }
 
     /// Reads all entries of the sealed segments.
     public static RevisionScan of(Disk disk, UUID store, ManifestState state) throws IOException {
-        RevisionScan scan = new RevisionScan(state.applied());
+        return of(disk, store, state, Optional.empty());
+    }
+
+    /// Reads the entries of the sealed segments that an earlier scan has not read.
+    ///
+    /// @param earlier a scan of the same open store, all of whose entries are committed
+    public static RevisionScan of(Disk disk, UUID store, ManifestState state, Optional<RevisionScan> earlier)
+            throws IOException {
+        Applied applied = state.applied();
+        RevisionScan scan = earlier.filter(
+                        it -> it.end.compareTo(applied.position()) > 0 && it.index >= applied.index())
+                .map(it -> new RevisionScan(it.index, it.revision, it.commitMillis, it.end))
+                .orElseGet(() -> new RevisionScan(
+                        applied.index(), applied.revision(), applied.totals().commitTime(), applied.position()));
         JournalVerifier journal = new JournalVerifier(disk, store, scan);
-        Position from = state.applied().position();
+        Position from = scan.end;
         for (ChainedSegment segment : state.segments()) {
             if (!segment.isOpen() && segment.id() >= from.segment()) {
                 int start = segment.id() == from.segment() ? from.offset() : 0;
                 journal.verify(segment, Math.max(start, JournalFiles.FIRST_FRAME_OFFSET));
+                scan.end = new Position(segment.id(), segment.end());
             }
         }
         return scan;
@@ -44,6 +63,11 @@ public final class RevisionScan implements FrameVisitor {
     /// The index of the last entry.
     public long index() {
         return index;
+    }
+
+    /// The time of the last entry with a transaction.
+    public long commitMillis() {
+        return commitMillis;
     }
 
     /// The revision after the last entry.
@@ -61,6 +85,7 @@ public final class RevisionScan implements FrameVisitor {
             index = head.index();
             if (entry.baseRevision() == revision) {
                 revision = EntryCodec.revisionAfter(payload);
+                commitMillis = entry.transactions() > 0 ? entry.commitTime() : commitMillis;
             }
         } catch (IllegalArgumentException e) {
             throw new DamagedFileException(

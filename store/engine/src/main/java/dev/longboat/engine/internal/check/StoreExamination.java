@@ -45,7 +45,8 @@ public final class StoreExamination {
             "journal",
             TABLES,
             "manifest",
-            "lost+found",
+            DataDirectory.RUNS,
+            SealedText.beingMade(DataDirectory.RUNS),
             ScrubFile.NAME,
             SealedText.beingMade(ScrubFile.NAME),
             "BALLAST");
@@ -88,7 +89,7 @@ public final class StoreExamination {
             } else if (name.equals(Upgrade.STAGING_DIRECTORY)) {
                 findings.add(new Finding(
                         Finding.Kind.STRANGER, name, 0, "an upgrade was interrupted", "", "the next start removes it"));
-            } else if (!ROOT.contains(name)) {
+            } else if (!ROOT.contains(name) && !DataDirectory.isOfTheSystem(name)) {
                 findings.add(
                         new Finding(Finding.Kind.STRANGER, name, 0, "none of a store's files", "", "it is left alone"));
             }

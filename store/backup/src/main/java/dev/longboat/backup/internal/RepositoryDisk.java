@@ -1,5 +1,8 @@
-package dev.longboat.backup;
+package dev.longboat.backup.internal;
 
+import dev.longboat.backup.BackupCatalogue;
+import dev.longboat.backup.HeldFile;
+import dev.longboat.backup.ObjectStore;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;
 import dev.longboat.disk.SyncKind;
@@ -8,16 +11,18 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/// Shows one backup of a [BackupRepository] as a [BackupDirectory] would hold it, to be read only.
+/// Shows one backup of a repository as a backup directory would hold it, to be read only.
 /// So whatever reads a backup directory reads a repository too. Confined to one thread at a time.
-final class RepositoryDisk implements Disk {
+public final class RepositoryDisk implements Disk {
     private final ObjectStore objects;
     private final BackupIndex index;
+    private final Runnable beforeFetch;
     private final Map<String, HeldFile> files = new TreeMap<>();
 
     /// Fetches a range of a file.
@@ -25,10 +30,17 @@ final class RepositoryDisk implements Disk {
         byte[] read() throws IOException;
     }
 
-    RepositoryDisk(ObjectStore objects, BackupIndex index) {
+    /// @param beforeFetch runs before each piece is read
+    public RepositoryDisk(ObjectStore objects, BackupIndex index, Runnable beforeFetch) {
+        this.beforeFetch = beforeFetch;
         this.objects = objects;
         this.index = index;
-        index.catalogue().files().forEach(file -> files.put(BackupDirectory.storedName(file), file));
+        index.catalogue().files().forEach(file -> files.put(storedName(file), file));
+    }
+
+    /// Returns the name under which a backup directory holds a file.
+    public static String storedName(HeldFile file) {
+        return "files/" + file.name().replace('/', '-') + "." + HexFormat.of().toHexDigits(file.crc32c());
     }
 
     @Override
@@ -45,7 +57,10 @@ final class RepositoryDisk implements Disk {
         }
         long offset = 0;
         for (Piece piece : index.piecesOf(file)) {
-            ranges.put(offset, () -> piece.read(objects));
+            ranges.put(offset, () -> {
+                beforeFetch.run();
+                return piece.read(objects);
+            });
             offset += piece.bytes();
         }
         return new RangedFile(name, ranges, offset);

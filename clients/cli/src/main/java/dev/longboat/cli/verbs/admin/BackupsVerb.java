@@ -1,0 +1,158 @@
+package dev.longboat.cli.verbs.admin;
+
+import dev.longboat.api.BackupException;
+import dev.longboat.backup.ObjectStore;
+import dev.longboat.backup.internal.BackupIndex;
+import dev.longboat.backup.internal.BackupListing;
+import dev.longboat.backup.internal.IndexHeader;
+import dev.longboat.backup.internal.PieceSweep;
+import dev.longboat.cli.output.Facts;
+import dev.longboat.cli.output.Records;
+import dev.longboat.cli.process.ExitCode;
+import dev.longboat.cli.process.UsageException;
+import dev.longboat.cli.run.Call;
+import dev.longboat.cli.run.LocalVerb;
+import dev.longboat.disk.Clock;
+import dev.longboat.disk.FileErrors;
+import dev.longboat.s3.BackupLocation;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// Implements `lbclient backups`, which needs no server. Confined to the main thread.
+@Command(
+        name = "backups",
+        description = "List the backups in a directory or a bucket, or delete some of them.",
+        footer = {
+            "",
+            "Examples:",
+            "  lbclient backups s3://bucket/prefix",
+            "  lbclient backups /backups/prod --delete-before 120 --yes"
+        })
+public final class BackupsVerb implements LocalVerb {
+    @Parameters(index = "0", paramLabel = "PLACE", description = "A backup's directory, or s3://BUCKET/PREFIX.")
+    private String place = "";
+
+    @Option(names = "--delete-line", paramLabel = "LINE", description = "Delete the backups of this line.")
+    private @Nullable String line;
+
+    @Option(
+            names = "--delete-before",
+            paramLabel = "N",
+            description = "Delete the backups before the one with this number, which must exist.")
+    private @Nullable String before;
+
+    @Option(names = "--yes", description = "Really delete. Without it, the backups that would go are listed.")
+    private boolean isConfirmed;
+
+    @Mixin
+    private BucketOptions bucket = new BucketOptions();
+
+    @Override
+    public ExitCode run(Call call) throws IOException {
+        BackupLocation location = bucket.location(call, place);
+        boolean deletes = line != null || before != null;
+        if (!location.isRepository() && !deletes) {
+            Records rows = records();
+            add(
+                    rows,
+                    location.toString(),
+                    IndexHeader.of(
+                            1, IndexHeader.MANUAL, BucketOptions.plain(location).catalogue(), Optional.empty()),
+                    true);
+            call.report().records(new Facts(), rows);
+            return ExitCode.OK;
+        }
+        try (ObjectStore objects = location.open(bucket.s3(call))) {
+            BackupListing listing = BackupListing.of(objects);
+            if (listing.isEmpty()) {
+                throw new BackupException(objects + " holds no backup, or one that was never finished");
+            }
+            Set<Long> numbers = selected(listing);
+            show(call, objects, listing, numbers);
+            if (deletes) {
+                return delete(call, objects, numbers, listing.nextNumber() - 1);
+            }
+            listing.damaged().values().forEach(damage -> call.say("damaged: %s", FileErrors.describe(damage)));
+            if (listing.lines().current().size() > 1) {
+                call.say("these histories overlap, so a restore needs --line or the name of a backup");
+            }
+            return listing.damaged().isEmpty() ? ExitCode.OK : ExitCode.DAMAGED;
+        }
+    }
+
+    private Set<Long> selected(BackupListing listing) {
+        List<IndexHeader> headers =
+                line == null ? listing.headers() : listing.lines().of(line);
+        if (line != null && headers.isEmpty()) {
+            throw new UsageException("%s has no line %s", place, line);
+        }
+        TreeSet<Long> numbers =
+                headers.stream().map(IndexHeader::number).collect(Collectors.toCollection(TreeSet::new));
+        long limit = before == null ? Long.MAX_VALUE : before.matches("\\d{1,10}") ? Long.parseLong(before) : 0;
+        if (before != null && !numbers.contains(limit)) {
+            throw new UsageException("%s has no backup %s", place, before);
+        }
+        if (line == null) {
+            numbers.addAll(listing.damaged().keySet());
+        }
+        return numbers.headSet(limit);
+    }
+
+    private static Records records() {
+        return new Records("backups", "name", "time", "revision", "bytes", "writer", "line", "state");
+    }
+
+    private static void add(Records rows, String name, IndexHeader backup, boolean isNewest) {
+        rows.row(
+                name,
+                backup.taken(),
+                backup.revision(),
+                backup.bytes(),
+                backup.writer(),
+                backup.series(),
+                !backup.isSound() ? "damaged" : isNewest ? "newest" : "older");
+    }
+
+    private static void show(Call call, ObjectStore objects, BackupListing listing, Set<Long> numbers)
+            throws IOException {
+        Records rows = records();
+        List<IndexHeader> current = listing.lines().current();
+        for (IndexHeader backup : listing.headers()) {
+            if (numbers.contains(backup.number())) {
+                add(rows, objects + "/" + BackupIndex.placeOf(backup.number()), backup, current.contains(backup));
+            }
+        }
+        call.report().records(new Facts(), rows);
+    }
+
+    private ExitCode delete(Call call, ObjectStore objects, Set<Long> numbers, long newest) throws IOException {
+        if (!isConfirmed) {
+            throw new UsageException("nothing was deleted; add --yes to delete these backups for good");
+        }
+        for (long number : numbers) {
+            objects.delete(BackupIndex.placeOf(number));
+        }
+        PieceSweep.Result found =
+                new PieceSweep().run(objects, newest, Clock.system().wallMillis());
+        for (String piece : found.garbage()) {
+            objects.delete(piece);
+        }
+        call.say(
+                "backups deleted: %d; pieces deleted: %d",
+                numbers.size(), found.garbage().size());
+        if (!found.isComplete()) {
+            call.say("some pieces stay, because a backup is being read or is damaged; run this again later");
+            return ExitCode.LOCAL_FILE;
+        }
+        return ExitCode.OK;
+    }
+}

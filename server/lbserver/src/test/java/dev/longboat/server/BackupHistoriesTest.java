@@ -1,0 +1,270 @@
+package dev.longboat.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.Sweep;
+import dev.longboat.backup.FinishedBackup;
+import dev.longboat.backup.ObjectStore;
+import dev.longboat.backup.internal.BackupListing;
+import dev.longboat.backup.internal.IndexCodec;
+import dev.longboat.backup.internal.KeepPolicy;
+import dev.longboat.calls.BackupStatus;
+import dev.longboat.disk.Clock;
+import dev.longboat.engine.Store;
+import dev.longboat.engine.StoreOptions;
+import dev.longboat.engine.StoreRestore;
+import dev.longboat.peers.FoundingRule;
+import dev.longboat.s3.BackupKey;
+import dev.longboat.s3.BackupLocation;
+import dev.longboat.s3.S3Options;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Copies, rolled-back directories and empty servers beside the backups of a store, in real
+/// directories.
+final class BackupHistoriesTest {
+    private static final StoreOptions OPTIONS =
+            StoreOptions.builder().memoryBytes(32 << 20).ballastBytes(0).build();
+    private static final S3Options NO_BUCKET = new S3Options(Map.of(), Optional.empty(), false);
+
+    @TempDir
+    private Path folder;
+
+    private BackupStatus status = BackupStatus.UNKNOWN;
+
+    private BackupLocation place() {
+        return BackupLocation.parse(folder + "/kept").orElseThrow();
+    }
+
+    private Store open(String name, String... keys) {
+        Store store = Store.open(folder.resolve(name), OPTIONS);
+        RunsFile.endLastRun(folder.resolve(name), store.revision());
+        Stream.of(keys).forEach(key -> store.put(key, name));
+        return store;
+    }
+
+    private BackupSchedule schedule(Store store, String name) {
+        return new BackupSchedule(
+                new BackupOrigin.OfServer(store, folder.resolve(name)),
+                () -> place().openToWrite(NO_BUCKET),
+                Duration.ZERO,
+                new KeepPolicy(1, Duration.ZERO),
+                Clock.system(),
+                next -> status = next);
+    }
+
+    /// Writes keys, takes one backup if it may, and returns the number of failures.
+    private long run(String name, String... keys) {
+        try (Store store = open(name, keys)) {
+            BackupSchedule schedule = schedule(store, name);
+            schedule.step();
+            schedule.upkeep().step();
+            return status.failures();
+        }
+    }
+
+    private void restore(String name) throws IOException {
+        try (BackupLocation.OpenBackup backup = place().openBackup(NO_BUCKET, Optional.empty())) {
+            StoreRestore.restore(FinishedBackup.on(backup.disk()), folder.resolve(name), OptionalLong.empty(), _ -> {});
+        }
+    }
+
+    private void copy(String from, String to) throws IOException {
+        try (Stream<Path> files = Files.walk(folder.resolve(from))) {
+            for (Path file : files.toList()) {
+                Files.copy(file, folder.resolve(to).resolve(folder.resolve(from).relativize(file)));
+            }
+        }
+    }
+
+    private List<Long> numbers() throws IOException {
+        return BackupListing.numbersAfter(place().open(NO_BUCKET), 0);
+    }
+
+    private void assertRestoreHas(String key) throws IOException {
+        restore("check");
+        try (Store store = open("check")) {
+            assertThat(store.get(key)).isPresent();
+        }
+    }
+
+    @Test
+    void successor_needsNoChoice_andKeepsTheOldLine() throws IOException {
+        run("lost", "a");
+        restore("next");
+
+        assertThat(run("next", "b") + run("next", "c")).isZero();
+
+        assertThat(numbers()).containsExactly(1L, 3L);
+        assertRestoreHas("c");
+    }
+
+    @Test
+    void restoredCopy_stopsBesideItsOriginal_andARestoreWantsAChoice() throws IOException {
+        run("production", "a");
+        restore("staging");
+        assertCopyStops();
+    }
+
+    @Test
+    void plainCopy_stopsBesideItsOriginal_andARestoreWantsAChoice() throws IOException {
+        run("production", "a");
+        copy("production", "staging");
+        assertCopyStops();
+    }
+
+    private void assertCopyStops() throws IOException {
+        run("staging", "b");
+
+        assertThat(run("production")).isOne();
+        assertThat(run("staging", "c")).isOne();
+        assertThat(run("production", "order")).isZero();
+
+        assertThat(numbers()).containsExactly(2L, 4L);
+        assertThatThrownBy(() -> restore("check")).hasMessageContainingAll("overlap", "0000000002", "0000000004");
+    }
+
+    @Test
+    void copyThatOutlivesItsOriginal_doesNotReplaceIt() throws IOException {
+        run("production", "a");
+        restore("staging");
+        run("production", "order");
+
+        assertThat(run("staging", "b")).isOne();
+
+        assertThatThrownBy(() -> restore("check")).hasMessageContaining("overlap");
+    }
+
+    @Test
+    void rolledBackDirectory_writesNothing_howeverFarItHasGoneSince() throws IOException {
+        try (Store store = open("data", "a")) {
+            BackupSchedule schedule = schedule(store, "data");
+            schedule.step();
+            copy("data", "snapshot");
+            store.put("order", "7");
+            schedule.step();
+        }
+        Files.move(
+                folder.resolve("data/IDENTITY"),
+                folder.resolve("snapshot/IDENTITY"),
+                StandardCopyOption.REPLACE_EXISTING);
+        try (Store store = open("snapshot", "b", "c", "d")) {
+            store.trimTo(store.revision());
+        }
+
+        assertThat(run("snapshot", "e")).isOne();
+
+        assertThat(status.takenMillis()).isEmpty();
+        assertRestoreHas("order");
+    }
+
+    @Test
+    void ownPurgeAndTrim_andFilesOfTheSystem_stopNothing() throws IOException {
+        Files.createDirectories(folder.resolve("data/.snapshot"));
+        Files.createDirectories(folder.resolve("kept/.snapshot"));
+        Files.createDirectories(folder.resolve("check/.snapshot"));
+        run("data", "a");
+        Files.writeString(folder.resolve("kept/README"), "");
+        try (Store store = open("data", "b")) {
+            store.sweep(KeyRange.prefix("a"), new Sweep.Purge());
+            store.trimTo(store.revision());
+        }
+
+        assertThat(run("data")).isZero();
+
+        assertRestoreHas("b");
+    }
+
+    @Test
+    void manySmallRounds_leaveFewPiecesInABackup() throws IOException {
+        try (Store store = open("data")) {
+            BackupSchedule schedule = schedule(store, "data");
+            for (int round = 0; round < 50; round++) {
+                store.put("key" + round, "value");
+                schedule.step();
+            }
+        }
+
+        assertThat(new IndexCodec(place().open(NO_BUCKET)).read(50).storedPieces())
+                .hasSizeLessThan(22);
+        assertRestoreHas("key49");
+    }
+
+    private FoundingRule.Decision decision(String source, long revision) throws ConfigException {
+        try (EtcdServers servers = new EtcdServers(folder)) {
+            return new Founding(
+                            servers.config(Map.of(Setting.BACKUP_TO, place().toString(), Setting.FOUND_FROM, source))
+                                    .backups())
+                    .decide(OptionalLong.of(revision));
+        }
+    }
+
+    @Test
+    void founding_waitsBesideNewerBackups_unlessAnOlderOneIsChosen() throws Exception {
+        assertThat(decision("off", 0)).isEqualTo(new FoundingRule.Empty());
+        run("lost", "a", "b");
+        String named = place() + "/backups/0000000001";
+
+        assertThat(decision("off", 0).toString()).contains("Wait", "--found-from", "begin anew");
+        assertThat(decision(folder + "/first-day", 2).toString()).contains("Wait", "has the newer");
+        assertThat(decision(named, 2)).isEqualTo(new FoundingRule.FromSource());
+
+        restore("next");
+        run("next", "c");
+        assertThat(decision(named, 3)).isInstanceOf(FoundingRule.Wait.class);
+    }
+
+    @Test
+    void placeOutOfReach_isNotEmpty_andStopsNoServerWithData() throws Exception {
+        Files.writeString(folder.resolve("kept"), "");
+        assertThat(decision(place().toString(), 0).toString()).contains("cannot tell");
+
+        open("data", "a").close();
+        try (EtcdServers servers = new EtcdServers(folder)) {
+            assertThat(servers.start(Map.of(Setting.BACKUP_TO, place().toString()))
+                            .store()
+                            .get("a"))
+                    .isPresent();
+        }
+    }
+
+    @Test
+    void oneConfiguration_servesTheFirstDayAndTheDisaster() throws Exception {
+        Path key = folder.resolve("key");
+        BackupKey.create(key);
+        Map<Setting, String> settings = Map.of(
+                Setting.BACKUP_TO,
+                place().toString(),
+                Setting.FOUND_FROM,
+                place() + "/",
+                Setting.BACKUP_EVERY,
+                "1s",
+                Setting.BACKUP_KEY_FILE,
+                key.toString());
+        try (EtcdServers servers = new EtcdServers(folder)) {
+            long revision = servers.start(settings).store().put("a", "1").revision();
+            ObjectStore objects = place().withKeyFile(Optional.of(key)).open(NO_BUCKET);
+            await().atMost(Duration.ofMinutes(2))
+                    .until(() -> BackupListing.of(objects).headers().stream()
+                            .anyMatch(backup -> backup.revision() >= revision));
+        }
+        Files.move(folder.resolve("data"), folder.resolve("lost"));
+
+        try (EtcdServers servers = new EtcdServers(folder)) {
+            assertThat(servers.start(settings).store().get("a")).isPresent();
+        }
+    }
+}

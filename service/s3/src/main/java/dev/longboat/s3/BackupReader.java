@@ -1,0 +1,235 @@
+package dev.longboat.s3;
+
+import dev.longboat.api.BackupException;
+import dev.longboat.api.CorruptionException;
+import dev.longboat.api.StoreException;
+import dev.longboat.backup.FinishedBackup;
+import dev.longboat.backup.ObjectStore;
+import dev.longboat.backup.internal.BackupIndex;
+import dev.longboat.backup.internal.BackupListing;
+import dev.longboat.backup.internal.IndexCodec;
+import dev.longboat.backup.internal.IndexHeader;
+import dev.longboat.backup.internal.MomentLostException;
+import dev.longboat.backup.internal.Piece;
+import dev.longboat.backup.internal.ReaderPin;
+import dev.longboat.backup.internal.RepositoryDisk;
+import dev.longboat.disk.Clock;
+import dev.longboat.disk.DamagedFileException;
+import dev.longboat.disk.Disk;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Finds the backup of a repository that a user means, and keeps it readable. It never takes older
+/// data than was asked for: if that is all there is, its refusal has the command. Confined to one
+/// thread at a time. Lifetime: owns the objects, and a pin, until closed.
+public final class BackupReader implements AutoCloseable {
+    /// How many backups are tried if they are pruned before they are read.
+    private static final int ATTEMPTS_MAX = 5;
+
+    private final BackupLocation location;
+    private final ObjectStore objects;
+    private final Optional<String> line;
+    private final UnaryOperator<String> command;
+    private final BackupListing listing = new BackupListing();
+    private Optional<ReaderPin> pin = Optional.empty();
+
+    /// The number of the backup that was opened last.
+    private long chosen;
+
+    /// Restores a backup.
+    public interface Restorer<T> {
+        /// Does so with the keys of a time; with all that it has if that is empty.
+        T restore(Disk backup, Optional<Instant> time);
+    }
+
+    /// @param line chooses among overlapping histories
+    /// @param command returns what a user types to use the backup of a name
+    public BackupReader(
+            BackupLocation location, ObjectStore objects, Optional<String> line, UnaryOperator<String> command) {
+        this.location = location;
+        this.objects = objects;
+        this.line = line;
+        this.command = command;
+    }
+
+    /// Opens the backup that the location names, or else the first since a time, or else the newest.
+    public Disk open(Optional<Instant> since) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return openNumber(
+                        location.number().isPresent() ? location.number().getAsLong() : choose(since));
+            } catch (NoSuchFileException e) {
+                if (location.number().isPresent() || attempt == ATTEMPTS_MAX) {
+                    throw new BackupException(objects + " has no backup " + chosen + ", or has it no longer", e);
+                }
+            } catch (IOException e) {
+                throw advised(FinishedBackup.failure(e));
+            }
+        }
+    }
+
+    private long choose(Optional<Instant> since) throws IOException {
+        listing.refresh(objects);
+        if (listing.isEmpty()) {
+            throw new BackupException(objects + " holds no backup, or one that was never finished");
+        }
+        List<IndexHeader> current = line.isPresent()
+                ? listing.lines().newestOf(line.get()).stream().toList()
+                : listing.lines().current();
+        if (line.isPresent() && current.isEmpty()) {
+            throw new BackupException(objects + " has no line " + line.get() + "; lbclient backups lists them");
+        }
+        if (current.size() > 1) {
+            throw new BackupException(
+                    objects + " has histories that overlap, as when a copy has run beside its original. Choose one:"
+                            + current.stream().map(end -> "\n  " + offer(end)).collect(Collectors.joining()));
+        }
+        long newest = Math.max(
+                current.isEmpty() ? 0 : current.getFirst().number(),
+                listing.damaged().isEmpty() ? 0 : listing.damaged().lastKey());
+        return since.flatMap(time -> candidates().stream()
+                        .filter(backup -> covers(backup, time))
+                        .findFirst())
+                .map(IndexHeader::number)
+                .orElse(newest);
+    }
+
+    private static boolean covers(IndexHeader backup, Instant time) {
+        return !backup.taken().isBefore(time.truncatedTo(ChronoUnit.SECONDS));
+    }
+
+    private List<IndexHeader> candidates() {
+        return line.map(listing.lines()::of).orElseGet(listing::headers);
+    }
+
+    /// A directory that only earlier releases write is left as it is, since they know no pins.
+    private Disk openNumber(long number) throws IOException {
+        chosen = number;
+        BackupIndex index = new IndexCodec(objects).read(number);
+        pin.ifPresent(ReaderPin::close);
+        boolean isPinned =
+                location.path().isEmpty() || index.header().provenance().isPresent() || location.isEncrypted();
+        pin = Optional.of(new ReaderPin(objects, number, Clock.system())).filter(_ -> isPinned);
+        return new RepositoryDisk(objects, index, () -> pin.ifPresent(ReaderPin::renew));
+    }
+
+    /// Restores the newest state, or that of a time from whichever backup has it.
+    ///
+    /// @param notes is told when another backup is tried
+    public <T> T restore(Optional<Instant> time, Restorer<T> restorer, Consumer<String> notes) throws IOException {
+        Disk backup = open(time);
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return restorer.restore(backup, time);
+            } catch (CorruptionException e) {
+                List<IndexHeader> later = sameLine().stream()
+                        .filter(other -> other.number() > chosen)
+                        .toList();
+                if (time.isEmpty() || later.isEmpty() || location.number().isPresent()) {
+                    throw advised(e);
+                }
+                IndexHeader next = attempt == 1 ? later.getFirst() : later.getLast();
+                notes.accept(e.getMessage() + "; trying " + next.describe());
+                backup = openNumber(next.number());
+            } catch (BackupException e) {
+                IndexHeader earlier = earlierWithMoment(time.orElseThrow(() -> e), e);
+                notes.accept("backup " + chosen + " no longer has that moment, but " + earlier.describe() + " has");
+                try {
+                    return restorer.restore(openNumber(earlier.number()), Optional.empty());
+                } catch (CorruptionException damage) {
+                    throw advised(damage);
+                }
+            }
+        }
+    }
+
+    /// Returns a backup that was taken at the very revision of a moment, or throws the refusal.
+    private IndexHeader earlierWithMoment(Instant time, BackupException refusal) throws IOException {
+        if (refusal.getCause() instanceof IOException) {
+            throw refusal;
+        }
+        if (listing.isEmpty()) {
+            listing.refresh(objects);
+        }
+        IndexHeader before = Stream.concat(sameLine().reversed().stream(), candidates().reversed().stream())
+                .filter(other -> !covers(other, time) && other.number() <= chosen)
+                .findFirst()
+                .orElseThrow(() -> refusal);
+        if (refusal.getCause() instanceof MomentLostException lost) {
+            if (before.revision() == lost.revision() && sameLine().contains(before)) {
+                return before;
+            }
+        } else if (before.number() != chosen) {
+            throw refusal;
+        }
+        throw new BackupException(
+                refusal.getMessage() + ". The last one before that moment is " + offer(before), refusal);
+    }
+
+    /// Returns the backups of the chosen one's line; all if that is unknown.
+    private List<IndexHeader> sameLine() {
+        return listing.headers().stream()
+                .filter(header -> header.number() == chosen)
+                .findAny()
+                .map(header -> listing.lines().of(header.series()))
+                .orElseGet(this::candidates);
+    }
+
+    /// Adds to a report of damage the newest earlier backup that does not have the damaged object.
+    public StoreException advised(StoreException failure) {
+        if (!(failure.getCause() instanceof DamagedFileException damage)) {
+            return failure;
+        }
+        try {
+            listing.refresh(objects);
+            IndexCodec codec = new IndexCodec(objects);
+            for (IndexHeader other : Stream.concat(sameLine().reversed().stream(), candidates().reversed().stream())
+                    .distinct()
+                    .toList()) {
+                if (other.number() < chosen && isSpared(codec, other, damage)) {
+                    return new CorruptionException(
+                            failure.getMessage() + ". The newest one before it without that damage is " + offer(other),
+                            damage);
+                }
+            }
+            return new CorruptionException(failure.getMessage() + ". No earlier backup is without that damage", damage);
+        } catch (IOException | BackupException e) {
+            failure.addSuppressed(e);
+            return failure;
+        }
+    }
+
+    private boolean isSpared(IndexCodec codec, IndexHeader backup, DamagedFileException damage) throws IOException {
+        try {
+            for (Piece piece : codec.read(backup.number()).storedPieces().toList()) {
+                String place = objects instanceof EncryptedObjects encrypted
+                        ? encrypted.storedName(piece.place())
+                        : piece.place();
+                if (damage.file().endsWith(place)) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (DamagedFileException | NoSuchFileException _) {
+            return false;
+        }
+    }
+
+    private String offer(IndexHeader backup) {
+        return backup.describe() + ": " + command.apply(objects + "/" + BackupIndex.placeOf(backup.number()));
+    }
+
+    @Override
+    public void close() {
+        pin.ifPresent(ReaderPin::close);
+        objects.close();
+    }
+}

@@ -1,0 +1,91 @@
+package dev.longboat.engine;
+
+import dev.longboat.backup.BackupCatalogue;
+import dev.longboat.backup.Image;
+import dev.longboat.engine.internal.base.Failures;
+import dev.longboat.engine.internal.check.RevisionScan;
+import dev.longboat.engine.internal.lsm.TableSet;
+import dev.longboat.engine.internal.lsm.TimeIndex;
+import dev.longboat.journal.JournalFiles;
+import dev.longboat.manifest.ManifestState;
+import dev.longboat.table.Table;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+
+/// Takes one image of a store after another, each at the cost of what has changed, and compares the
+/// store with earlier ones. It serves scheduled backups; programs have no use for it. Confined to
+/// one thread at a time.
+public final class StoreImages {
+    private final Store store;
+    private Optional<RevisionScan> last = Optional.empty();
+
+    public StoreImages(Store store) {
+        this.store = store;
+    }
+
+    /// Returns an image like [Store#image()].
+    ///
+    /// @param isIncremental whether the caller has a copy of the last one, so that damage in what
+    ///     that has does not matter
+    public Image take(boolean isIncremental) {
+        StoreImage.Plan plan = new StoreImage.Plan(store.segmentBytes, last.filter(_ -> isIncremental));
+        StoreImage image = store.isReplica() ? StoreImage.ofCommitted(store, plan) : StoreImage.of(store.parts, plan);
+        last = Optional.of(image.reached());
+        return image;
+    }
+
+    /// Returns the index of the last entry in the last image.
+    public long lastEntry() {
+        return last.orElseThrow().index();
+    }
+
+    /// Returns the time of the last commit in the last image.
+    public long lastCommitMillis() {
+        return last.orElseThrow().commitMillis();
+    }
+
+    /// Whether the store has applied an entry above this index.
+    public boolean hasEntryAfter(long entry) {
+        return store.parts.state().index() > entry;
+    }
+
+    /// Whether the store has given up a table or a segment of a backup that was taken from it.
+    public boolean hasDroppedFileOf(BackupCatalogue backup) {
+        ManifestState state = store.parts.manifest().state();
+        Set<String> live = new HashSet<>();
+        state.tables().forEach(table -> live.add(Table.nameOf(table.id())));
+        state.segments().forEach(segment -> live.add(JournalFiles.nameOf(segment.id())));
+        return backup.files().stream()
+                .filter(file -> file.bytes() > JournalFiles.FIRST_FRAME_OFFSET
+                        && !file.name().startsWith("manifest/"))
+                .anyMatch(file -> !live.contains(file.name()));
+    }
+
+    /// Whether the store may have had a revision by the end of the second of a commit. One that was
+    /// rolled back has reached it later, if at all. A trimmed past never speaks against it.
+    public boolean hadReached(long revision, long commitMillis) {
+        long newest = store.revision();
+        TableSet set = store.parts.state().hold();
+        try {
+            return TimeIndex.revisionBefore(set, commitMillis + TimeIndex.MILLIS, newest) >= revision;
+        } catch (IOException e) {
+            throw Failures.ofRead(e);
+        } finally {
+            store.parts.state().release(set);
+        }
+    }
+
+    /// Whether the store was made to replace one whose last backup had this revision and time: it
+    /// comes from that state, or was restored afterwards.
+    public boolean replaces(long revision, long takenMillis) {
+        return store.parts.state().past().restorations().stream()
+                .filter(restoration -> restoration.resumed() > revision)
+                .findFirst()
+                .map(restoration -> restoration.backup() >= revision || restoration.atMillis() >= takenMillis)
+                .orElseGet(() -> !store.isReplica()
+                        && store.revision() >= revision
+                        && store.parts.directory().identity().createdMillis() >= takenMillis);
+    }
+}
