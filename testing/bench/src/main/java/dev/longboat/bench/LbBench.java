@@ -28,6 +28,8 @@ import picocli.CommandLine.Spec;
             FrontsExperiment.class,
             CatchUpExperiment.class,
             SiteCostExperiment.class,
+            BackupCostExperiment.class,
+            BackupLossExperiment.class,
             EtcdApiExperiment.class,
             AgedExperiment.class,
             AllExperiments.class,
