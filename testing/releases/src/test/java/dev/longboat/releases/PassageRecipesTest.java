@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The recipes of `docs/cluster.md` that lead from a single server to a cluster, and from its last
+/// The recipes of the manual that lead from a single server to a cluster, and from its last
 /// node to a new one, work with real processes.
 final class PassageRecipesTest {
     private static final String GROWING = "From one server to three";
@@ -42,7 +42,8 @@ final class PassageRecipesTest {
                 last = survivor.stat().revision();
             }
 
-            shell.follow(RECOVERING);
+            shell.run("kill -9 $n1 $n2; kill $n3; wait; rm -r data/n1 data/n2");
+            shell.follow("docs/recovery.md", RECOVERING);
 
             try (LongboatClient other = connect(shell, "localhost:50052")) {
                 assertThat(other.prefix("key/").stream()

@@ -75,8 +75,12 @@ final class RecipeShell implements Closeable {
 
     /// Runs the recipe under a heading of `docs/cluster.md`.
     void follow(String heading) throws IOException {
-        for (Recipe.Step step : Recipe.of(Files.readString(root().resolve("docs/cluster.md")), heading)
-                .steps()) {
+        follow("docs/cluster.md", heading);
+    }
+
+    void follow(String page, String heading) throws IOException {
+        for (Recipe.Step step :
+                Recipe.of(Files.readString(root().resolve(page)), heading).steps()) {
             run(step);
         }
     }
