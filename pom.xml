@@ -107,7 +107,7 @@
     <!-- The test JVMs of a module that all others wait for. make test sets 2. -->
     <longboat.test.forks>1</longboat.test.forks>
     <!-- What every test JVM gets; a module may add to it. -->
-    <longboat.test.args>-ea -Xmx2g -XX:+UseSerialGC -XX:+UseTransparentHugePages -XX:TieredStopAtLevel=${longboat.test.jit} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</longboat.test.args>
+    <longboat.test.args>-ea -Xmx2g -XX:+UseSerialGC -XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:TieredStopAtLevel=${longboat.test.jit} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</longboat.test.args>
     <!-- Modules with a module-info still test on the class path: tests see package-private types either way. -->
     <longboat.lint>-Xlint:all,-processing,-classfile,-requires-automatic,-requires-transitive-automatic</longboat.lint>
     <!-- make lint replaces this in order to reach every module, and fails on the warnings afterwards. -->
