@@ -67,6 +67,7 @@ final class LighthouseTest {
     }
 
     @Test
+    @Tag("ci")
     void keeperThatIsStopped_givesUpTheLight_andAnotherGoesOn() throws IOException {
         for (String name : NAMES) {
             start(name);

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A lease ends for its holder before it ends for the server, whatever happens to its renewals
@@ -102,6 +103,7 @@ final class LeaseTimerTest {
 
     /// Tests K8 with random interruptions and delays.
     @Test
+    @Tag("ci")
     void holder_neverBelievesInALeaseThatHasEnded_whateverItsRenewalsMeet() {
         for (long seed = 0; seed < 300; seed++) {
             Random random = new Random(seed);

@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A range returns each pair once, whole and in order, however the answer is split and wherever the
@@ -228,6 +229,7 @@ final class RangeCursorTest {
     }
 
     @Test
+    @Tag("ci")
     void unreadRange_isNotSentBeyondTheWindow() {
         byte[] value = new byte[64 * 1024];
         IntStream.range(0, 64).forEach(i -> client.put(Key.of("%02d".formatted(i)), Value.wrap(value)));

@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A session matches answers to requests, keeps its limits (K5) and ends in a defined way. The
@@ -28,6 +29,7 @@ final class SessionTest {
     }
 
     @Test
+    @Tag("ci")
     void manyInFlight_areAnsweredEachWithItsOwn() {
         try (Session session = client.session()) {
             List<CompletableFuture<OperationResult.Put>> sets = IntStream.range(0, 2000)

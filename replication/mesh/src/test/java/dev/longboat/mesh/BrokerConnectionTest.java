@@ -193,6 +193,7 @@ final class BrokerConnectionTest {
     }
 
     @Test
+    @Tag("ci")
     void subscriptionThatIsRefusedOnce_isAskedForAgain() throws Exception {
         try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 BrokerConnection oslo = BrokerConnection.open(

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -77,6 +78,7 @@ final class DamageTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("ci")
     void keysOutsideTheBlock_areSent(boolean haveMet) {
         bergen.start();
         if (haveMet) {
@@ -113,6 +115,7 @@ final class DamageTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("ci")
     void updateThatItsOriginPassesBy_comesFromAThirdSite(boolean isLong) {
         SimulatedSite ship = station("ship");
         stations.forEach(SimulatedSite::start);
@@ -137,6 +140,7 @@ final class DamageTest {
     /// Damage ends when a search has mended it, or when another node of a cluster leads.
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("ci")
     void updatesThatWerePassedBy_comeWhenTheDamageHasEnded(boolean isSent) {
         bergen.start();
         oslo.start();
@@ -256,6 +260,7 @@ final class DamageTest {
 
     /// The name of its author tells which site has written a version.
     @Test
+    @Tag("ci")
     void versionWhoseAuthorIsLost_doesNotPassForOneOfTheDamagedSite() {
         bergen.start();
         oslo.start();

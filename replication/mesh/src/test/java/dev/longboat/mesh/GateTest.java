@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -262,6 +263,7 @@ final class GateTest {
 
     @ParameterizedTest
     @CsvSource({"1, 70, 1, 262144", "60000, 200, 1, 0", "1, 1, 600000, 0"})
+    @Tag("ci")
     void unfinishedLetters_pushOutTheOldest_byAllThatTheyTake(int nameChars, int envelopes, int parts, int bytes) {
         List<FragmentAssembler.Publication> oldest =
                 FragmentAssembler.cut("longboat/from/bergen/all", new byte[2], 1, 7);

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -138,6 +139,7 @@ final class ResumedSiteTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("ci")
     void siteWhoseLostLifeHadAStart_isNotIgnoredForTheNumbersOfItsLetters(boolean hadMet) {
         if (hadMet) {
             frozen.crashBergenWithoutALine();
@@ -190,6 +192,7 @@ final class ResumedSiteTest {
     }
 
     @Test
+    @Tag("ci")
     void cutLinesAndPowerCuts_areNoSetBack() {
         for (int round = 0; round < 100; round++) {
             SimulatedSite victim = fleet.world.anyOf(fleet.stations);
@@ -231,6 +234,7 @@ final class ResumedSiteTest {
     }
 
     @Test
+    @Tag("ci")
     void siteThatIsResumed_amongOtherFaults_becomesEqualToTheOthers() {
         Seeds.of(ResumedSiteTest.class).runOnThreads(60, Simulation::runWithSnapshot);
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -32,6 +33,7 @@ final class SiteBugsTest {
 
     @ParameterizedTest
     @MethodSource("hunted")
+    @Tag("ci")
     void plantedBug_isFound(SiteBug bug) throws ReflectiveOperationException {
         Throwable found = catchThrowable(bug.plant()::run);
 

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tries the thread of a site that cannot start, or cannot go on.
@@ -40,6 +41,7 @@ final class SiteDriverTest {
     }
 
     @Test
+    @Tag("ci")
     void siteWhoseThreadWaits_canBeClosed() throws InterruptedException {
         StorePorts ports = new StorePorts(new SimDisk(), Clock.system(), new SimRandomness(1), true);
         CompletableFuture<Void> released = new CompletableFuture<Void>().completeOnTimeout(null, 60, TimeUnit.SECONDS);

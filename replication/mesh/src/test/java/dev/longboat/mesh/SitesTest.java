@@ -7,12 +7,14 @@ import dev.longboat.testkit.Seeds;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Runs the [Simulation] with many seeds. It shows ME1, ME2, ME3, ME4 and E24.
 /// `make sim TEST=sites COUNT=10000` runs it at length.
 final class SitesTest {
     @Test
+    @Tag("ci")
     void sites_underEveryFault_becomeEqualAndLoseNothing() {
         Map<String, Long> tally = new ConcurrentHashMap<>();
         Seeds.of(SitesTest.class).runOnThreads(200, seed -> {

@@ -98,6 +98,7 @@ final class SlowNetworkTest {
     }
 
     @Test
+    @Tag("ci")
     void backlogOfASlowSite_keepsNoOtherTwoApart() {
         comeBack(ship, 120_000, (envelope, _) -> envelope.from().equals("ship"));
 
@@ -116,6 +117,7 @@ final class SlowNetworkTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1000, 120_000})
+    @Tag("ci")
     void backlogForASlowSite_doesNotKeepComingFromTwoAtOnce(int awayMillis) {
         comeBack(bergen, awayMillis, (_, receiver) -> receiver.equals(ship));
 

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A site whose writes wait, as they do in a cluster whose followers have no room.
@@ -77,6 +78,7 @@ final class WaitingSiteTest implements MessageSender {
     }
 
     @Test
+    @Tag("ci")
     void storeThatIsOnlySlow_takesUpdates_althoughAnotherLinkAlwaysNeedsSaving() {
         take("bergen", 1, new Message.Push(0, Message.UpdateBatch.EMPTY, Map.of(), List.of(), Map.of(), Map.of()));
         take("bergen", 1, page(List.of()));

@@ -15,9 +15,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Starts members that share a [ClusterSecret], or do not.
+@Tag("ci")
 final class ClusterSecretTest extends MemberFixture {
     private static final String HEALTHY = "Healthy. One more node may fail.";
     private static final String TEXT = "q0Jx3m8Zr5Vt1yBn7Ke2Lw9Hs4Dg6Fa0Pc8Uo3Ii5Ny=";

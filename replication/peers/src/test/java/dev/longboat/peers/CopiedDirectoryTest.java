@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Starts members from copies of directories: beside the original, after it, and in its place
 /// (PE7).
+@Tag("ci")
 final class CopiedDirectoryTest extends MemberFixture {
     private static final String HEALTHY = "Healthy. One more node may fail.";
 

@@ -11,9 +11,11 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Shows what members do and say when their disks are full.
+@Tag("ci")
 final class FullDisksTest extends MemberFixture {
     private static final long BALLAST_BYTES = 1 << 20;
 

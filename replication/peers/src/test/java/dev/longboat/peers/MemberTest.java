@@ -71,6 +71,7 @@ final class MemberTest extends MemberFixture {
 
     /// The front cannot note that the others have moved.
     @Test
+    @Tag("ci")
     void nodeThatReachesOnlyTheLeader_saysDown_onlyIfThatHasNoMajority() throws IOException {
         List<Member> three = three();
         Member n1 = three.getFirst();
@@ -99,6 +100,7 @@ final class MemberTest extends MemberFixture {
 
     /// The thread of the store stands still as in a sync that does not return, and all others run.
     @Test
+    @Tag("ci")
     void leaderWhoseDiskHangs_isNotReady_onceAnotherLeads() throws IOException {
         List<Member> three = three();
         Member n1 = three.getFirst();
@@ -124,6 +126,7 @@ final class MemberTest extends MemberFixture {
     }
 
     @Test
+    @Tag("ci")
     void leader_grantsNoMoreLeases_thanEveryVoterHasRoomFor_evenOneThatIsAway() throws IOException {
         stores.put("n3", STORE.toBuilder().leasesHeldMax(2).build());
         stores.put("f1", STORE.toBuilder().leasesHeldMax(1).build());
@@ -147,6 +150,7 @@ final class MemberTest extends MemberFixture {
     }
 
     @Test
+    @Tag("ci")
     void members_announceTheirFeatures_soThatTheLeaderUsesThem() throws IOException {
         Node node = three().getFirst().node().join();
         await(() -> {
@@ -156,6 +160,7 @@ final class MemberTest extends MemberFixture {
     }
 
     @Test
+    @Tag("ci")
     void leaderWithAWrongClock_handsOver() throws IOException {
         List<Member> three = three();
         change(three.get(0), asking().setTransfer("n1"));
@@ -164,6 +169,7 @@ final class MemberTest extends MemberFixture {
     }
 
     @Test
+    @Tag("ci")
     void front_needsNoTicket_servesWithoutAVote_andComesBackAfterItWasForgotten() throws IOException {
         Member n1 = listed("n1", "n1", false);
         Member front = front("f1", n1); // There is no cluster yet.
@@ -199,6 +205,7 @@ final class MemberTest extends MemberFixture {
     }
 
     @Test
+    @Tag("ci")
     void front_withSeveralAddresses_joinsAtTheOneThatAnswers() throws IOException {
         Plan alone = new Plan(plan.places().subList(0, 1));
         Member n1 = open("n1", new Entrance.Listed("n1", alone, false), Optional.empty());
@@ -210,6 +217,7 @@ final class MemberTest extends MemberFixture {
     }
 
     @Test
+    @Tag("ci")
     void front_whosePortWasTakenWhileItWasStopped_takesAnother() throws IOException {
         Plan alone = new Plan(plan.places().subList(0, 1));
         Member n1 = open("n1", new Entrance.Listed("n1", alone, false), Optional.empty());
@@ -227,6 +235,7 @@ final class MemberTest extends MemberFixture {
     }
 
     @Test
+    @Tag("ci")
     void frontOfAFormerCluster_saysWhyItIsTurnedAway() throws IOException {
         Entrance founder = new Entrance.Listed("n1", new Plan(plan.places().subList(0, 1)), false);
         Member former = open("former", founder, Optional.empty());
@@ -246,6 +255,7 @@ final class MemberTest extends MemberFixture {
     /// PE1.
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("ci")
     void wipedFounder_foundsNoSecondCluster_besideNodesThatAreNotInItsList(boolean isSecure) throws IOException {
         Entrance alone = new Entrance.Listed("n1", new Plan(plan.places().subList(0, 1)), isSecure);
         Member founder = open("n1", alone, Optional.empty());
@@ -312,6 +322,7 @@ final class MemberTest extends MemberFixture {
     }
 
     @Test
+    @Tag("ci")
     void invitedNode_onTheSameMachine_leavesTheFirstPortsToAPlan() throws IOException {
         Member founder = listed("n1", "n1", true);
         founder.node().join().store().put("greeting", "hello");
@@ -324,6 +335,7 @@ final class MemberTest extends MemberFixture {
     }
 
     @Test
+    @Tag("ci")
     void restart_needsNoRoomForItsRoster() throws IOException {
         listed("n1", "n1", false);
         listed("n3", "n3", false);
@@ -337,6 +349,7 @@ final class MemberTest extends MemberFixture {
     }
 
     @Test
+    @Tag("ci")
     void nodeThatCannotWriteItsRoster_staysInTouch_whenThereIsNews() throws IOException {
         List<Member> three = three();
         Member n1 = three.getFirst();
@@ -356,6 +369,7 @@ final class MemberTest extends MemberFixture {
     }
 
     @Test
+    @Tag("ci")
     void nodeThatCannotWriteItsRoster_renewsItsCertificate() throws IOException {
         Member n1 = listed("n1", "n1", true);
         n1.node().join().store().put("greeting", "hello");

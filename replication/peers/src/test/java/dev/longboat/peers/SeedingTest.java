@@ -13,11 +13,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A cluster is founded from a store only while all its nodes are empty (PE1).
+@Tag("ci")
 final class SeedingTest extends MemberFixture {
     private static final String HEALTHY = "Healthy. One more node may fail.";
 

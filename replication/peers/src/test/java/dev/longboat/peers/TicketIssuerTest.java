@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Issues, uses and withdraws the tickets of real members.
@@ -65,6 +66,7 @@ final class TicketIssuerTest extends MemberFixture {
     }
 
     @Test
+    @Tag("ci")
     void removalOfAMember_withdrawsTheTicketOfItsSuccessor() throws IOException {
         List<Member> three = three();
         Member n1 = three.getFirst();
@@ -76,6 +78,7 @@ final class TicketIssuerTest extends MemberFixture {
     }
 
     @Test
+    @Tag("ci")
     void removalThatIsRefused_withdrawsTheTicketOfTheSuccessor_andSaysSo() throws IOException {
         Member n1 = listed("n1", "n1", true);
         await(() -> n1.here().getReady());
@@ -98,6 +101,7 @@ final class TicketIssuerTest extends MemberFixture {
 
     /// PE4.
     @Test
+    @Tag("ci")
     void ticketWhoseHolderStaysSilent_isNotCalledUnused_orWithdrawn() throws IOException {
         Member founder = listed("n1", "n1", true);
         await(() -> founder.here().getReady());
@@ -119,6 +123,7 @@ final class TicketIssuerTest extends MemberFixture {
     }
 
     @Test
+    @Tag("ci")
     void ticketWhoseHolderSaysHelloDuringTheWithdrawal_isNotCalledWithdrawn() throws IOException {
         KnownPeers used = withUsedTicket();
         try (PeersDriver driver = new PeersDriver();
@@ -147,6 +152,7 @@ final class TicketIssuerTest extends MemberFixture {
 
     /// PE4.
     @Test
+    @Tag("ci")
     void ticket_isSpent_whateverNameItsHolderTakes() {
         assertThat(withUsedTicket().hearing(helloOfTheHolder("other")).issuedTickets())
                 .isEmpty();
@@ -154,6 +160,7 @@ final class TicketIssuerTest extends MemberFixture {
 
     /// PE4.
     @Test
+    @Tag("ci")
     void ticket_isSpent_whenOthersHaveAdmittedItsHolder() {
         CommittedMembers admitted = Samples.committed(9, List.of(Samples.N1, Samples.N2, Samples.N3), holder("n4"));
         KnownPeers other = Samples.founded(Samples.N2).counting(admitted, List.of());
@@ -176,6 +183,7 @@ final class TicketIssuerTest extends MemberFixture {
     }
 
     @Test
+    @Tag("ci")
     void removalById_leavesTheTicketOfTheSuccessor() throws IOException {
         List<Member> three = three();
         Member n1 = three.getFirst();
@@ -188,6 +196,7 @@ final class TicketIssuerTest extends MemberFixture {
     }
 
     @Test
+    @Tag("ci")
     void removalWhoseWithdrawalCannotBeWritten_isToldAsDone() throws IOException {
         List<Member> three = three();
         Member n1 = three.getFirst();
@@ -212,6 +221,7 @@ final class TicketIssuerTest extends MemberFixture {
     }
 
     @Test
+    @Tag("ci")
     void withdrawalThatCannotBeWritten_isRefused_andCanBeRepeated() throws IOException {
         Member founder = listed("n1", "n1", true);
         await(() -> founder.here().getReady());
@@ -228,6 +238,7 @@ final class TicketIssuerTest extends MemberFixture {
 
     /// PE4.
     @Test
+    @Tag("ci")
     void frontOfASecureCluster_getsNothingForABlankTicket() throws IOException {
         Member founder = listed("n1", "n1", true);
         founder.node().join();

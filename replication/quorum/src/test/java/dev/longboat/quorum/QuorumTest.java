@@ -132,6 +132,7 @@ final class QuorumTest {
 
     /// QU1.
     @Test
+    @Tag("ci")
     void lock_isLostWithTheMajority_andIsFreeWhenThatIsBack() throws Exception {
         List<Quorum> three = three();
         Lock lock = three.get(0).lock("lead", Duration.ofSeconds(2));
@@ -145,6 +146,7 @@ final class QuorumTest {
     }
 
     @Test
+    @Tag("ci")
     void closing_givesNoLockToAWaiterOfTheSameQuorum() throws Exception {
         List<Quorum> three = three();
         Quorum closing = three.get(0);
@@ -164,6 +166,7 @@ final class QuorumTest {
     }
 
     @Test
+    @Tag("ci")
     void closing_withoutALeader_doesNotWaitForEachLockInTurn() throws Exception {
         List<Quorum> three = three();
         for (int i = 0; i < 8; i++) {
@@ -180,6 +183,7 @@ final class QuorumTest {
 
     /// QU1.
     @Test
+    @Tag("ci")
     void lock_whoseKeyIsDeleted_isLostAtItsNextRenewal() {
         List<Quorum> three = three();
         Lock first = three.get(0).tryLock("lead", Duration.ofSeconds(10)).orElseThrow();
@@ -225,6 +229,7 @@ final class QuorumTest {
     }
 
     @Test
+    @Tag("ci")
     void holder_isTold_whileTheStoreIsExchangedForACopy() throws Exception {
         Quorum late = memberThatMustCopy(new ArrayList<>());
         Store old = late.store();
@@ -240,6 +245,7 @@ final class QuorumTest {
 
     /// QU2.
     @Test
+    @Tag("ci")
     void subscription_missesNothing_whenItsStoreIsExchangedForACopy() throws Exception {
         List<Long> written = new ArrayList<>();
         Quorum late = memberThatMustCopy(written);
@@ -260,6 +266,7 @@ final class QuorumTest {
     }
 
     @Test
+    @Tag("ci")
     void secureMembers_joinByTheInvitationsOfTheFirst_andAListenerThatThrowsEndsItsSubscription() throws Exception {
         Quorum first = open(new Entrance.Listed("a", plan, true));
         Quorum second =

@@ -17,6 +17,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -84,6 +85,7 @@ final class BacklogTest {
     /// A full store seals its segment after each write, so each of these deletes keeps a small one.
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("ci")
     void deletesInAFullCluster_makeNoNodeCopyTheStore(boolean leaderFails) throws IOException {
         StoreOptions limited = StoreOptions.tiny().toBuilder()
                 .retention(Retention.all())

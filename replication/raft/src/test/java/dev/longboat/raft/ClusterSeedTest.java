@@ -25,6 +25,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -106,6 +107,7 @@ final class ClusterSeedTest {
     /// Until the cluster is made known, a start makes the seed again. Afterwards it must not.
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("ci")
     void crashAtAnyPoint_letsTheFoundingRunAgain(boolean isBackup) throws IOException {
         SimDisk source = source(isBackup);
         SimDisk founder = new SimDisk();

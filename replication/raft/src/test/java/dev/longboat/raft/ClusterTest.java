@@ -7,12 +7,14 @@ import dev.longboat.testkit.Seeds;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Runs the [Simulation] with many seeds. It shows RA1 to RA11, RA13 and RA14, and most seeds make
 /// copies (RA6). `make sim TEST=cluster COUNT=10000` runs it at length.
 final class ClusterTest {
     @Test
+    @Tag("ci")
     void cluster_underEveryFault_keepsItsPromises() {
         Map<String, Long> tally = new ConcurrentHashMap<>();
         Seeds.of(ClusterTest.class).runOnThreads(100, seed -> {

@@ -247,6 +247,7 @@ final class DiskTroubleTest {
 
     /// The leader knows nothing of these uploads, and goes on to take values.
     @Test
+    @Tag("ci")
     void uploadsThatFillTheFollowers_delayWritesOnlyUntilTheyAreClosed() throws IOException {
         try (Trio trio = new Trio(NodeOptions.of(OPTIONS))) {
             Store leader = trio.store(trio.leader());
@@ -348,6 +349,7 @@ final class DiskTroubleTest {
     }
 
     @Test
+    @Tag("ci")
     void revertThatDoesNotFitBesideUploads_waitsUntilTheyAreClosed() throws IOException {
         try (Trio trio = new Trio(NodeOptions.of(OPTIONS))) {
             Store leader = trio.store(trio.leader());
@@ -369,6 +371,7 @@ final class DiskTroubleTest {
     /// The disks are equal, and the entry of this delete takes about 100 KB.
     @ParameterizedTest
     @ValueSource(ints = {90, 100, 130, 140, 200})
+    @Tag("ci")
     void longDelete_onFullDisks_isDoneOrRefused(int freeKib) throws IOException {
         StoreOptions options = OPTIONS.toBuilder()
                 .frameBytesMax(128 << 10)

@@ -37,6 +37,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -171,6 +172,7 @@ final class ForwardingTest {
     }
 
     @Test
+    @Tag("ci")
     void backupOfAFollower_isRestoredAsAStoreOfItsOwn() {
         for (int i = 0; i < 50; i++) {
             follower.put(Key.of("key/" + i), Values.of(i + "x" + (i % 10 == 0 ? 20_000 : 700)));

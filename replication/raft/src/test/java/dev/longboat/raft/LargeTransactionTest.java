@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Shows that no shape of a transaction ends a follower, or holds up the others for long (RA9).
@@ -37,6 +38,7 @@ final class LargeTransactionTest {
 
     /// The network of the module `peers` carries no message of more than 128 MiB.
     @Test
+    @Tag("ci")
     void transactionThatNoLetterHolds_isRefused() {
         trio.lose(envelope -> MessageCodec.encode(envelope).length > 128 << 20);
 

@@ -21,10 +21,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Shows that a transaction which looks up many keys on the disk deposes no leader, and that a
 /// leader with a slow disk is replaced nevertheless (RA9).
+@Tag("ci")
 final class LongEvaluationTest {
     private static final int KEYS = 2000;
     private static final Duration READ = Duration.ofMillis(10);

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Shows that a new leader does not begin with work for every lease. It would be silent meanwhile,
@@ -30,6 +31,7 @@ final class ManyLeasesTest {
     }
 
     @Test
+    @Tag("ci")
     void newLeader_givesAllLeasesTheirWholeTime_withoutLookingAtEach() {
         grantAll(trio.store(trio.leader()));
         trio.pass(TTL.dividedBy(2));

@@ -37,6 +37,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -63,6 +64,7 @@ final class NodeTest {
     }
 
     @Test
+    @Tag("ci")
     void writesOfManyThreads_outliveTheirLeader_andReachANewNode() throws IOException {
         for (NodeId founder : cluster.founders()) {
             open(founder);
@@ -94,6 +96,7 @@ final class NodeTest {
     }
 
     @Test
+    @Tag("ci")
     void nodeWithoutAMajority_refusesChanges_asNotDone() throws IOException {
         Node node = open(cluster.founders().getFirst());
 

@@ -292,6 +292,7 @@ final class ReformWithoutSpaceTest {
 
     /// No other leader could be elected to take the value back.
     @Test
+    @Tag("ci")
     void largeValueThatNoMajorityTakes_leavesReadsAlone_ifAFollowerCannotVote() throws IOException {
         try (Trio trio = new Trio(OPTIONS)) {
             NodeId leader = trio.leader();
@@ -369,6 +370,7 @@ final class ReformWithoutSpaceTest {
     /// short, they can, if the follower that has the value leaves the election to them.
     @ParameterizedTest
     @ValueSource(ints = {2, 3})
+    @Tag("ci")
     void largeValueThatNoMajorityOfFiveTakes_leavesReadsAlone(int shortCount) throws IOException {
         try (Trio trio = new Trio(OPTIONS)) {
             NodeId leader = trio.leader();
@@ -421,6 +423,7 @@ final class ReformWithoutSpaceTest {
 
     /// Two of five could take a membership entry, but not the committed value before it.
     @Test
+    @Tag("ci")
     void largeValue_leavesReadsAlone_ifOthersHaveNoRoomForAnEarlierOne() throws IOException {
         try (Trio trio = new Trio(OPTIONS)) {
             NodeId leader = trio.leader();

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,6 +37,7 @@ final class SnapshotSpaceTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 4, 100, 400})
+    @Tag("ci")
     void nodeWithoutRoom_waits_andCopiesWhenThereIsRoom(int freeKib) throws IOException {
         try (Trio trio = new Trio(OPTIONS)) {
             NodeId lagging = leaveBehind(trio, 30);

@@ -11,10 +11,12 @@ import dev.longboat.engine.StoreOptions;
 import dev.longboat.proto.v1.SiteStatus;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Shows what is told about the sites, and that only those who may read everything learn it (I1).
+@Tag("ci")
 final class SiteCallsTest {
     @Test
     void site_isToldOnlyToThoseWhoMayReadEverything(@TempDir Path directory) {

@@ -30,6 +30,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -335,6 +336,7 @@ final class WatchCallTest {
     }
 
     @Test
+    @Tag("ci")
     void slowWatcherOfALargeRevision_leavesRoomForOthers() throws Exception {
         Operation[] puts = IntStream.range(0, 3000)
                 .mapToObj(i -> Operation.put("many/" + i, "v" + i))

@@ -29,6 +29,7 @@ import javax.net.SocketFactory;
 import javax.net.ssl.SSLContext;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -134,6 +135,7 @@ final class ContainerTest {
     }
 
     @Test
+    @Tag("ci")
     void nodeWaitsForItsOwnName_andFindsAPeerThatComesBackAtAnotherAddress() throws IOException {
         SocketFactory plain = SocketFactory.getDefault();
         Path hosts = Path.of(file("hosts", ""));
@@ -164,6 +166,7 @@ final class ContainerTest {
     }
 
     @Test
+    @Tag("ci")
     void nodesWithOwnCertificates_areLiveWhileTheyWait_andReadyOnlyWithRoot() throws Exception {
         String own = ownCertificate();
         List<String> shared = List.of(
@@ -194,6 +197,7 @@ final class ContainerTest {
     }
 
     @Test
+    @Tag("ci")
     void clusterWithoutPasswordFile_getsARandomPassword_atItsFirstNode() throws Exception {
         List<String> shared = List.of(
                 "cluster",
@@ -254,6 +258,7 @@ final class ContainerTest {
     }
 
     @Test
+    @Tag("ci")
     void idleConnections_keepNoProbeOut_whileThereIsNoStore() throws Exception {
         ServerConfig config = config("data");
         Listening listening = Listening.of(config);

@@ -39,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Goal: what takes far more memory in the server than bytes on the wire does not end it (G3).
 /// Method: a server with a small heap in a process of its own, which ends when the heap is full.
+@Tag("ci")
 final class GreedyCallersTest {
     private static final int MIB = 1 << 20;
 

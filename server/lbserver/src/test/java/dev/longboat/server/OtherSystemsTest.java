@@ -6,6 +6,7 @@ import dev.longboat.client.LongboatClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// another `os.name`, by which both the disk and Netty choose their way.
 final class OtherSystemsTest {
     @Test
+    @Tag("ci")
     void server_onMacOs_keepsAWriteOverAKill(@TempDir Path data) throws IOException {
         try (ServerChild server = ServerChild.launchOn("Mac OS X", data).ready();
                 LongboatClient client = TestClients.connect(server.endpoint())) {
@@ -26,6 +28,7 @@ final class OtherSystemsTest {
     }
 
     @Test
+    @Tag("ci")
     void server_onWindows_saysWhyItEnds_andMakesNoDirectory(@TempDir Path directory) throws IOException {
         try (ServerChild server = ServerChild.launchOn("Windows 11", directory.resolve("data"))) {
             assertThat(server.exitStatus()).isNotZero();

@@ -180,6 +180,7 @@ final class RunningNodeTest {
     }
 
     @Test
+    @Tag("ci")
     void console_showsTheLimitOfLeasesOfTheSmallestMember() throws IOException {
         Machine small = new Machine(2, 256 << 20, 192 << 20, 4096);
         var first = begin("n1", Map.of(Setting.NODE, "n1", Setting.CLUSTER, LIST));
@@ -193,6 +194,7 @@ final class RunningNodeTest {
     }
 
     @Test
+    @Tag("ci")
     void clientThatIsGivenOneNode_readsItsOwnWritesAtAll() {
         List<RunningNode> three = three();
         ClientOptions options = TestClients.OPTIONS.spreading(Spreading.ALWAYS).freshness(Freshness.OWN_WRITES);
@@ -245,6 +247,7 @@ final class RunningNodeTest {
     }
 
     @Test
+    @Tag("ci")
     void wipedFounder_copiesTheStore_andServesItOnTheSamePorts() throws Exception {
         List<RunningNode> three = three();
         String formerId = three.getFirst().member().here().getId();
@@ -273,6 +276,7 @@ final class RunningNodeTest {
     }
 
     @Test
+    @Tag("ci")
     void secureCluster_growsByItsPrintedLines_andHasOneRootAndOneAuthority() throws Exception {
         RunningNode first = begin("n1", Map.of(Setting.NODE, "n1", Setting.CLUSTER, LIST, Setting.SECURE, "true"))
                 .join()
@@ -359,6 +363,7 @@ final class RunningNodeTest {
     }
 
     @Test
+    @Tag("ci")
     void nodeWithoutAMajority_saysOnItsStartScreenThatItDoesNotServe() throws ConfigException {
         three().forEach(RunningNode::close);
 

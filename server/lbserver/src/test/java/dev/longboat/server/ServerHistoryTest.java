@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// must exist after it, and calls that were reported as not begun must have no effect. Any other
 /// call must have happened completely or not at all, and no read may go back in time. Other tests
 /// make sure that the check can fail.
+@Tag("ci")
 final class ServerHistoryTest {
     private static final int HISTORIES = 1;
     private static final int KILLS = Effort.of(2, 4);

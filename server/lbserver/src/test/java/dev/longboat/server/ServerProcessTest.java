@@ -93,6 +93,7 @@ final class ServerProcessTest {
     }
 
     @Test
+    @Tag("ci")
     void server_whoseLockIsRemoved_failsEvenIfItIsStoppedAtOnce() throws IOException {
         try (ServerChild server = ServerChild.start(data())) {
             Files.delete(data().resolve("LOCK"));
@@ -141,6 +142,7 @@ final class ServerProcessTest {
     }
 
     @Test
+    @Tag("ci")
     void compressionThatIsNotThere_endsTheStart_andNothingIsMade() throws IOException {
         ServerChild.Machine without = ServerChild.Machine.without("zstd");
         try (ServerChild server = ServerChild.launch(without, data(), "--compression=zstd")) {
@@ -181,6 +183,7 @@ final class ServerProcessTest {
     }
 
     @Test
+    @Tag("ci")
     void valueThatRotsAfterAStop_costsNoOtherKey_andDoesNotFillTheLog() throws IOException {
         try (ServerChild server = ServerChild.start(data());
                 LongboatClient client = TestClients.connect(server.endpoint())) {
@@ -207,6 +210,7 @@ final class ServerProcessTest {
     }
 
     @Test
+    @Tag("ci")
     void http_showsTheConsole_metricsAndHealth_andCanBeOff() throws Exception {
         try (ServerChild server = ServerChild.start(data())) {
             assertThat(server.screen()).noneMatch(line -> line.contains("http://"));
@@ -354,6 +358,7 @@ final class ServerProcessTest {
     /// Tests invariant V4. The process may not write files beyond 20 MB, so that a write is refused
     /// as on a broken disk.
     @Test
+    @Tag("ci")
     void storeThatFails_endsTheServer_andTheNextOneServesWhatWasAnswered() throws IOException {
         byte[] value = new byte[1 << 20];
         int answered = 0;
@@ -415,6 +420,7 @@ final class ServerProcessTest {
     }
 
     @Test
+    @Tag("ci")
     void secondServer_isRefusedTheDirectory() throws IOException {
         try (ServerChild server = ServerChild.start(data());
                 ServerChild second = ServerChild.launch(data())) {
@@ -427,6 +433,7 @@ final class ServerProcessTest {
     }
 
     @Test
+    @Tag("ci")
     void directoriesThatAreNoStore_areRefused_andLeftAlone() throws IOException {
         Files.createDirectories(data());
         Files.writeString(data().resolve("letter.txt"), "dear");
@@ -450,6 +457,7 @@ final class ServerProcessTest {
     }
 
     @Test
+    @Tag("ci")
     void health_saysServing_onBothLoopbacks() throws IOException {
         try (ServerChild server = ServerChild.start(data())) {
             for (String host : hosts()) {
@@ -517,6 +525,7 @@ final class ServerProcessTest {
     /// Headers that are too long, and messages that become too long when they are decompressed, end
     /// only their own call.
     @Test
+    @Tag("ci")
     void bombs_endTheirCallAlone() throws IOException {
         try (ServerChild server = ServerChild.start(data())) {
             ManagedChannel channel = channel(server);

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Goal: a watch continues when its server is restarted. Method: a server in a process of its own,
 /// which is killed again and again while one client writes and another watches.
 @Timeout(value = HangTimeout.TEST_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("ci")
 final class WatchOverKillsTest {
     private static final int KILLS = Effort.of(1, 3);
     private static final int SETS = 200;

@@ -38,6 +38,7 @@ import java.util.concurrent.Executors;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import reactor.core.publisher.Hooks;
@@ -254,6 +255,7 @@ final class GreedyHttp2Test {
     }
 
     @Test
+    @Tag("ci")
     void requestsThatAreGivenUpBeforeTheirBodies_leaveNothingInMemory() throws Exception {
         try (OpenWeb web = open(HOUR)) {
             try (Socket socket = connect(web)) {
@@ -292,6 +294,7 @@ final class GreedyHttp2Test {
     }
 
     @Test
+    @Tag("ci")
     void framesBehindAFullSocket_endTheirConnection_whenThereIsNoRoom() throws Exception {
         try (OpenWeb web = open(HOUR);
                 Socket socket = connect(web)) {

@@ -33,6 +33,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -115,6 +116,7 @@ final class WebServerTest {
 
     /// Tests invariant W2.
     @Test
+    @Tag("ci")
     void readiness_endsWhenTheServerBeginsToStop_andLifeDoesNot() throws Exception {
         assertThat(web.get("/health/ready").statusCode()).isEqualTo(200);
         web.health().stopping();

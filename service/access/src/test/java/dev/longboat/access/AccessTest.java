@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Follows users, roles and tokens through their life, and the store through restarts (A4, A5, A6).
@@ -353,6 +354,7 @@ final class AccessTest extends AccessGround {
     }
 
     @Test
+    @Tag("ci")
     void aUserWithTooManyTokens_canStillLogIn() {
         Principal root = root();
         String first =
@@ -552,6 +554,7 @@ final class AccessTest extends AccessGround {
     }
 
     @Test
+    @Tag("ci")
     void aUserWhoseTokensAreAllForPrograms_canStillLogIn() {
         Principal root = root();
         for (int i = 0; i < Tokens.OF_A_USER_MAX; i++) {

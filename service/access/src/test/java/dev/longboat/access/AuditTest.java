@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What is noted beside the changes of keys, and what is left when the disk loses some of it.
@@ -76,6 +77,7 @@ final class AuditTest extends AccessGround {
     }
 
     @Test
+    @Tag("ci")
     void anEventThatHasRotten_hidesNeitherTheOthersNorTheStore() throws IOException {
         close();
         open(IN_BLOCKS);
@@ -98,6 +100,7 @@ final class AuditTest extends AccessGround {
     /// The rows of users, tokens and events share blocks here. Root can still log in, and knows
     /// that others are missing.
     @Test
+    @Tag("ci")
     void aRottenTokenOrUser_keepsNoServerFromStarting_andOpensItToNobody() throws IOException {
         close();
         open(IN_BLOCKS);
@@ -126,6 +129,7 @@ final class AuditTest extends AccessGround {
     }
 
     @Test
+    @Tag("ci")
     void oneRottenUser_takesNoRightsFromMostOthers() throws IOException {
         close();
         open(IN_BLOCKS);
@@ -152,6 +156,7 @@ final class AuditTest extends AccessGround {
     }
 
     @Test
+    @Tag("ci")
     void loginsWithoutEnd_doNotHideThoseOfAdministrators() {
         Principal root = root();
         user(root, "eva");

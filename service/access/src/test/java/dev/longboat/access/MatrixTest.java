@@ -33,6 +33,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tries every method of a guarded store on keys inside, outside and across the edge of what a role
@@ -88,6 +89,7 @@ final class MatrixTest {
     }
 
     @Test
+    @Tag("ci")
     void everyUse_isAllowedExactlyWhenTheRuleSaysSo() {
         List<Matrix.Use> uses = Matrix.uses();
         List<String> wrong = new ArrayList<>();

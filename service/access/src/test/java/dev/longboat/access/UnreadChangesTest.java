@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Changes of users, roles and tokens that are committed while damage keeps them from being read
@@ -69,6 +70,7 @@ final class UnreadChangesTest extends AccessGround {
 
     /// The removal of the expired token is committed, but it is not what the caller has asked for.
     @Test
+    @Tag("ci")
     void tokenForWhichAnotherMustLeave_isToldAsRefused() {
         for (int i = 0; i < Tokens.OF_A_USER_MAX; i++) {
             access.createToken(root, Optional.of("eva"), "", HOUR);

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -204,6 +205,7 @@ final class PairReaderTest {
     /// The text has no end, so it cannot have been gathered first (FM3).
     @ParameterizedTest
     @ValueSource(strings = {"A=1\nB=", "key,value\nb,\"", "{\n\"b\":\""})
+    @Tag("ci")
     void endlessValue_isRefused(String beginning) {
         InputStream endless = new InputStream() {
             @Override

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Looks at small stores as somebody does who moves the slider.
@@ -196,6 +197,7 @@ final class SurveyTest {
 
     /// The search for a living key in the folder is given up, and goes on behind it (O3).
     @Test
+    @Tag("ci")
     void keyBehindVeryManyDeletedOnes_isFound() {
         try (Store store = openLarge()) {
             fill(store, "gone/", Survey.PASSED_MAX + 1000);

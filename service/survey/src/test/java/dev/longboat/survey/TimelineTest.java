@@ -27,6 +27,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Asks how much has changed, and when, for all keys and for some (O1, O2).
@@ -100,6 +101,7 @@ final class TimelineTest {
 
     /// There are more events than are counted, and one key has very many.
     @Test
+    @Tag("ci")
     void activity_ofVeryManyEvents_isEstimated() {
         for (int from = 0; from < 20_000; from += 2000) {
             put("dir/", IntStream.range(from, from + 2000));

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,6 +61,7 @@ final class InterruptTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("ci")
     void read_ofAFileThatWasRenamedOrReplaced_goesOnInItsBytes(boolean direct) throws Exception {
         LinuxDisk disk = new LinuxDisk(root, direct);
         byte[] first = fill(disk, "first");
@@ -81,6 +83,7 @@ final class InterruptTest {
     }
 
     @Test
+    @Tag("ci")
     void read_ofADeletedFile_goesOnInItsBytes_whateverHasItsName() throws Exception {
         LinuxDisk disk = LinuxDisk.at(root);
         byte[] content = fill(disk, "f");

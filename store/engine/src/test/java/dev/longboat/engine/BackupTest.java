@@ -43,6 +43,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -282,6 +283,7 @@ final class BackupTest {
     /// written beside it. A power cut leaves the complete store in it, or files that the next
     /// restore deletes.
     @Test
+    @Tag("ci")
     void cutAnywhereInARestoreIntoAVolume_leavesAStoreOrAPlaceForOne() throws IOException {
         target.createDirectory("restored");
         target.createDirectory("restored/lost+found");

@@ -117,6 +117,7 @@ final class CheckpointCrashTest {
     private long states;
 
     @Test
+    @Tag("ci")
     void cutAnywhere_leavesAWholeCheckpointOrNone() throws IOException {
         cutInCheckpoints(Effort.of(23, 1));
     }

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -116,6 +117,7 @@ final class DeletedKeysTest {
 
     @ParameterizedTest
     @ValueSource(ints = {2_000, 12_000})
+    @Tag("ci")
     void list_readsAFewBlocksForEachKeyThatIsLeft_soonAfterATrim(int jobs) {
         leaveFewJobs(jobs);
         rest();
@@ -131,6 +133,7 @@ final class DeletedKeysTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1_200, 10_000})
+    @Tag("ci")
     void droppedKeys_leaveNoRow_soonAfterATrim(int jobs) {
         store.configureTrimming(DROPPING);
         leaveFewJobs(jobs);

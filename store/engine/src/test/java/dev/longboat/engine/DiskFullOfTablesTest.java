@@ -79,6 +79,7 @@ final class DiskFullOfTablesTest {
 
     /// Housekeeping cannot win this room back, because the store has no garbage.
     @Test
+    @Tag("ci")
     void purges_areTaken_althoughAQuarterOfTheBallastIsGone() throws IOException {
         try (Store store = small.open(ROOMY, 6 << 20)) {
             List<Key> keys = fillWithNewKeys(store, Integer.MAX_VALUE);
@@ -121,6 +122,7 @@ final class DiskFullOfTablesTest {
     /// The copies that the merge has made take the room that its next try needs.
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 4})
+    @Tag("ci")
     void valuesThatAFailedMergeHasMoved_giveTheirRoomBack(int failingWrite) {
         try (Store store = small.open(INLINE, 4 << 20)) {
             small.repeatUntilFull(store, () -> longPut((store.revision() % 2 == 1 ? "z" : "b") + store.revision()));
@@ -141,6 +143,7 @@ final class DiskFullOfTablesTest {
     /// empty then, while the journal still has its entries.
     @ParameterizedTest
     @ValueSource(ints = {2112 << 10, 2496 << 10})
+    @Tag("ci")
     void diskThatIsFullAgain_takesAPurgeAgain(int capacityBytes) {
         Key[] keys = IntStream.range(0, 20).mapToObj(i -> Key.of("hot" + i)).toArray(Key[]::new);
         try (Store store = small.open(INLINE, capacityBytes)) {

@@ -28,6 +28,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -243,6 +244,7 @@ final class FullDiskTest {
     /// No file can grow from a certain call on, with or without a ballast. Later, files can grow
     /// again.
     @Test
+    @Tag("ci")
     void diskThatTakesNothingMore_fromAnyCallOn_losesNothing_andServiceReturns() throws IOException {
         int stride = Effort.of(7, 1);
         int refused = 0;
@@ -275,6 +277,7 @@ final class FullDiskTest {
     /// more room after each cut, because the proof writes to the store that it has recovered.
     @ParameterizedTest
     @ValueSource(longs = {2, 3, 4})
+    @Tag("ci")
     void powerCutOnAFullDisk_losesNothingAcknowledged(long seed) throws IOException {
         int capacity = 100_000;
         SimDisk full = new SimDisk();

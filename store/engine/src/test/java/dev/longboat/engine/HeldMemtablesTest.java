@@ -16,6 +16,7 @@ import dev.longboat.testkit.SimRandomness;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests that a reader which pauses while others write keeps no rows on the heap. The memtables
@@ -32,6 +33,7 @@ final class HeldMemtablesTest {
             StoreOptions.tiny());
 
     @Test
+    @Tag("ci")
     void readersThatStandStill_keepNoRowsOnTheHeap() {
         List<ReadState> held = new ArrayList<>();
         for (int i = 0; i < READERS; i++) {

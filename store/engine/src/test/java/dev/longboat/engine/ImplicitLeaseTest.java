@@ -30,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -231,6 +232,7 @@ final class ImplicitLeaseTest {
     }
 
     @Test
+    @Tag("ci")
     void heartbeats_leaveNothingBehindInTables() throws IOException {
         reopen(StoreOptions.tiny().toBuilder().retention(Retention.newest()).build());
         for (int i = 0; i < 1500; i++) {

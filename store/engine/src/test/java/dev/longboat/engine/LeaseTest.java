@@ -39,6 +39,7 @@ import java.util.List;
 import java.util.Optional;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -298,6 +299,7 @@ final class LeaseTest {
     }
 
     @Test
+    @Tag("ci")
     void moreKeysThanEndAtOnce_endInSeveralRevisions_andTheLeaseWithTheLast() {
         store.close();
         store = open(StoreOptions.tiny().toBuilder()
@@ -386,6 +388,7 @@ final class LeaseTest {
     }
 
     @Test
+    @Tag("ci")
     void leasesThatEnded_leaveNothingBehindInTables() {
         store.close();
         store = open(

@@ -42,6 +42,7 @@ final class LongHistoriesTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("ci")
     void longHistoryOfOneKey_givesItsRoomBack(Farewell farewell) {
         try (Store store = small.open(INLINE, 4 << 20)) {
             store.put("other", "1");
@@ -59,6 +60,7 @@ final class LongHistoriesTest {
     }
 
     @Test
+    @Tag("ci")
     void deletedHistory_givesItsRoomBack_whereOnlyTheNewestVersionsAreKept() {
         StoreOptions options =
                 INLINE.toBuilder().retention(new Retention.Versions(100_000)).build();
@@ -109,6 +111,7 @@ final class LongHistoriesTest {
     }
 
     @Test
+    @Tag("ci")
     void purgedHistory_givesItsRoomBack_althoughALaterVersionWasErased() {
         try (Store store = small.open(INLINE, 4 << 20)) {
             small.repeatUntilFull(store, () -> small.overwrite(HOT));
@@ -179,6 +182,7 @@ final class LongHistoriesTest {
     /// What stays of the trimmed key nearly fits into the room, and its table comes first.
     @ParameterizedTest
     @ValueSource(ints = {39, 42, 45})
+    @Tag("ci")
     void purgedHistory_givesItsRoomBack_althoughAnotherIsALittleTooLongToMerge(int kept) throws IOException {
         Key longKey = Key.of("a".repeat(30_000));
         try (Store store = fullStoreWith(new History(HOT, 4000), new History(longKey, 126))) {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -75,6 +76,7 @@ final class LongSiteKeyHistoryTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("ci")
     void feedOfManyKeysWithErases_tellsWhatIsLeft(boolean limitsVersions) {
         int others = 1024;
         try (Store busy = open(limitsVersions ? new Retention.Versions(4 * ROUNDS) : Retention.all())) {

@@ -7,6 +7,7 @@ import dev.longboat.testkit.Effort;
 import dev.longboat.testkit.MutantLoader;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -35,6 +36,7 @@ final class MutantsTest {
 
     @ParameterizedTest
     @MethodSource("huntedBugs")
+    @Tag("ci")
     void plantedBug_isFound(StoreBug bug) {
         System.out.println(verdict(bug, StoreProof.CRASHES, () -> StoreCrashTest.cutSeeds(bug, 6)));
     }
@@ -49,11 +51,13 @@ final class MutantsTest {
 
     @ParameterizedTest
     @MethodSource("huntedMutants")
+    @Tag("ci")
     void mutant_isFound(Mutant mutant) {
         System.out.println(verdict(mutant, mutant.proof(), mutant::prove));
     }
 
     @Test
+    @Tag("ci")
     void houseWithoutMistake_isProved() throws ReflectiveOperationException {
         MutantLoader loader = Mutant.loader();
         loader.task(StoreProof.LINKS).run();

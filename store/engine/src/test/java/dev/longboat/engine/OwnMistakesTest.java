@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -189,6 +190,7 @@ final class OwnMistakesTest {
 
     @Test
     @SuppressWarnings("NullAway") // The nulls are passed on purpose.
+    @Tag("ci")
     void readThatIsRefusedForANull_keepsNoFiles() {
         SoftAssertions.assertSoftly(softly -> {
             Map.<String, BiConsumer<Store, Snapshot>>of(

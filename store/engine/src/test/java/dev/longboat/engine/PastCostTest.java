@@ -23,6 +23,7 @@ import dev.longboat.testkit.Transcript;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -80,6 +81,7 @@ final class PastCostTest {
 
     /// A purged key that had been deleted has two rows, until a trim forgets the delete.
     @Test
+    @Tag("ci")
     void jobsThatWerePurged_costNoMoreThanThoseThatAreDone() {
         try (Store store = open(256)) {
             for (int i = 0; i < JOBS; i++) {
@@ -100,6 +102,7 @@ final class PastCostTest {
 
     /// Whether a change is told depends on all erases of its key that came later.
     @Test
+    @Tag("ci")
     void watchOfAKeyWithManyErases_goesInSteps() {
         StorePorts ports = new StorePorts(disk, new SimClock(), new SimRandomness(7), false);
         try (Store store = Store.open(ports, StoreOptions.defaults())) {
@@ -129,6 +132,7 @@ final class PastCostTest {
 
     /// Whether a row of a sample is an event depends on all erases of its key that came later.
     @Test
+    @Tag("ci")
     void sampleOfAKeyWithManyErases_readsThemOnlyOnce() {
         List<Long> kept = new ArrayList<>();
         try (Store store = open()) {

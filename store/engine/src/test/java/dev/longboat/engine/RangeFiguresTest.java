@@ -17,6 +17,7 @@ import dev.longboat.testkit.SimRandomness;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// How much a range holds is counted if it has few rows, and otherwise estimated from the indexes
@@ -62,6 +63,7 @@ final class RangeFiguresTest {
 
     /// Some keys have more versions than others, and a part of them is deleted in the end.
     @Test
+    @Tag("ci")
     void estimates_areNear_nowAndInThePast() {
         fill(1, 20);
         fill(2, 30);
@@ -82,6 +84,7 @@ final class RangeFiguresTest {
 
     /// When only a few of today's keys existed, the rows of the others do not blur the estimate.
     @Test
+    @Tag("ci")
     void estimateOfTheEarlyPast_isNearToo() {
         long then = store.revision() + 3;
         for (int i = 0; i < 3; i++) {

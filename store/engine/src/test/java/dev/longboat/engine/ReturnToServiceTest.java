@@ -77,6 +77,7 @@ final class ReturnToServiceTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("ci")
     void keysThatAreDeleted_makeRoom_whereTheNewestVersionsAreKept(Layout layout) {
         disk.capacityBytes(1 << 20);
         try (Store store = open(layout.options(Retention.newest()))) {
@@ -90,6 +91,7 @@ final class ReturnToServiceTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("ci")
     void purgedKeys_makeRoom(Layout layout) {
         disk.capacityBytes(1 << 20);
         try (Store store = open(layout.options(Retention.all()))) {
@@ -143,6 +145,7 @@ final class ReturnToServiceTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("ci")
     void quota_isMetAgain_whenKeysAreDeleted(Layout layout) {
         StoreOptions options = layout.options(Retention.newest()).toBuilder()
                 .quotaBytes(600_000)

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -277,6 +278,7 @@ final class ScrubTest {
 
     /// Flips bits all over segments and tables. The scrub finds the damage, or it harms no read.
     @Test
+    @Tag("ci")
     void flippedBit_isFoundOrHarmless() {
         SmallStore small = SmallStore.make();
         Set<String> found = new TreeSet<>();

@@ -46,6 +46,7 @@ final class SendingCostTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("ci")
     void feedOfManyErasesBetweenVersions_readsBlocksInProportion(boolean limitsVersions) throws IOException {
         assertLinear(
                 limitsVersions ? MANY : Retention.all(), SendingCostTest::follow, SendingCostTest::eraseEveryOther);
@@ -172,6 +173,7 @@ final class SendingCostTest {
     }
 
     @Test
+    @Tag("ci")
     void scanOfManyLosersBelowManyErases_readsBlocksInProportion() throws IOException {
         assertLinear(Retention.all(), SendingCostTest::scan, (store, rounds) -> {
             IntStream.range(0, rounds).forEach(_ -> store.put("k", "wins"));
@@ -215,6 +217,7 @@ final class SendingCostTest {
 
     /// Each merge reads the key, and so would pass a row for each erase before it.
     @Test
+    @Tag("ci")
     void newSiteThatGetsManyErasesAboveAVersion_findsItInFewSteps() throws IOException {
         try (Store old = open(Retention.all());
                 Store young = open(Retention.all())) {
@@ -233,6 +236,7 @@ final class SendingCostTest {
     }
 
     @Test
+    @Tag("ci")
     void scanOfManyLeasedVersionsBelowManyErases_readsBlocksInProportion() throws IOException {
         assertLinear(Retention.all(), SendingCostTest::scan, (store, rounds) -> {
             Optional<Operation.Grant> lease = Optional.of(new Operation.Grant(7, 60_000));

@@ -200,6 +200,7 @@ final class SiteStoreTest {
 
     /// This takes minutes if each late version walks through the newer ones in the memtable.
     @Test
+    @Tag("ci")
     void lateVersionsOfAHotKey_findTheirRivals() {
         SiteStore busy = site("busy", StoreOptions.defaults());
         IntStream.range(0, 20_000).forEach(_ -> put(busy, "often"));
@@ -212,6 +213,7 @@ final class SiteStoreTest {
 
     /// This takes minutes if each version walks through the newer ones to find the removals.
     @Test
+    @Tag("ci")
     void feedOfAHotKeyWithAnErase_tellsTheOtherVersions() {
         SiteStore busy = site("busy", StoreOptions.defaults());
         UpdateFeed feed = busy.follow(busy.begun());
@@ -251,6 +253,7 @@ final class SiteStoreTest {
     }
 
     @Test
+    @Tag("ci")
     void keysThatAreTrimmedAllTheTime_keepNoOtherFromItsReprise() {
         Store store = bergen.store();
         List<String> hot = IntStream.range(0, 100).mapToObj(i -> "h" + i).toList();

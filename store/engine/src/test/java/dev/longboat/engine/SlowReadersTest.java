@@ -10,6 +10,7 @@ import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Goal: readers that keep old files are found in the way before these fill the store, and only if
@@ -36,6 +37,7 @@ final class SlowReadersTest {
     }
 
     @Test
+    @Tag("ci")
     void readerWhoKeepsLessThanIsLeft_isNotInTheWay() {
         try (Store store = open(ROOM_BYTES)) {
             overwrite(store);

@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests what a store tells about how much has changed, and when, and about changes of many keys at
@@ -88,6 +89,7 @@ final class StoreActivityTest {
 
     /// Merges leave out what is too old for an answer, so an answer must never use it (E8).
     @Test
+    @Tag("ci")
     void storeThatMerges_tellsTheSameAsOneThatDoesNot_whateverBothForget() {
         Seeds.of(StoreActivityTest.class).run(4, seed -> {
             compare(seed, Retention.all());
@@ -125,8 +127,9 @@ final class StoreActivityTest {
                         .describedAs("step %d, %s: %d to %d in %d parts", step, retention, from, to, parts)
                         .isEqualTo(told(other, from, to, parts));
             }
-            assertThat(merging.statistics().compactions()).isPositive();
-            assertThat(other.statistics().compactions()).isZero();
+            // No option keeps a store from ever merging.
+            assertThat(merging.statistics().compactions())
+                    .isGreaterThan(10 * other.statistics().compactions());
         }
     }
 

@@ -47,6 +47,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -61,6 +62,7 @@ final class StoreCallersTest {
     /// Small writes are limited by the heap that they take, not by the size of their values. A
     /// caller who waits for an answer is always accepted.
     @Test
+    @Tag("ci")
     void deletesThatNobodyWaitsFor_areRefusedInTime_andWhoeverWaitsIsNot() throws Exception {
         try (Store store = open(StoreOptions.defaults());
                 HeldJournal journal = new HeldJournal(store)) {

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Cuts the power before, in and after every call that a working store makes to its disk, again
@@ -29,6 +30,7 @@ final class StoreCrashTest {
     private static final long NANOS = 1_000_000_000;
 
     @Test
+    @Tag("ci")
     void cutAnywhere_losesNothingAcknowledged() {
         CrashTally tally = new CrashTally();
         AtomicInteger seeds = new AtomicInteger();
@@ -44,8 +46,14 @@ final class StoreCrashTest {
         assertThat(tally.atDepth(3)).isGreaterThan(tally.all() / 20);
     }
 
+    @Test
+    void cutAtSomePoints_losesNothingAcknowledged() throws IOException {
+        assertThat(cutEverywhere(StoreBug.NONE, 1, 31, 100).tally().all()).isPositive();
+    }
+
     /// Keys that are dropped stay so, and no row of an earlier life comes back (E8).
     @Test
+    @Tag("ci")
     void cutAnywhere_whileDeletedKeysAreDropped_losesNothingAcknowledged() {
         Seeds.of(StoreCrashTest.class).runOnThreads(Effort.of(2, SEEDS), seed -> {
             StorePromises promises = new StorePromises();

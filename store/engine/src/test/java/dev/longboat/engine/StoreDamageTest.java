@@ -10,6 +10,7 @@ import dev.longboat.testkit.SimDisk;
 import java.io.IOException;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Changes durable bytes behind the store's back. For every byte, the store refuses to open and
@@ -26,6 +27,7 @@ final class StoreDamageTest {
 
     /// Most bytes are of the same kinds as in the store without compression.
     @Test
+    @Tag("ci")
     void oneByteInThreeWhereValuesAreCompressed_flipped_isRefusedOrDoesNoHarm() {
         flipBytes(SmallStore.makeCompressing(), Effort.of(71, 3));
     }
@@ -55,6 +57,7 @@ final class StoreDamageTest {
     }
 
     @Test
+    @Tag("ci")
     void sectors_zeroedSwappedOrCut_areRefusedOrDoNoHarm() {
         SmallStore store = SmallStore.make();
         Seeds.of(StoreDamageTest.class).run(2000, seed -> harmSector(store, seed));

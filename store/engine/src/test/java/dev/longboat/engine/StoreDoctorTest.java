@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -208,6 +209,7 @@ final class StoreDoctorTest {
     /// Flips bits all over every file. The doctor finds the damage, or it changes nothing in what
     /// the store holds.
     @Test
+    @Tag("ci")
     void flippedBit_isFoundOrHarmless() throws IOException {
         SmallStore small = SmallStore.make();
         int found = 0;

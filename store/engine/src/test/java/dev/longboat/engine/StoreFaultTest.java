@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -33,6 +34,7 @@ final class StoreFaultTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("ci")
     void failureOfAnyCall_losesNothingAcknowledged(CallKind kind) throws IOException {
         int strikes = 0;
         for (long seed = 1; seed <= SEEDS; seed++) {
@@ -62,6 +64,7 @@ final class StoreFaultTest {
     }
 
     @Test
+    @Tag("ci")
     void fullDisk_atAnySize_refusesWritesAlone_andTakesThemAgainWhenThereIsRoom() throws IOException {
         int exhausted = 0;
         for (int capacity = 20_000; capacity < 240_000; capacity += 4_096 * Effort.of(11, 1)) {

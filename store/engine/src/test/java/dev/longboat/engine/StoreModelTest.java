@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Runs long random histories and compares the store with a simple model after every step: what
@@ -24,16 +25,19 @@ final class StoreModelTest {
     }
 
     @Test
+    @Tag("ci")
     void longHistoryOfFewKeys_answersLikeTheModel() {
         Seeds.of(StoreModelTest.class).run(4, seed -> run(seed, StoreOptions.tiny(), 4, 300, false));
     }
 
     @Test
+    @Tag("ci")
     void randomHistory_onThreads_answersLikeTheModel() {
         Seeds.of(StoreModelTest.class).run(5, seed -> run(seed, StoreOptions.tiny(), 8, 9_000, true));
     }
 
     @Test
+    @Tag("ci")
     void randomHistory_compressing_answersLikeTheModel() {
         Seeds.of(StoreModelTest.class).run(4, StoreModelTest::runCompressing);
     }
@@ -43,6 +47,7 @@ final class StoreModelTest {
     }
 
     @Test
+    @Tag("ci")
     void oneHistory_underAnyOptions_givesTheSameAnswers() {
         Seeds.of(StoreModelTest.class).run(2, seed -> {
             Map<String, Long> answers = new LinkedHashMap<>();
@@ -56,6 +61,7 @@ final class StoreModelTest {
     /// Reads stop seeing what a retention policy gives up at once, however far the merges have come
     /// (E8).
     @Test
+    @Tag("ci")
     void fewVersions_answerLikeTheModel() {
         Seeds.of(StoreModelTest.class).run(6, seed -> {
             Retention retention = new Retention.Versions(1 + (int) Math.floorMod(seed, 3L));
@@ -73,6 +79,7 @@ final class StoreModelTest {
     /// With many runs, most merges have older runs below them. Such a merge may leave out less than
     /// one at the bottom, and the position of its tables decides which merge is at the bottom next.
     @Test
+    @Tag("ci")
     void manyRuns_answerLikeTheModel() {
         Seeds.of(StoreModelTest.class).run(4, StoreModelTest::runMerges);
     }
@@ -80,6 +87,7 @@ final class StoreModelTest {
     /// A deleted key counts as never seen from the moment at which the horizon passes it, however
     /// far the merges have come (E5, E8).
     @Test
+    @Tag("ci")
     void droppedKeys_answerLikeTheModel_underAnyOptions() {
         StoreOptions tiny = StoreOptions.tiny();
         List<StoreOptions> variants = List.of(

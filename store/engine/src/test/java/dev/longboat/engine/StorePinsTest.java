@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Everything that may still read from a segment of the journal keeps its file (E4, E9): a
@@ -85,6 +86,7 @@ final class StorePinsTest {
     }
 
     @Test
+    @Tag("ci")
     void upload_canBePutLate_whateverIsCollected() {
         uploadKeepsItsPieces();
     }

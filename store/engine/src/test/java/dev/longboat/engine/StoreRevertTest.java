@@ -445,6 +445,7 @@ final class StoreRevertTest {
     /// While others write, a revert is refused or it is exact: at its revision, the whole range is
     /// as it was.
     @Test
+    @Tag("ci")
     void whileOthersWrite_theRangeIsExact_orNothingIsDone() {
         StorePorts ports = new StorePorts(disk, new SimClock(1000), new SimRandomness(7), true);
         try (Store store = Store.open(ports, StoreOptions.tiny())) {

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -54,6 +55,7 @@ final class StoreSpaceTest {
             .build();
 
     @Test
+    @Tag("ci")
     void overwriting_keepsTheDirectoryNearWhatLives() {
         Seeds.of(StoreSpaceTest.class).run(2, seed -> {
             Samples samples = new Samples(seed);
@@ -78,6 +80,7 @@ final class StoreSpaceTest {
     }
 
     @Test
+    @Tag("ci")
     void purgedAndTrimmed_leavesTheDisk() {
         Seeds.of(StoreSpaceTest.class).run(2, seed -> {
             Samples samples = new Samples(seed);

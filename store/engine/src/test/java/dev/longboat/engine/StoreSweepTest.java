@@ -61,6 +61,7 @@ final class StoreSweepTest {
     }
 
     @Test
+    @Tag("ci")
     void moreKeysThanAnEntryHolds_areDeletedInBatches_andTheirOrdinalsGoOn() {
         fill(MANY);
         KeyRange all = KeyRange.prefix("key/".getBytes(java.nio.charset.StandardCharsets.UTF_8));

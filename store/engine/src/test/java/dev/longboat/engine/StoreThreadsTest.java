@@ -33,6 +33,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -77,6 +78,7 @@ final class StoreThreadsTest {
 
     /// Writers are interrupted again and again while they wait, and still get all their answers.
     @Test
+    @Tag("ci")
     void interruptedCallers_getTheirAnswers_andDisturbNobody() throws Exception {
         try (Store store = Store.open(directory, StoreOptions.tiny());
                 ExecutorService threads = Executors.newCachedThreadPool()) {

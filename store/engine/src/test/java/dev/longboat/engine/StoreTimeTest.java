@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests reads of the past by time, and retention by age. The first entry of each second records
@@ -117,6 +118,7 @@ final class StoreTimeTest {
     /// The age of what was written since the opening is measured by the time that has really passed
     /// (E20).
     @Test
+    @Tag("ci")
     void clockThatStaysWrong_hasNothingForgottenBeforeItsAge() {
         try (Store store = open(disk, clock, new Retention.Age(Duration.ofHours(1)))) {
             write(store, 100);
@@ -174,6 +176,7 @@ final class StoreTimeTest {
 
     /// A store that gives up old versions also gives up the times at which they were written (E8).
     @Test
+    @Tag("ci")
     void indexOfTimes_ofAStoreThatKeepsNewestVersions_growsWithItsAgeByTheHour() throws IOException {
         TreeMap<Long, Long> revisionBySecond = new TreeMap<>();
         Samples samples = new Samples(3);

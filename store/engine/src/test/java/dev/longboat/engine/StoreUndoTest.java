@@ -33,6 +33,7 @@ import java.util.Queue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -167,6 +168,7 @@ final class StoreUndoTest {
 
     /// An answer of 4 MiB does not reach every client.
     @Test
+    @Tag("ci")
     void longKeysThatAreLeftAlone_areNotAllNamed() {
         List<Key> keys = IntStream.range(0, 40)
                 .mapToObj(i -> Key.of("x".repeat(30_000) + i))

@@ -24,6 +24,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,6 +44,7 @@ final class StoreWatchThreadsTest {
     private Path directory;
 
     @Test
+    @Tag("ci")
     void everyWatch_isToldWhatWasAcknowledged() throws Exception {
         StoreOptions options = StoreOptions.tiny().withMemoryBytes(1 << 20);
         int commits = COMMITS * Integer.getInteger("longboat.count", 1);

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -144,6 +145,7 @@ final class WatchCatchUpTest {
     /// If each pass read all rows, a past that is 15 times as long would take 15 times as many.
     @ParameterizedTest
     @ValueSource(ints = {100, Integer.MAX_VALUE})
+    @Tag("ci")
     void longerPast_takesAboutAsManyRowsForEachChange(int keys) throws IOException {
         double few = rowsForEachChange(CHANGES, keys);
 
@@ -171,6 +173,7 @@ final class WatchCatchUpTest {
     /// The purge comes before the watch, or after each of the polls that sort.
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 6})
+    @Tag("ci")
     void purgedKey_isReportedOnlyAsItsEnd(int pollsBefore) {
         try (History history = new History(MEMORY_BYTES).write(CHANGES, CHANGES, KEYS_EACH)) {
             Key purged = Key.of(history.changes.get(CHANGES / 2).split(" ", -1)[1]);

@@ -17,6 +17,7 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Damage that no power cut causes: one bit is flipped in each byte of a small journal, one at a
@@ -35,6 +36,7 @@ class JournalDamageTest {
     private final MemoryChain chain = new MemoryChain();
 
     @Test
+    @Tag("ci")
     void everyByteOfASealedSegment_turnedOver_isRefusedOrMakesNoDifference() throws IOException {
         write(8);
         Replayed whole = replay(disk.crash(CrashChoice.keepAll()));
@@ -48,6 +50,7 @@ class JournalDamageTest {
     }
 
     @Test
+    @Tag("ci")
     void everyByteOfAnOpenSegment_turnedOver_isRefusedBelowTheMarkAndEndsTheTailAbove() throws IOException {
         write(8);
         Replayed whole = replay(disk.crash(CrashChoice.keepAll()));

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The disk becomes full, at many different sizes. A batch that was refused is never found again,
@@ -33,6 +34,7 @@ class JournalFullDiskTest {
     private static final int FIRST_FRAME_BYTES = Disk.BLOCK_BYTES - FrameLayout.HEAD_BYTES;
 
     @Test
+    @Tag("ci")
     void fullDisk_atAnySize_keepsWhatWasAcknowledgedAndNothingThatWasRefused() throws IOException {
         long states = fillEverySize(PlantedBug.NONE, Effort.of(6, 1));
         assertThat(states).isGreaterThan(Effort.of(500, 5_000));

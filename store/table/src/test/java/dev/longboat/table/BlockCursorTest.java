@@ -6,6 +6,7 @@ import dev.longboat.disk.DamagedFileException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A block whose checksum is right but whose content makes no sense causes a
@@ -15,6 +16,7 @@ final class BlockCursorTest {
     private static final long SEED = 4711;
 
     @Test
+    @Tag("ci")
     void nonsense_isDamageAndNothingElse() {
         Random random = new Random(SEED);
         byte[] sound = block(random);

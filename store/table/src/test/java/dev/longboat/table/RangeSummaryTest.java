@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -61,6 +62,7 @@ final class RangeSummaryTest {
     /// A stretch may have other rows too, but none that is not in the range.
     @ParameterizedTest
     @ValueSource(longs = {21, 22, 23, 24, 25, 26, 27, 28})
+    @Tag("ci")
     void everyRowOfInterest_liesInAStretch(long seed) throws IOException {
         Random random = new Random(seed);
         List<Rows.Row> rows = write(random);

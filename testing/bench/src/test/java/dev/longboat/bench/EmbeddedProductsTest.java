@@ -6,6 +6,7 @@ import dev.longboat.rig.Connection;
 import dev.longboat.rig.Target;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class EmbeddedProductsTest {
     @ParameterizedTest
     @ValueSource(strings = {"store", "store-newest", "rocksdb", "rocksdb-blob", "lmdb", "mvstore"})
+    @Tag("ci")
     void pairs_areThereAgainAfterReopening(String name, @TempDir Path directory) throws Exception {
         Workload workload = Workload.of(200, 700);
         Product product = Product.named(name);

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,6 +16,7 @@ final class GrowthExperimentTest {
     private Path directory = Path.of("none");
 
     @Test
+    @Tag("ci")
     void everyJob_passesItsChecksAndHasFigures() throws IOException, InterruptedException {
         Rows figures = new Rows(new GrowthJobs(directory, 300).run(3, Duration.ZERO));
 

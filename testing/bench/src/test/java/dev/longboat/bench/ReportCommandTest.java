@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import javax.imageio.ImageIO;
 import org.HdrHistogram.Histogram;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ final class ReportCommandTest {
     private Path directory = Path.of("none");
 
     @Test
+    @Tag("ci")
     void figures_becomePlotsAndPages() throws IOException {
         Results results = new Results(directory.resolve("results"));
         for (int clients : new int[] {1, 8}) {

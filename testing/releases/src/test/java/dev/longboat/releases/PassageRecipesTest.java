@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The recipes of the manual that lead from a single server to a cluster, and from its last
 /// node to a new one, work with real processes.
+@Tag("ci")
 final class PassageRecipesTest {
     private static final String GROWING = "From one server to three";
     private static final String RECOVERING = "When most disks are lost";

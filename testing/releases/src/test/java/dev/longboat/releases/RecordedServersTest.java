@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,6 +65,7 @@ final class RecordedServersTest {
     }
 
     @Test
+    @Tag("ci")
     void server_whosePortIsTaken_leavesAStoreOfTheOlderFormatAsItIs(@TempDir Path directory) throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 Processes processes =
@@ -78,6 +80,7 @@ final class RecordedServersTest {
     /// The server has no TLS here, because the recorded authority ends after ten years.
     @ParameterizedTest
     @MethodSource("secure")
+    @Tag("ci")
     void users_ofARelease_logInAndKeepTheirRights(Recording recording, @TempDir Path directory) throws IOException {
         int port = Ports.free();
         try (Processes processes = new Processes(recording.unpack(directory))) {
@@ -120,6 +123,7 @@ final class RecordedServersTest {
     /// The nodes get other ports than they had, as nodes do that have moved.
     @ParameterizedTest
     @MethodSource("clusters")
+    @Tag("ci")
     void nodes_ofARelease_formTheirCluster(Recording recording, @TempDir Path directory) throws IOException {
         List<Integer> ports = Ports.free(6);
         String nodes =
@@ -148,6 +152,7 @@ final class RecordedServersTest {
 
     @ParameterizedTest
     @MethodSource("etcd")
+    @Tag("ci")
     void etcdStore_ofARelease_keepsItsCompactionItsHistoryAndItsUsers(Recording recording, @TempDir Path directory)
             throws IOException, InterruptedException {
         List<Integer> ports = Ports.free(2);
@@ -181,6 +186,7 @@ final class RecordedServersTest {
     /// No broker listens on the port that the site is given.
     @ParameterizedTest
     @MethodSource("sites")
+    @Tag("ci")
     void site_ofARelease_keepsItsKeyItsPeersAndItsConflicts(Recording recording, @TempDir Path directory)
             throws IOException {
         List<Integer> ports = Ports.free(2);

@@ -56,6 +56,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,6 +81,7 @@ final class UpgradeTest {
     /// UP2.
     @ParameterizedTest
     @ValueSource(strings = {"embedded-mixed", "embedded-torn-tail"})
+    @Tag("ci")
     void powerCut_atEveryCall_leavesTheOldStoreOrTheNewOne(String name) throws IOException {
         Recording recording = new Recording(Recording.OLDER, name);
         SimDisk disk = recording.disk();
@@ -105,6 +107,7 @@ final class UpgradeTest {
 
     /// UP2: what a killed upgrade has not synced is lost only when the next start is under way.
     @Test
+    @Tag("ci")
     void kill_atEveryCallOfTheSwitch_andAPowerCutInTheNextStart_losesNothing() throws IOException {
         SimDisk trial = SMALL.disk();
         Map<String, String> old = files(trial);
@@ -132,6 +135,7 @@ final class UpgradeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"WRITE", "SYNC", "SYNC_DIRECTORY", "RENAME", "DELETE"})
+    @Tag("ci")
     void failedCall_anywhere_losesNothing(String kind) throws IOException {
         int failures = 0;
         for (boolean failed = true; failed; failures++) {
@@ -147,6 +151,7 @@ final class UpgradeTest {
 
     /// UP3.
     @Test
+    @Tag("ci")
     void flippedBit_anywhere_isReportedAndChangesNothing_orDoesNoHarm() throws IOException {
         Recording recording = new Recording(Recording.OLDER, "embedded-ends");
         SimDisk whole = recording.disk();

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// If a power cut interrupts the creation of a data directory, the next opening completes it,
@@ -53,6 +54,7 @@ final class DataDirectoryCrashTest {
     }
 
     @Test
+    @Tag("ci")
     void making_cutAnywhere_isCompletedByTheNextOpening() throws Exception {
         SimDisk disk = new SimDisk();
         List<String> points = new ArrayList<>();

@@ -36,6 +36,7 @@ import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -93,6 +94,7 @@ final class AccessServiceTest {
     }
 
     @Test
+    @Tag("ci")
     void theLifeOfAUser_fromTheFirstLoginToTheLastRefusal() {
         AccessGrpc.AccessBlockingStub root = root();
         Role role = Role.newBuilder()

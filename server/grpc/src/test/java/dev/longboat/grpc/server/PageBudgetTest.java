@@ -44,6 +44,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,6 +69,7 @@ final class PageBudgetTest {
 
     @ParameterizedTest
     @CsvSource({"100, 50000, false", "5, 1048576, false", "2, 4194200, false", "2, 4194304, true"})
+    @Tag("ci")
     void history_comesWhole(int versions, int valueBytes, boolean omitted) {
         IntStream.range(0, versions).forEach(_ -> service.set("k", new byte[valueBytes]));
 

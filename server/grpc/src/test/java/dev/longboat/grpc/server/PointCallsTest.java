@@ -35,6 +35,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -91,6 +92,7 @@ final class PointCallsTest {
 
     /// Each write makes the store forget the version before it.
     @Test
+    @Tag("ci")
     void get_besideAWriter_findsTheKey_whereOnlyTheNewestVersionIsKept(@TempDir Path directory) {
         Store.open(
                         directory,

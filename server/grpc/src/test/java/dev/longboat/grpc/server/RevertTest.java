@@ -32,6 +32,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -246,6 +247,7 @@ final class RevertTest {
     }
 
     @Test
+    @Tag("ci")
     void figuresOfVeryManyKeys_sayThatTheyAreEstimated() {
         for (int from = 0; from < 60_000; from += 10_000) {
             service.store.commit(Transaction.of(IntStream.range(from, from + 10_000)

@@ -39,6 +39,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -225,6 +226,7 @@ final class SitesServiceTest {
     }
 
     @Test
+    @Tag("ci")
     void writerOfSomeKeys_learnsNothingOfOthers() {
         SitesGrpc.SitesBlockingStub ada = user(Right.WRITE, KeyRange.prefix("shop/"));
 
@@ -252,6 +254,7 @@ final class SitesServiceTest {
     }
 
     @Test
+    @Tag("ci")
     void change_byAWriterOfAllKeys_isDenied() {
         SitesGrpc.SitesBlockingStub ada = user(Right.WRITE, KeyRange.all());
 
@@ -259,6 +262,7 @@ final class SitesServiceTest {
     }
 
     @Test
+    @Tag("ci")
     void change_byAnAdministrator_isNoted() {
         assertThat(user(Right.ADMIN, KeyRange.all()).change(ADD).getMessage()).isEqualTo("It is done.");
 

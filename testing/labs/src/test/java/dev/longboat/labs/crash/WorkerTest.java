@@ -15,6 +15,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -36,6 +37,7 @@ final class WorkerTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 16, 200})
+    @Tag("ci")
     void serverThatKeepsEverything_isFoundRight_roundAfterRound(int window) throws Exception {
         for (int round = 1; round <= 3; round++) {
             workAndCut(window);
@@ -56,6 +58,7 @@ final class WorkerTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 16})
+    @Tag("ci")
     void oneKeyGone_isSeen(int window) throws Exception {
         workAndCut(window);
         assertThat(verify(server)).isEmpty();
@@ -65,6 +68,7 @@ final class WorkerTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 16})
+    @Tag("ci")
     void bytesOfAnother_areSeen(int window) throws Exception {
         workAndCut(window);
         assertThat(verify(server)).isEmpty();

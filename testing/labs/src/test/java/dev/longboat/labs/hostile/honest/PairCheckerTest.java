@@ -12,6 +12,7 @@ import dev.longboat.client.TestClients;
 import dev.longboat.labs.checking.Tally;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests that an honest client accepts a correct server, and detects one that breaks its promises
@@ -42,6 +43,7 @@ final class PairCheckerTest {
     }
 
     @Test
+    @Tag("ci")
     void refusal_isNoFault() {
         for (int i = 0; i < ACTS; i++) {
             if (i % 10 == 0) {
@@ -56,6 +58,7 @@ final class PairCheckerTest {
     }
 
     @Test
+    @Tag("ci")
     void writeThatIsToldAsRefused_andIsThere_isSeen() {
         for (int i = 0; i < ACTS; i++) {
             if (i % 10 == 0) {
@@ -67,6 +70,7 @@ final class PairCheckerTest {
     }
 
     @Test
+    @Tag("ci")
     void writeOfUnknownOutcome_mayBeThereOrNot() {
         for (int i = 0; i < ACTS; i++) {
             if (i % 20 == 0) {
