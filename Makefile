@@ -59,7 +59,7 @@ demo-cluster: build ## start three nodes, write, kill the leader, go on, compare
 demo-sites: build ## start a broker and three sites, cut one off, write on both sides, heal, show the conflict
 	@bin/lbbench demo-sites $(ARGS)
 
-demo-kubernetes: target/built-server ## run Kubernetes on lbserver, delete a ConfigMap with kubectl, bring it back with lbclient undo
+demo-kubernetes: target/built-server ## run Kubernetes on lbserver, delete a namespace with kubectl, bring it back with lbclient
 	@scripts/demo-kubernetes
 
 check: build ## many clients at once on every API, with every reply checked; make check ARGS='--door text --operations 5000'

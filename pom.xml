@@ -49,6 +49,7 @@
     <module>service/etcdproto</module>
     <module>service/text</module>
     <module>service/formats</module>
+    <module>service/kube</module>
     <module>service/certs</module>
     <module>service/s3</module>
     <module>service/access</module>
@@ -211,6 +212,7 @@
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-etcdproto</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-text</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-formats</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.longboat</groupId><artifactId>longboat-kube</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-certs</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-s3</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-access</artifactId><version>${project.version}</version></dependency>

@@ -19,6 +19,7 @@
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-etcdproto</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-text</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-formats</artifactId></dependency>
+    <dependency><groupId>dev.longboat</groupId><artifactId>longboat-kube</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-certs</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-picocli</artifactId></dependency>
     <dependency><groupId>org.jline</groupId><artifactId>jline-reader</artifactId></dependency>

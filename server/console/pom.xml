@@ -18,6 +18,7 @@
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-survey</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-text</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-formats</artifactId></dependency>
+    <dependency><groupId>dev.longboat</groupId><artifactId>longboat-kube</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-calls</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-web</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

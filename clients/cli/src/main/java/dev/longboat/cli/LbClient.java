@@ -77,6 +77,7 @@ import dev.longboat.cli.verbs.keys.SetVerb;
 import dev.longboat.cli.verbs.keys.TreeVerb;
 import dev.longboat.cli.verbs.keys.TxnVerb;
 import dev.longboat.cli.verbs.keys.WatchVerb;
+import dev.longboat.cli.verbs.kube.KubeVerb;
 import dev.longboat.cli.verbs.leases.LeaseVerb;
 import dev.longboat.cli.verbs.leases.LockVerb;
 import dev.longboat.cli.verbs.leases.TtlVerb;
@@ -150,6 +151,7 @@ public final class LbClient {
             DiffVerb.class,
             RevertVerb.class,
             UndoVerb.class,
+            KubeVerb.class,
             TimelineVerb.class,
             TreeVerb.class,
             WatchVerb.class,

@@ -207,6 +207,20 @@ final class PastVerbsTest {
 
     /// A script that undoes the undo finds no revision there, and not that of somebody else.
     @Test
+    void undo_ofASpanWithinAPrefix_isShownFirst_andGoesBackAllSteps() {
+        set("a/k", "good");
+        long first = set("a/k", "bad");
+        set("b/k", "stays");
+        long last = set("a/k", "worse");
+        String span = first + "-" + last;
+
+        assertThat(told("undo", span, "--prefix", "a/", "--dry-run")).isEqualTo("changed\ta/k\tworse\tgood\n");
+        assertThat(told("undo", span, "--prefix", "a/")).startsWith("revision=" + (last + 1));
+
+        assertThat(told("range", "", "")).isEqualTo("a/k\tgood\nb/k\tstays\n");
+    }
+
+    @Test
     void undo_ofAValueThatWasThereBefore_namesNoRevision() {
         set("k", "same");
         long same = set("k", "same");

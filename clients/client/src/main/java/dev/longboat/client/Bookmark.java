@@ -19,6 +19,7 @@ import dev.longboat.proto.v1.StatResponse;
 import dev.longboat.proto.v1.SweepResponse;
 import dev.longboat.proto.v1.TransactResponse;
 import dev.longboat.proto.v1.TrimToResponse;
+import dev.longboat.proto.v1.UndoBatchResponse;
 import dev.longboat.proto.v1.UndoResponse;
 import dev.longboat.proto.v1.WatchResponse;
 import io.grpc.CallOptions;
@@ -111,6 +112,7 @@ final class Bookmark implements ClientInterceptor {
             case SweepResponse swept -> swept.getRevision();
             case RevertResponse reverted -> reverted.getRevision();
             case UndoResponse undone -> undone.getRevision();
+            case UndoBatchResponse batch -> batch.getUndone().getRevision();
             case GrantLeaseResponse granted -> granted.getRevision();
             case RevokeLeaseResponse revoked -> revoked.getRevision();
             case StatResponse stat -> stat.getRevision();

@@ -441,6 +441,28 @@ public final class LongboatClient implements AutoCloseable {
         return calls.runLong(RevertCalls.undo(revision));
     }
 
+    /// Takes back what several revisions did, in one new revision if the keys fit, and otherwise
+    /// batch by batch. If a batch fails, those before it have taken effect.
+    public Undone undo(Undo undo) {
+        UndoBatch batch = undoBatch(undo);
+        Undone sum = batch.undone();
+        while (batch.next().isPresent()) {
+            batch = undoBatch(undo.from(batch.next().get()));
+            sum = sum.plus(batch.undone());
+        }
+        return sum;
+    }
+
+    /// Runs an undo for as many of the first keys as fit into one new revision.
+    public UndoBatch undoBatch(Undo undo) {
+        return calls.runLong(RevertCalls.undoBatch(undo));
+    }
+
+    /// Returns what an undo would do now, with up to `itemsMax` of its changes, at most 1,000.
+    public UndoPreview foreseeUndo(Undo undo, int itemsMax) {
+        return calls.runLong(RevertCalls.foreseeUndo(undo, itemsMax));
+    }
+
     /// Grants a lease. It ends if it is not renewed for `ttl`. [Lease] has an example.
     ///
     /// @param ttl 1 ms to 9,000,000,000 s

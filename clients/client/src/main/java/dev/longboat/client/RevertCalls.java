@@ -4,7 +4,9 @@ import dev.longboat.proto.v1.LongboatGrpc;
 import dev.longboat.proto.v1.RevertItem;
 import dev.longboat.proto.v1.RevertRequest;
 import dev.longboat.proto.v1.RevertResponse;
+import dev.longboat.proto.v1.UndoBatchRequest;
 import dev.longboat.proto.v1.UndoRequest;
+import dev.longboat.proto.v1.UndoResponse;
 import java.util.Optional;
 
 /// Builds the calls that bring keys back to what they were. Immutable.
@@ -59,11 +61,44 @@ final class RevertCalls {
                 LongboatGrpc.getUndoMethod(),
                 Effect.WRITE,
                 UndoRequest.newBuilder().setRevision(revision).build(),
-                wire -> new Undone(
-                        wire.getRevision(),
-                        wire.getKeys(),
-                        wire.getUnchanged(),
-                        wire.getLeft(),
-                        wire.getLeftKeysList().stream().map(Key::of).toList()));
+                RevertCalls::undone);
+    }
+
+    static UnaryCall<?, ?, UndoBatch> undoBatch(Undo undo) {
+        return new UnaryCall<>(
+                LongboatGrpc.getUndoBatchMethod(),
+                Effect.WRITE,
+                undoRequest(undo).build(),
+                wire -> new UndoBatch(
+                        undone(wire.getUndone()),
+                        Optional.of(Key.of(wire.getNext())).filter(next -> next.size() > 0)));
+    }
+
+    static UnaryCall<?, ?, UndoPreview> foreseeUndo(Undo undo, int itemsMax) {
+        return new UnaryCall<>(
+                LongboatGrpc.getUndoBatchMethod(),
+                Effect.READ,
+                undoRequest(undo).setDryRun(true).setItemsLimit(itemsMax).build(),
+                wire -> new UndoPreview(
+                        undone(wire.getUndone()),
+                        wire.getItemsList().stream().map(RevertCalls::item).toList()));
+    }
+
+    private static UndoBatchRequest.Builder undoRequest(Undo undo) {
+        KeyRange.Between keys = new KeyRange.Between(KeyBounds.from(undo.keys()), KeyBounds.to(undo.keys()));
+        UndoBatchRequest.Builder request = UndoBatchRequest.newBuilder().setRange(WireEncoder.between(keys));
+        for (Revisions.Span span : undo.revisions().spans()) {
+            request.addRevisionsBuilder().setFirst(span.first()).setLast(span.last());
+        }
+        return request;
+    }
+
+    private static Undone undone(UndoResponse wire) {
+        return new Undone(
+                wire.getRevision(),
+                wire.getKeys(),
+                wire.getUnchanged(),
+                wire.getLeft(),
+                wire.getLeftKeysList().stream().map(Key::of).toList());
     }
 }

@@ -34,6 +34,7 @@ record CallCounts(CallStatistics statistics) {
             "GET /history",
             "POST /revert",
             "POST /undo",
+            "POST /kube/restore",
             "POST /conflicts/bring-back",
             "POST /lease",
             "POST /lease/renew",

@@ -28,11 +28,12 @@ final class ConsoleSite implements Site {
             Set.of("PUT /value", "PUT /value/raw", "POST /transaction", "POST /import", "POST /import/preview");
 
     /// The reads that always look at every key of a folder or a file.
-    private static final Set<String> LONG_READS = Set.of("GET /revert", "GET /export/preview", "POST /import/preview");
+    private static final Set<String> LONG_READS =
+            Set.of("GET /revert", "GET /undo", "GET /kube/restore", "GET /export/preview", "POST /import/preview");
 
     /// The calls that may change every key of a folder, or copy a value of any length.
     private static final Set<String> REVERTS =
-            Set.of("POST /revert", "POST /undo", "POST /conflicts/bring-back", "POST /import");
+            Set.of("POST /revert", "POST /undo", "POST /kube/restore", "POST /conflicts/bring-back", "POST /import");
 
     /// The calls with which the page shows how the nodes are, even if this one cannot serve.
     private static final Set<String> ABOUT_NODES = Set.of("GET /session", "GET /cluster", "GET /openapi.yaml");
@@ -47,6 +48,7 @@ final class ConsoleSite implements Site {
         Measurement measurement = new Measurement(whole, times, threads);
         MomentCalls moments = new MomentCalls(times);
         RevertCalls reverts = new RevertCalls(times);
+        KubeCalls kube = new KubeCalls(times);
         SessionCalls sessions = new SessionCalls(resources.access());
         ServerCalls server = new ServerCalls(resources, whole, settings, measurement, times);
         ClusterCalls cluster = new ClusterCalls(resources, whole);
@@ -81,6 +83,10 @@ final class ConsoleSite implements Site {
                 route("GET /revert", Call.stored(start, reverts::plan)),
                 route("POST /revert", sessions.changing(RevertCalls::revert)),
                 route("POST /undo", sessions.changing(RevertCalls::undo)),
+                route("GET /undo", Call.stored(start, RevertCalls::undoPlan)),
+                route("GET /kube/object", Call.live(KubeCalls::object)),
+                route("GET /kube/restore", Call.live(kube::plan)),
+                route("POST /kube/restore", sessions.changing(kube::restore)),
                 route("GET /session", sessions::get),
                 route("POST /session", sessions::login),
                 route("DELETE /session", sessions::logout),

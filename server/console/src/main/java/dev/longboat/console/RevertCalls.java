@@ -3,8 +3,11 @@ package dev.longboat.console;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.longboat.api.Revert;
 import dev.longboat.api.Reverted;
+import dev.longboat.api.Revisions;
+import dev.longboat.api.Undo;
 import dev.longboat.api.Undone;
 import dev.longboat.survey.Preview;
+import dev.longboat.survey.UndoPreview;
 import java.util.Optional;
 
 /// Brings keys back to what they were, and first tells what that would do. Safe for concurrent use.
@@ -118,8 +121,33 @@ record RevertCalls(CommitTimes times) {
     private record Back(Optional<Long> revision, long keys, long left, Rows leftKeys) {}
 
     static Object undo(Question question) {
-        long revision = question.number("revision", 0, 1, Long.MAX_VALUE);
-        Undone undone = question.store().undo(revision);
+        boolean isOneWhole =
+                !question.has("revisions") && question.bytes("prefix").isEmpty();
+        Undone undone = isOneWhole
+                ? question.store().undo(revisions(question).first())
+                : question.store().undos().run(new Undo(revisions(question), question.keys()));
         return new Back(made(undone.revision()), undone.keys(), undone.left(), Rows.names(undone.leftKeys()));
+    }
+
+    /// What an undo would do, as in [Back], with the first of the keys that would change.
+    private record UndoPlan(long keys, long left, Rows leftKeys, Rows items) {}
+
+    static Object undoPlan(Question question) {
+        UndoPreview preview =
+                UndoPreview.of(question.store(), new Undo(revisions(question), question.keys()), ITEMS_MAX);
+        ValueReading values = ValueReading.whole();
+        Rows items = Rows.main();
+        boolean _ = preview.items().stream().map(item -> item(item, values)).allMatch(items::add);
+        Undone counts = preview.counts();
+        return new UndoPlan(counts.keys(), counts.left(), Rows.names(counts.leftKeys()), items);
+    }
+
+    private static Revisions revisions(Question question) {
+        if (question.has("revision") && question.has("revisions")) {
+            throw Json.malformed("give revision or revisions, not both");
+        }
+        return question.text("revisions")
+                .map(Revisions::parse)
+                .orElseGet(() -> Revisions.of(question.number("revision", 0, 1, Long.MAX_VALUE)));
     }
 }

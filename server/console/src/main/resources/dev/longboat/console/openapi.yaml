@@ -460,19 +460,85 @@ paths:
         default: {$ref: '#/components/responses/Refusal'}
 
   /undo:
+    get:
+      summary: Tells what it would do to take revisions back. Nothing is changed.
+      parameters:
+        - {name: revisions, in: query, required: true, description: 'Such as 7 or 7-9,12.', schema: {type: string}}
+        - $ref: '#/components/parameters/prefix'
+        - $ref: '#/components/parameters/prefix_base64'
+      responses:
+        '200':
+          description: how many keys would change, and the first 1,000 of them
+          content: {application/json: {schema: {$ref: '#/components/schemas/UndoPlan'}}}
+        default: {$ref: '#/components/responses/Refusal'}
     post:
-      summary: Takes back what a revision did, in one new revision. Keys that have changed since are left alone.
+      summary: Takes back what revisions did, in one new revision. Keys that others have changed since are left alone.
+      description: |
+        With `revisions` or a prefix, keys that do not fit into one revision take several. If one of these fails, those
+        before it have taken effect, and the same call does the rest.
       parameters:
         - $ref: '#/components/parameters/own'
       requestBody:
         required: true
         content:
           application/json:
-            schema: {type: object, required: [revision], properties: {revision: {type: integer}}}
+            schema:
+              type: object
+              properties:
+                revision: {type: integer}
+                revisions: {type: string, description: 'In place of `revision`, such as 7-9,12.'}
+                prefix: {type: string}
+                prefix_base64: {type: string}
       responses:
         '200':
           description: what was done
           content: {application/json: {schema: {$ref: '#/components/schemas/Undone'}}}
+        default: {$ref: '#/components/responses/Refusal'}
+
+  /kube/object:
+    get:
+      summary: Returns an object of Kubernetes as YAML.
+      parameters:
+        - $ref: '#/components/parameters/key'
+        - {name: revision, in: query, description: That of the version; default the newest., schema: {type: integer}}
+        - {name: against, in: query, description: Marks masked values that differ from this revision., schema: {type: integer}}
+        - {name: secrets, in: query, description: Does not mask Secrets., schema: {type: boolean}}
+      responses:
+        '200':
+          description: the object, or why it cannot be read
+          content: {application/json: {schema: {$ref: '#/components/schemas/KubeObject'}}}
+        default: {$ref: '#/components/responses/Refusal'}
+
+  /kube/restore:
+    get:
+      summary: Tells what it would do to bring back a deleted object of Kubernetes with all that went with it.
+      parameters:
+        - $ref: '#/components/parameters/key'
+        - {name: at, in: query, description: The moment to go back to; default that before the deletion., schema: {type: string}}
+      responses:
+        '200':
+          description: the plan
+          content: {application/json: {schema: {$ref: '#/components/schemas/KubePlan'}}}
+        default: {$ref: '#/components/responses/Refusal'}
+    post:
+      summary: Brings it back, in several revisions. If the call fails, some objects may be back, and a new plan has the rest.
+      parameters:
+        - $ref: '#/components/parameters/own'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [key]
+              properties:
+                key: {type: string}
+                at: {type: string}
+                plan: {type: string, description: 'That of a preview. If the plan is another now, the answer is 409.'}
+      responses:
+        '200':
+          description: what was done
+          content: {application/json: {schema: {$ref: '#/components/schemas/KubeRestored'}}}
         default: {$ref: '#/components/responses/Refusal'}
 
   /session:
@@ -1082,6 +1148,70 @@ components:
           type: array
           description: The first of these keys.
           items: {$ref: '#/components/schemas/KeyName'}
+
+    KubeNote:
+      type: object
+      required: [reason, arguments, message]
+      properties:
+        reason: {type: string, description: Such as ENCRYPTED or IP_TAKEN.}
+        arguments: {type: array, items: {type: string}}
+        message: {type: string}
+
+    KubeObject:
+      type: object
+      required: [yaml, masked]
+      properties:
+        yaml: {type: string, description: Empty if the value cannot be read.}
+        masked: {type: boolean}
+        note: {$ref: '#/components/schemas/KubeNote'}
+
+    KubePlan:
+      type: object
+      required: [kind, namespace, name, revision, plan, count, unlisted, items, warnings]
+      properties:
+        kind: {type: string}
+        namespace: {type: string}
+        name: {type: string}
+        revision: {type: integer, description: The revision to go back to.}
+        plan: {type: string, description: Tells this plan from others.}
+        count: {type: integer, description: How many objects would be written.}
+        unlisted: {type: integer, description: How many items follow those that are listed.}
+        items:
+          type: array
+          items:
+            type: object
+            required: [object, restored]
+            properties:
+              object: {type: string}
+              restored: {type: boolean}
+              note: {$ref: '#/components/schemas/KubeNote'}
+        warnings: {type: array, items: {$ref: '#/components/schemas/KubeNote'}}
+
+    KubeRestored:
+      type: object
+      required: [restored, skipped]
+      properties:
+        restored: {type: integer}
+        skipped: {type: array, items: {type: string}, description: The objects that somebody else has written meanwhile.}
+
+    UndoPlan:
+      type: object
+      required: [keys, left, left_keys, items]
+      properties:
+        keys: {type: integer, description: How many keys would change.}
+        left: {type: integer, description: How many keys would be left alone.}
+        left_keys: {type: array, items: {$ref: '#/components/schemas/KeyName'}}
+        items:
+          type: array
+          items:
+            type: object
+            required: [kind]
+            properties:
+              key: {type: string}
+              key_base64: {type: string}
+              kind: {type: string, enum: [created, changed, deleted]}
+              now: {$ref: '#/components/schemas/Event'}
+              after: {$ref: '#/components/schemas/Event'}
 
     Undone:
       type: object

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.longboat.access.DeniedException;
 import dev.longboat.access.Grant;
 import dev.longboat.access.Permission;
 import dev.longboat.access.Right;
@@ -101,6 +102,7 @@ final class OpenApiTest {
         change(root, then);
         people(root);
         program(root);
+        kubernetes(root);
         conflicts(root);
         console.resources.statistics().noteBackups(BackupStatus.UNKNOWN.withTaken(OptionalLong.of(1)));
         OptionalLong lastChange = lastChange();
@@ -171,6 +173,7 @@ final class OpenApiTest {
             send(root, "PUT", "/value", "key", "changed", "value", version);
             send(root, "PUT", "/value", "key_base64", "/w==", "value", version);
         }
+        get(root, "/undo", "revisions", (then + 1) + "-" + console.store.revision());
         send(root, "PUT", "/value", "key", "created", "value", "1");
         send(root, "DELETE", "/value", "key", "ended");
         send(root, "DELETE", "/value", "key", "gone/1");
@@ -179,6 +182,23 @@ final class OpenApiTest {
         send(root, "PUT", "/value", "key", "changed", "value", "4");
         send(root, "PUT", "/value", "key_base64", "/w==", "value", "4");
         send(root, "POST", "/undo", "revision", reverted);
+    }
+
+    /// Reads and restores an encrypted Secret, but only by the plan that was shown.
+    private void kubernetes(Caller root) {
+        String key = "/registry/secrets/shop/login";
+        put("/registry/namespaces/shop", "k8s:enc:aesgcm:v1:one:a");
+        put(key, "k8s:enc:aesgcm:v1:one:b");
+        get(root, "/kube/object", "key", key);
+        console.store.delete(key);
+        String plan =
+                get(root, "/kube/restore", "key", key).document().path("plan").asString();
+        assertThatThrownBy(() -> root.send("POST", "/kube/restore", "key", key, "plan", "other"))
+                .hasMessageContaining("has changed");
+        assertThatThrownBy(() -> console.anybody().send("POST", "/kube/restore", "key", key))
+                .isInstanceOf(DeniedException.class);
+        assertThat(send(root, "POST", "/kube/restore", "key", key, "plan", plan).number("/restored"))
+                .isEqualTo(1);
     }
 
     /// Uses the routes that are made for programs.

@@ -10,7 +10,6 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
-import dev.longboat.api.Keyspace;
 import dev.longboat.api.Lease;
 import dev.longboat.api.LeaseRights;
 import dev.longboat.api.LeaseStatus;
@@ -62,10 +61,6 @@ import java.util.function.Supplier;
 /// concurrent use.
 public final class GuardedStore {
     private static final int LEASES_AT_ONCE = 1000;
-
-    /// How many rows are read to find out what a revision has changed, for somebody who may not
-    /// write all keys. It takes about a second.
-    private static final int UNDO_ROWS_MAX = 1_000_000;
 
     private final Store store;
     private final Principal principal;
@@ -193,7 +188,7 @@ public final class GuardedStore {
 
     /// Notes a refusal, unless it is that of a caller without credentials. Otherwise anybody could
     /// fill the audit trail.
-    private DeniedException refused(DeniedException refusal) {
+    DeniedException refused(DeniedException refusal) {
         if (principal.hasCredentials()) {
             notes.accept("refused", String.valueOf(refusal.getMessage()));
         }
@@ -212,7 +207,7 @@ public final class GuardedStore {
         }
     }
 
-    private void requireSomewhere(Right right) {
+    void requireSomewhere(Right right) {
         if (!principal.rights().allowSomewhere(right)) {
             throw refused(DeniedException.to(principal, right.verb() + " anything"));
         }
@@ -368,26 +363,13 @@ public final class GuardedStore {
     ///
     /// @throws RefusedChangeException when the revision has changed what is known about users
     public Undone undo(long revision) {
-        requireSomewhere(Right.WRITE);
-        boolean mayAll = principal.rights().allowOnAll(Right.WRITE);
-        return store.undo(
-                revision,
-                principal.name(),
-                key -> requireUndo(revision, key),
-                mayAll ? Integer.MAX_VALUE : UNDO_ROWS_MAX);
+        return new GuardedUndos(store, this).undo(revision);
     }
 
-    /// Makes sure that the principal may take back what a revision did to a key. The refusal does
-    /// not name the key, because they did not name it either and may not know it.
-    private void requireUndo(long revision, Key key) {
-        if (!principal.rights().allow(Right.WRITE, key)) {
-            throw refused(DeniedException.to(
-                    principal, "undo revision " + revision + ", which has changed keys that they may not write"));
-        }
-        if (!key.isIn(Keyspace.DATA)) {
-            throw RefusedChangeException.invalid("revision " + revision
-                    + " has changed users, roles or tokens, and can only be undone by changing them again");
-        }
+    /// See [Store#undos].
+    public GuardedUndos undos() {
+        requireSomewhere(Right.READ);
+        return new GuardedUndos(store, this);
     }
 
     /// See [Store#trimToAsync(long, Caller)].

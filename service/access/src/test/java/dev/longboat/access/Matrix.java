@@ -4,14 +4,17 @@ import dev.longboat.api.Condition;
 import dev.longboat.api.Freshness;
 import dev.longboat.api.HeldKeys;
 import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
 import dev.longboat.api.Lease;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Order;
 import dev.longboat.api.Revert;
+import dev.longboat.api.Revisions;
 import dev.longboat.api.SearchBudget;
 import dev.longboat.api.Sweep;
 import dev.longboat.api.Transaction;
+import dev.longboat.api.Undo;
 import dev.longboat.api.View;
 import dev.longboat.api.WatchQuery;
 import dev.longboat.engine.Caller;
@@ -253,6 +256,19 @@ final class Matrix {
         // The newest revision has put these two keys: see MatrixTest.
         Predicate<GrantedSpans> both = on(Right.WRITE, Span.key("ba")).and(on(Right.WRITE, Span.key("c")));
         uses.add(new Use("undo/1", "two keys", both, store -> store.undo(store.revision())));
+        Function<GuardedStore, Undo> newest = store -> Undo.of(Revisions.of(store.revision()));
+        uses.add(new Use("undos/0", "run", both, store -> store.undos().run(newest.apply(store))));
+        uses.add(new Use("undos/0", "batch", both, store -> store.undos().batch(newest.apply(store))));
+        uses.add(new Use(
+                "undos/0",
+                "within",
+                on(Right.WRITE, Span.key("ba")),
+                store -> store.undos().run(newest.apply(store).within(KeyRange.prefix("b")))));
+        uses.add(new Use(
+                "undos/0",
+                "foresee",
+                on(Right.READ, Span.key("ba")).and(on(Right.READ, Span.key("c"))),
+                store -> store.undos().foresee(newest.apply(store), (_, _) -> {})));
     }
 
     private static void leases(List<Use> uses) {

@@ -25,13 +25,17 @@ public record Preview(Reverted counts, List<Item> items) {
     public record Item(Key key, Optional<KeyValue> now, Optional<KeyValue> after) {}
 
     /// The first keys that would change. Confined to one thread.
-    private static final class First implements Consumer<Key> {
+    static final class First implements Consumer<Key> {
         private final List<Key> keys = new ArrayList<>();
         private final int keysMax;
         private long bytesLeft = Survey.KEY_BYTES_MAX;
 
         First(int keysMax) {
             this.keysMax = keysMax;
+        }
+
+        List<Key> keys() {
+            return keys;
         }
 
         @Override

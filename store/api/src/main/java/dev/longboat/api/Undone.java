@@ -1,6 +1,7 @@
 package dev.longboat.api;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /// What an undo of a revision has done. Immutable.
 ///
@@ -8,7 +9,7 @@ import java.util.List;
 /// @param keys how many keys were changed back to what they were before the revision
 /// @param unchanged how many keys of the revision had the same value before it
 /// @param left how many keys of the revision were left alone, because somebody has changed them
-///     since, because they had a lease before, or because it can no longer be told what they were
+///     since, because their lease has ended, or because it can no longer be told what they were
 /// @param leftKeys the first of these keys, [#KEYS_NAMED_MAX] at most, and fewer if they are long
 public record Undone(long revision, long keys, long unchanged, long left, List<Key> leftKeys) {
     /// The highest number of keys that are named.
@@ -16,5 +17,17 @@ public record Undone(long revision, long keys, long unchanged, long left, List<K
 
     public Undone {
         leftKeys = List.copyOf(leftKeys);
+    }
+
+    /// Returns the sum of this and a later batch, with the revision of the last change.
+    public Undone plus(Undone later) {
+        return new Undone(
+                Math.max(revision, later.revision),
+                keys + later.keys,
+                unchanged + later.unchanged,
+                left + later.left,
+                Stream.concat(leftKeys.stream(), later.leftKeys.stream())
+                        .limit(KEYS_NAMED_MAX)
+                        .toList());
     }
 }

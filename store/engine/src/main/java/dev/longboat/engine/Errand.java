@@ -127,6 +127,7 @@ public final class Errand {
             case Request.ListLeases it -> it.limit() > 1;
             case Request.RevertRange _,
                     Request.Undo _,
+                    Request.UndoSet _,
                     Request.DeleteAll _,
                     Request.Trim _,
                     Request.ChangeTrim _,

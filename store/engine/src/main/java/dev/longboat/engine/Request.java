@@ -8,9 +8,11 @@ import dev.longboat.api.LeaseRights;
 import dev.longboat.api.LeaseStatus;
 import dev.longboat.api.Revert;
 import dev.longboat.api.Reverted;
+import dev.longboat.api.Revisions;
 import dev.longboat.api.StoreSettings;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.TrimSettings;
+import dev.longboat.api.UndoBatch;
 import dev.longboat.api.Undone;
 import dev.longboat.disk.Packer;
 import dev.longboat.disk.Unpacker;
@@ -71,7 +73,10 @@ sealed interface Request<T> {
                 new RevertRange(
                         new Revert(TransactionCodec.range(source), source.u64(), source.flag(), source.u64()),
                         source.text());
-            case UNDO -> new Undo(source.u64(), source.text());
+            case UNDO -> {
+                Undo one = new Undo(source.u64(), source.text());
+                yield one.revision() == 0 ? UndoSet.unpack(source, one.author()) : one;
+            }
             case DELETE_ALL -> new DeleteAll(TransactionCodec.range(source), source.text());
             case RENEW -> new Renew(source.u64(), TransactionCodec.rights(source));
             case LIST_LEASES -> new ListLeases(source.u64(), source.u32());
@@ -267,7 +272,7 @@ sealed interface Request<T> {
     record Undo(long revision, String author) implements Work<Undone> {
         @Override
         public Undone run(Store store) {
-            return store.reverts.undo(revision, author, _ -> {}, Integer.MAX_VALUE);
+            return store.reverts.undoer().undo(revision, author, _ -> {}, Integer.MAX_VALUE);
         }
 
         @Override
@@ -292,6 +297,46 @@ sealed interface Request<T> {
                     source.u64(),
                     source.u64(),
                     source.list(() -> Key.ofStored(source.bytes())));
+        }
+    }
+
+    /// Takes back a set of revisions, for as many keys as fit. It begins like an [Undo] of revision
+    /// 0, which earlier releases refuse. So it needs no announcement, and works while a member is
+    /// down.
+    record UndoSet(dev.longboat.api.Undo undo, String author) implements Work<UndoBatch> {
+        @Override
+        public UndoBatch run(Store store) {
+            return store.reverts.undoer().batch(undo, author);
+        }
+
+        private Undo header() {
+            return new Undo(0, author);
+        }
+
+        @Override
+        public void pack(Packer target) {
+            header().pack(target);
+            target.put(
+                    undo.revisions().spans(), span -> target.put(span.first()).put(span.last()));
+            TransactionCodec.pack(undo.keys(), target);
+        }
+
+        @Override
+        public void pack(UndoBatch result, Packer target) {
+            header().pack(result.undone(), target);
+            target.put(result.next().stream().toList(), key -> target.put(key.stored()));
+        }
+
+        static UndoSet unpack(Unpacker source, String author) {
+            Revisions revisions = new Revisions(source.list(() -> new Revisions.Span(source.u64(), source.u64())));
+            return new UndoSet(new dev.longboat.api.Undo(revisions, TransactionCodec.range(source)), author);
+        }
+
+        @Override
+        public UndoBatch unpack(Unpacker source, OpenStore here) {
+            return new UndoBatch(
+                    header().unpack(source, here),
+                    source.list(() -> Key.ofStored(source.bytes())).stream().findFirst());
         }
     }
 

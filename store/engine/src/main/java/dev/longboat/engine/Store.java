@@ -30,6 +30,7 @@ import dev.longboat.api.Sweep;
 import dev.longboat.api.SweptBatch;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.TrimSettings;
+import dev.longboat.api.Undo;
 import dev.longboat.api.Undone;
 import dev.longboat.api.View;
 import dev.longboat.api.WatchQuery;
@@ -425,14 +426,24 @@ public final class Store implements AutoCloseable {
     public Undone undo(long revision, String author, Consumer<Key> check, int rowsMax) {
         String name = afterOwn(author);
         if (!isReplica()) {
-            return reverts.undo(revision, name, check, rowsMax);
+            return reverts.undoer().undo(revision, name, check, rowsMax);
         }
-        reverts.checkedKeys(revision, check, rowsMax);
+        reverts.undoer().checkedKeys(revision, check, rowsMax);
         return parts.leader().perform(new Request.Undo(revision, name), this);
     }
 
+    /// Takes back what several revisions did; see [Undos#run].
+    public Undone undo(Undo undo) {
+        return undos().run(undo, "");
+    }
+
+    /// Returns the other forms of [#undo(Undo)]: with an author, as a preview, and in batches.
+    public Undos undos() {
+        return new Undos(this);
+    }
+
     /// Waits for what this thread has asked for before, and returns the name as the store keeps it.
-    private String afterOwn(String author) {
+    String afterOwn(String author) {
         Transaction nothing = Transaction.of().by(author);
         commit(nothing);
         return nothing.author();
@@ -782,7 +793,7 @@ public final class Store implements AutoCloseable {
         parts.callers().close();
     }
 
-    private void checkOpen() {
+    void checkOpen() {
         if (closed.get()) {
             throw new StoreClosedException("the store is closed");
         }

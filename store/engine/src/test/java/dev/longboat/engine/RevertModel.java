@@ -36,6 +36,10 @@ final class RevertModel {
     ///
     /// @param unreadable those whose old values the disk does not give
     Reverted revert(List<Key> keys, List<Key> unreadable) {
+        return revert(keys, unreadable, false);
+    }
+
+    private Reverted revert(List<Key> keys, List<Key> unreadable, boolean isUndo) {
         long created = 0;
         long changed = 0;
         long deleted = 0;
@@ -46,6 +50,15 @@ final class RevertModel {
             Optional<Put> old = model.find(key, before, View.at(then));
             if (unreadable.contains(key)) {
                 unknown.add(key);
+            } else if (isUndo && old.isPresent() && live.isPresent() && isEditUnderLease(old.get(), live.get())) {
+                model.add(
+                        key,
+                        model.written(
+                                key,
+                                live,
+                                old.get().version().lease(),
+                                old.get().value()));
+                changed++;
             } else if (old.isPresent()
                     && live.isPresent()
                     && (live.get().version().lease() == 0)
@@ -77,11 +90,17 @@ final class RevertModel {
         List<Key> taken = told.stream()
                 .filter(key -> isUndone(newest(key)) && !(newest(key) instanceof Removal))
                 .toList();
-        Reverted done = revert(taken, List.of());
+        Reverted done = revert(taken, List.of(), true);
         List<Key> left = told.stream()
                 .filter(key -> !taken.contains(key) || done.unknownKeys().contains(key))
                 .toList();
         return new Undone(model.revision(), done.keys(), done.unchanged(), left.size(), left);
+    }
+
+    /// Whether a version differs from an older one whose lease still lives.
+    private boolean isEditUnderLease(Put old, Put live) {
+        return model.leases().stream().anyMatch(lease -> lease.holds(old.version()))
+                && (old.version().lease() != live.version().lease() || !Arrays.equals(old.value(), live.value()));
     }
 
     private ModelEvent newest(Key key) {

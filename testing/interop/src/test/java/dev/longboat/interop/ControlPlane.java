@@ -58,6 +58,10 @@ final class ControlPlane implements Closeable {
                 .start(directory.resolve("controller-manager.log")));
     }
 
+    Program kubectl() {
+        return kube.with("kubectl");
+    }
+
     /// Returns the lines that both programs have logged so far.
     List<String> log() throws IOException {
         List<String> lines = new ArrayList<>(Files.readAllLines(directory.resolve("apiserver.log")));

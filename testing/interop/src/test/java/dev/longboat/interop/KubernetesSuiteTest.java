@@ -54,9 +54,9 @@ final class KubernetesSuiteTest {
     }
 
     @Test
-    void demo_afterKubectlDeletedAConfigMap_bringsItBack() throws IOException {
+    void demo_afterKubectlDeletedANamespace_bringsItBack() throws IOException {
         assertThat(Program.script("demo-kubernetes").run())
-                .containsSubsequence("\"shop\" deleted", "No resources found", "lbclient undo")
+                .containsSubsequence("\"shop\" deleted", "No resources found", "lbclient kube restore", "pod/web-")
                 .endsWith("{\"currency\":\"EUR\"}");
     }
 

@@ -29,6 +29,7 @@ import dev.longboat.proto.v1.SweepRequest;
 import dev.longboat.proto.v1.TimelineRequest;
 import dev.longboat.proto.v1.Transaction;
 import dev.longboat.proto.v1.TrimToRequest;
+import dev.longboat.proto.v1.UndoBatchRequest;
 import dev.longboat.proto.v1.UndoRequest;
 import dev.longboat.proto.v1.WatchRequest;
 import io.grpc.BindableService;
@@ -98,6 +99,10 @@ public final class LongboatService implements BindableService {
                         unary((request, responder) -> operations.history().trimTo(request, responder)))
                 .method(LongboatGrpc.getRevertMethod(), received(RevertRequest.parser()), unary(reverts::revert))
                 .method(LongboatGrpc.getUndoMethod(), received(UndoRequest.parser()), unary(reverts::undo))
+                .method(
+                        LongboatGrpc.getUndoBatchMethod(),
+                        received(UndoBatchRequest.parser()),
+                        unary(reverts::undoBatch))
                 .method(LongboatGrpc.getTimelineMethod(), received(TimelineRequest.parser()), unary(surveys::timeline))
                 .method(
                         LongboatGrpc.getLargeChangesMethod(),

@@ -1,5 +1,6 @@
 package dev.longboat.grpc.server;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.longboat.access.GuardedStore;
 import dev.longboat.api.CompressionException;
@@ -8,6 +9,9 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.Revert;
 import dev.longboat.api.Reverted;
 import dev.longboat.api.RevisionException;
+import dev.longboat.api.Revisions;
+import dev.longboat.api.Undo;
+import dev.longboat.api.UndoBatch;
 import dev.longboat.api.Undone;
 import dev.longboat.calls.CallResources;
 import dev.longboat.calls.Keys;
@@ -25,10 +29,14 @@ import dev.longboat.proto.v1.KeyValue;
 import dev.longboat.proto.v1.RevertItem;
 import dev.longboat.proto.v1.RevertRequest;
 import dev.longboat.proto.v1.RevertResponse;
+import dev.longboat.proto.v1.UndoBatchRequest;
+import dev.longboat.proto.v1.UndoBatchResponse;
 import dev.longboat.proto.v1.UndoRequest;
 import dev.longboat.proto.v1.UndoResponse;
 import dev.longboat.survey.Preview;
+import dev.longboat.survey.UndoPreview;
 import java.time.Instant;
+import java.util.List;
 
 /// Carries out Revert and Undo. Both may look at any number of keys, so they run one after the
 /// other. What a revert would do is found out beside them, so that nobody who may only read holds
@@ -148,15 +156,49 @@ final class RevertOperations {
         turns.write(responder, () -> {
             long revision = fromOne("an undo takes back a revision from 1, not ", request.getRevision());
             Undone undone = responder.store().undo(revision);
-            Writing.tell(
-                    responder,
-                    () -> responder.done(Reply.of(UndoResponse.newBuilder()
-                            .setRevision(undone.revision())
-                            .setKeys(undone.keys())
-                            .setUnchanged(undone.unchanged())
-                            .setLeft(undone.left())
-                            .addAllLeftKeys(Keys.bytes(undone.leftKeys()))
-                            .build())));
+            Writing.tell(responder, () -> responder.done(Reply.of(undoResponse(undone))));
         });
+    }
+
+    void undoBatch(UndoBatchRequest request, Responder responder) {
+        if (request.getDryRun()) {
+            looks.read(responder, () -> foreseeUndo(request, responder));
+            return;
+        }
+        turns.write(responder, () -> {
+            UndoBatch batch = responder.store().undos().batch(undoOf(request));
+            UndoBatchResponse.Builder response = UndoBatchResponse.newBuilder().setUndone(undoResponse(batch.undone()));
+            batch.next().ifPresent(next -> response.setNext(ByteString.copyFrom(next.bytes())));
+            Writing.tell(responder, () -> responder.done(Reply.of(response.build())));
+        });
+    }
+
+    private static void foreseeUndo(UndoBatchRequest request, Responder responder) {
+        int limit = (int) Math.min(Numbers.notNegative("items_limit", request.getItemsLimit()), ITEMS_MAX);
+        UndoPreview preview = UndoPreview.of(responder.store(), undoOf(request), limit);
+        UndoBatchResponse.Builder response = UndoBatchResponse.newBuilder().setUndone(undoResponse(preview.counts()));
+        PageBudget budget = new PageBudget(response.build().getSerializedSize());
+        preview.items().stream()
+                .map(RevertOperations::message)
+                .takeWhile(budget::tryAdd)
+                .forEach(response::addItems);
+        responder.answer(Reply.of(response.build()));
+    }
+
+    private static Undo undoOf(UndoBatchRequest request) {
+        List<Revisions.Span> spans = request.getRevisionsList().stream()
+                .map(span -> new Revisions.Span(span.getFirst(), span.getLast()))
+                .toList();
+        return new Undo(new Revisions(spans), Keys.range(request.getRange()));
+    }
+
+    private static UndoResponse undoResponse(Undone undone) {
+        return UndoResponse.newBuilder()
+                .setRevision(undone.revision())
+                .setKeys(undone.keys())
+                .setUnchanged(undone.unchanged())
+                .setLeft(undone.left())
+                .addAllLeftKeys(Keys.bytes(undone.leftKeys()))
+                .build();
     }
 }

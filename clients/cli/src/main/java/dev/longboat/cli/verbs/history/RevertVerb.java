@@ -17,6 +17,7 @@ import dev.longboat.client.Revert;
 import dev.longboat.client.RevertPreview;
 import dev.longboat.client.Reverted;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -79,8 +80,8 @@ public final class RevertVerb implements Verb {
         Revert revert = new Revert(keys.keys(call), past.view(call).revision(), keepNewer, seen());
         if (dryRun) {
             RevertPreview preview = call.client().foreseeRevert(revert, limit);
-            ExitCode code = told(call, revert, preview.counts(), items(preview));
-            sayWhatIsLeftOut(call, preview);
+            ExitCode code = told(call, revert, preview.counts(), items(preview.items()));
+            sayWhatIsLeftOut(call, preview.items());
             if (preview.counts().keys() > 0) {
                 call.say(
                         "to do exactly this, or nothing: --at-rev %d --if-unchanged-since %d",
@@ -105,17 +106,17 @@ public final class RevertVerb implements Verb {
         return unchangedSince;
     }
 
-    private static Records items(RevertPreview preview) {
+    static Records items(List<RevertPreview.Item> changes) {
         Records items = new Records("items", "change", "key", "now", "after");
-        for (RevertPreview.Item item : preview.items()) {
+        for (RevertPreview.Item item : changes) {
             items.row(change(item), item.key(), value(item.now()), value(item.after()));
         }
         return items;
     }
 
     /// The cell of a value that was left out looks like that of an empty one.
-    private static void sayWhatIsLeftOut(Call call, RevertPreview preview) {
-        for (RevertPreview.Item item : preview.items()) {
+    static void sayWhatIsLeftOut(Call call, List<RevertPreview.Item> changes) {
+        for (RevertPreview.Item item : changes) {
             if (item.now().filter(KeyValue::valueOmitted).isPresent()
                     || item.after().filter(KeyValue::valueOmitted).isPresent()) {
                 call.say("a value of %s is left out, and not empty", ShownText.of(item.key()));

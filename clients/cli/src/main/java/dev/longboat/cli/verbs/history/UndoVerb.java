@@ -2,51 +2,114 @@ package dev.longboat.cli.verbs.history;
 
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.Records;
+import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
+import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.options.RevisionRanges;
+import dev.longboat.client.KeyRange;
 import dev.longboat.client.LongboatException;
+import dev.longboat.client.Revisions;
+import dev.longboat.client.Undo;
+import dev.longboat.client.UndoBatch;
+import dev.longboat.client.UndoPreview;
 import dev.longboat.client.Undone;
+import io.grpc.Status;
 import java.io.IOException;
 import java.util.List;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// Implements `lbclient undo`. Confined to the main thread.
 @Command(
         name = "undo",
         description = {
-            "Take back what one revision did, in one new revision.",
-            "Keys that somebody has changed since, or that had a lease or a time to live before, are named and",
-            "left alone. If all are, the exit code is 5. An undo can be undone, too."
+            "Take back what one or several revisions did, in one new revision.",
+            "Keys that another revision has changed since, or whose lease has ended, are named and left alone.",
+            "If all are, the exit code is 5. An undo can be undone, too."
         },
         footer = {
             "",
             "Examples:",
             "  lbclient undo 48211",
+            "  lbclient undo 48211-48230 --prefix config/ --dry-run",
             "  lbclient timeline --large  (which revisions changed many keys)"
         })
 public final class UndoVerb implements Verb {
-    private static final int KEYS_NAMED_MAX = 100;
+    private static final int LISTED = 100;
+    private static final Undone NOTHING = new Undone(0, 0, 0, 0, List.of());
 
     @Parameters(
             index = "0",
             paramLabel = "REVISION",
-            description = "The revision whose changes are taken back. Several, such as 7-9,12, are taken back"
-                    + " one by one, the newest first.")
+            description = "The revision whose changes are taken back, or several, such as 7-9,12.")
     private String revisions = "";
+
+    @Option(names = "--prefix", paramLabel = "PREFIX", description = "Only the keys that begin with this.")
+    private String prefix = "";
+
+    @Option(names = "--dry-run", description = "Change nothing; say what would be done.")
+    private boolean dryRun;
+
+    @Option(
+            names = "--limit",
+            paramLabel = "N",
+            description = "With --dry-run: the most keys to list, up to 1000; default 100.")
+    private int limit = LISTED;
 
     @Override
     public ExitCode run(Call call) throws IOException {
+        if (limit < 0) {
+            throw new UsageException("--limit: a limit is never negative: %d", limit);
+        }
         RevisionRanges asked = RevisionRanges.parse("REVISION", revisions);
-        Undone undone = new Undone(0, 0, 0, 0, List.of());
-        long revision = 0;
+        Undo undo = new Undo(Revisions.parse(asked.toString()), new KeyRange.Prefix(call.key(prefix)));
+        try {
+            if (dryRun) {
+                return preview(call, undo);
+            }
+            boolean isOneWhole = asked.count() == 1 && prefix.isEmpty();
+            return report(call, undo, isOneWhole ? oneByOne(call, asked) : inBatches(call, undo));
+        } catch (LongboatException.ServerFault e) {
+            if (Status.fromThrowable(e).getCode() != Status.Code.UNIMPLEMENTED) {
+                throw e;
+            }
+            call.say(
+                    "the server has an earlier release: it takes whole revisions back, one by one, and no key goes back more than one step");
+            return dryRun || !prefix.isEmpty() ? ExitCode.REFUSED : report(call, undo, oneByOne(call, asked));
+        }
+    }
+
+    private ExitCode preview(Call call, Undo undo) throws IOException {
+        UndoPreview preview = call.client().foreseeUndo(undo, limit);
+        call.report().records(counts(preview.counts()), RevertVerb.items(preview.items()), left(preview.counts()));
+        preview.counts().leftKeys().forEach(key -> call.say("would be left alone: %s", ShownText.of(key)));
+        RevertVerb.sayWhatIsLeftOut(call, preview.items());
+        return outcome(call, undo, preview.counts());
+    }
+
+    private static Undone inBatches(Call call, Undo undo) {
+        UndoBatch batch = call.client().undoBatch(undo);
+        Undone sum = batch.undone();
+        while (batch.next().isPresent()) {
+            if (batch.undone().keys() > 0) {
+                call.say("too many keys for one revision; %d are back with revision %d", sum.keys(), sum.revision());
+            }
+            batch = call.client().undoBatch(undo.from(batch.next().get()));
+            sum = sum.plus(batch.undone());
+        }
+        return sum;
+    }
+
+    /// Uses the call that servers of every release have.
+    private static Undone oneByOne(Call call, RevisionRanges asked) {
+        Undone sum = NOTHING;
         for (long count = 0; count < asked.count(); count++) {
-            revision = asked.fromNewest(count);
+            long revision = asked.fromNewest(count);
             try {
-                undone = sum(undone, call.client().undo(revision));
+                sum = sum.plus(call.client().undo(revision));
             } catch (LongboatException e) {
                 if (count > 0) {
                     call.say("the revisions after %d were taken back; what follows is about that one", revision);
@@ -54,31 +117,37 @@ public final class UndoVerb implements Verb {
                 throw e;
             }
         }
-        Records left = new Records("left", "key");
-        undone.leftKeys().forEach(left::row);
-        Facts head = new Facts()
+        return sum;
+    }
+
+    private static ExitCode report(Call call, Undo undo, Undone undone) throws IOException {
+        call.report().records(counts(undone), left(undone));
+        return outcome(call, undo, undone);
+    }
+
+    private static Facts counts(Undone undone) {
+        return new Facts()
                 .change(undone.revision())
                 .number("keys_changed", undone.keys())
                 .number("keys_left", undone.left());
-        call.report().records(head, left);
+    }
+
+    private static Records left(Undone undone) {
+        Records left = new Records("left", "key");
+        undone.leftKeys().forEach(left::row);
+        return left;
+    }
+
+    private static ExitCode outcome(Call call, Undo undo, Undone undone) {
         if (undone.left() > 0) {
             call.say(
                     "keys that were changed since, that had a lease, or whose past is no longer kept, were left alone");
         } else if (undone.keys() == 0) {
-            call.say("nothing to do: the keys are as they were before revision %d", revision);
+            call.say(
+                    "nothing to do: the keys are as they were before revision %d",
+                    undo.revisions().first());
         }
         boolean allAreLeft = undone.left() > 0 && undone.keys() + undone.unchanged() == 0;
         return allAreLeft ? ExitCode.EXHAUSTED : ExitCode.OK;
-    }
-
-    private static Undone sum(Undone first, Undone second) {
-        return new Undone(
-                Math.max(first.revision(), second.revision()),
-                first.keys() + second.keys(),
-                first.unchanged() + second.unchanged(),
-                first.left() + second.left(),
-                Stream.concat(first.leftKeys().stream(), second.leftKeys().stream())
-                        .limit(KEYS_NAMED_MAX)
-                        .toList());
     }
 }

@@ -9,8 +9,10 @@ import { Import } from './parts/importing.js';
 import { Menu } from './parts/menu.js';
 import { Palette } from './parts/palette.js';
 import { Receipt } from './parts/receipt.js';
+import { Restore } from './parts/restore.js';
 import { Revert } from './parts/revert.js';
 import { TimeBar } from './parts/timebar.js';
+import { Undo } from './parts/undo.js';
 import { Access } from './screens/access.js';
 import { Browse } from './screens/browse.js';
 import { Cluster } from './screens/cluster.js';
@@ -75,6 +77,8 @@ function Console() {
       ${address.dialog === 'new' && !address.at && html`<${NewKey} address=${address} />`}
       ${address.dialog === 'import' && !address.at && html`<${Import} address=${address} />`}
       ${address.dialog === 'export' && !error && html`<${Export} address=${address} />`}
+      ${address.dialog === 'undo' && !address.at && html`<${Undo} address=${address} />`}
+      ${address.dialog === 'restore' && !error && html`<${Restore} address=${address} />`}
       ${address.revert && address.at && !error && html`<${Revert} address=${address} />`}
       ${overlay === 'palette' && html`<${Palette} address=${address} screens=${menu} onClose=${close} />`}
       ${overlay === 'keys' && html`<${Shortcuts} onClose=${close} />`}

@@ -436,6 +436,7 @@ public final class Committer {
         } else if (!log.holds(adopt.draft()) || !adopt.isCurrent().getAsBoolean()) {
             adopt.done().complete(OptionalLong.empty());
         } else {
+            revocations.clear(); // The draft may attach a key that a revocation has passed.
             OptionalLong revision = OptionalLong.of(state.revision() + 1);
             answers.add(new Answer(() -> adopt.done().complete(revision), adopt));
             commit(

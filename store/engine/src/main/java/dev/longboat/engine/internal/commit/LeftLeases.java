@@ -14,7 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Finds the implicit leases that the keys of a draft leave. A draft changes nothing but keys, so
+/// Finds the implicit leases that the keys of a draft leave. A draft ends no lease itself, so
 /// these leases are ended after it. Confined to one thread at a time.
 final class LeftLeases {
     private final AppliedState state;

@@ -69,6 +69,7 @@ public final class RevertAttempt implements AutoCloseable {
     private final Draft draft;
     private final Reversal found;
     private final LeftLeases leases;
+    private final JoinedLeases joined;
 
     /// Whether an entry may still adopt the draft. The journal keeps this object, and not the
     /// attempt.
@@ -82,7 +83,8 @@ public final class RevertAttempt implements AutoCloseable {
             ReadState read,
             Draft draft,
             Reversal found,
-            LeftLeases leases) {
+            LeftLeases leases,
+            JoinedLeases joined) {
         this.parts = parts;
         this.plan = plan;
         this.author = author;
@@ -91,6 +93,7 @@ public final class RevertAttempt implements AutoCloseable {
         this.draft = draft;
         this.found = found;
         this.leases = leases;
+        this.joined = joined;
     }
 
     /// Works out what is to be done. If the author is new, the row with their name comes first.
@@ -121,11 +124,17 @@ public final class RevertAttempt implements AutoCloseable {
                 writer.add(author.storedKey(), 0, 0, author.row(Moment.NEVER));
             }
             LeftLeases leases = new LeftLeases(parts.reads().state(), parts.lessor(), read);
+            JoinedLeases joined = new JoinedLeases(parts.reads().state().leases(), read.revision());
             Reversal reversal = new Reversal(
-                    read, parts.reads().values(), plan.known(), plan.revision(), author, leases.before(writer::add));
+                    read,
+                    parts.reads().values(),
+                    plan.known(),
+                    plan.revision(),
+                    author,
+                    leases.before(joined.before(writer::add)));
             plan.work().run(reversal);
             RevertAttempt attempt =
-                    new RevertAttempt(parts, plan, author, watchers, read, writer.finish(id), reversal, leases);
+                    new RevertAttempt(parts, plan, author, watchers, read, writer.finish(id), reversal, leases, joined);
             isDone = true;
             return attempt;
         } finally {
@@ -191,6 +200,7 @@ public final class RevertAttempt implements AutoCloseable {
         Reach reach = parts.reads().state().reach();
         return (plan.revision() == 0 || reach.horizon() <= plan.revision())
                 && reach.versionsMax() == read.reach().versionsMax()
+                && joined.allExist()
                 && author(parts, author.name()).equals(author);
     }
 

@@ -8,6 +8,7 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.Rank;
 import dev.longboat.api.Revert;
 import dev.longboat.api.Reverted;
+import dev.longboat.api.Revisions;
 import dev.longboat.api.Undone;
 import dev.longboat.api.View;
 import dev.longboat.engine.Cancellation;
@@ -18,8 +19,10 @@ import dev.longboat.engine.internal.lsm.ValueCheck;
 import dev.longboat.engine.internal.lsm.ValueReader;
 import dev.longboat.engine.internal.read.CatchUp;
 import dev.longboat.engine.internal.read.ScanCursor;
+import dev.longboat.engine.internal.read.WrittenKeys;
 import dev.longboat.rows.Author;
 import dev.longboat.rows.Change;
+import dev.longboat.rows.LeaseRows;
 import dev.longboat.rows.Moment;
 import dev.longboat.rows.Stored;
 import dev.longboat.rows.VersionReader;
@@ -29,15 +32,17 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 
 /// Finds out what must happen to some keys, so that they become what they were at an earlier
 /// revision. A key is compared as it is when the read begins with what a read of the earlier
 /// revision sees.
 ///
 /// A version that had a lease does not come back. It stood for a holder who may be long gone, as a
-/// lock or a session does, and nobody would end it.
+/// lock or a session does, and nobody would end it. Only an undo takes back an edit of such a key,
+/// while the key exists and a lease can hold it.
 ///
 /// An old value comes back only if it can be read, because it may take the place of one that is
 /// whole. So it is read from the disk once, unless it is in its row. [KnownValues] lets the next
@@ -59,10 +64,13 @@ public final class Reversal {
     private final ValueCheck check;
     private final KnownValues known;
     private final VersionReader now;
-    private final VersionReader then;
-    private final long revision;
     private final Author author;
     private final Sink sink;
+    /// The earlier revision. In an undo, each key has its own.
+    private long revision;
+
+    private VersionReader then;
+    private boolean isUndo;
     private long created;
     private long changed;
     private long deleted;
@@ -157,26 +165,30 @@ public final class Reversal {
         }
     }
 
-    /// Goes through keys that the revision after the earlier one has changed. Those that were
-    /// changed again since are left alone, and so are those that do not belong to programs. A
-    /// removal cannot be taken back.
+    /// Goes through keys that some revisions have written. Those that another revision has changed
+    /// since the first of these writes are left alone, and so are those that do not belong to
+    /// programs. A removal cannot be taken back.
     ///
-    /// @param storedKeys in order
+    /// @param keys in order
     /// @param untouched the keys of programs among them that may still come back. Those that turn
     ///     out to have changed are taken out, so that their next changes disturb no attempt
-    public void undo(List<byte[]> storedKeys, NavigableSet<byte[]> untouched) throws IOException {
+    public void undo(Revisions revisions, List<WrittenKeys.Written> keys, Set<byte[]> untouched) throws IOException {
+        isUndo = true;
         try (RowCursor rows = read.set().cursor()) {
-            for (byte[] storedKey : storedKeys) {
+            for (WrittenKeys.Written key : keys) {
+                byte[] storedKey = key.storedKey();
                 Cancellation.check();
                 if (rows.valid()) {
                     CatchUp.skip(rows, storedKey, read.revision());
                 } else {
                     rows.seek(storedKey, read.revision());
                 }
-                if (isAt(rows, storedKey)
-                        && rows.revision() == revision + 1
-                        && untouched.contains(storedKey)
-                        && !(VersionReader.changeAt(rows) instanceof Change.Removal)) {
+                OptionalLong before = isAt(rows, storedKey) && untouched.contains(storedKey)
+                        ? before(revisions, key, VersionReader.changeAt(rows).at())
+                        : OptionalLong.empty();
+                if (before.isPresent()) {
+                    revision = before.getAsLong();
+                    then = new VersionReader(read.set(), read.reach(), read.revision(), View.at(revision));
                     look(storedKey, VersionReader.changeAt(rows), rows, false);
                 } else {
                     untouched.remove(storedKey);
@@ -184,6 +196,20 @@ public final class Reversal {
                 }
             }
         }
+    }
+
+    /// Returns the revision to which an undo brings a key back. It is empty if a change since then
+    /// is a removal, or is not among the revisions.
+    private OptionalLong before(Revisions revisions, WrittenKeys.Written key, Moment newest) throws IOException {
+        Optional<Revisions.Span> span = revisions.spanOf(newest.revision());
+        while (span.isPresent() && span.get().first() > key.first()) {
+            span = read.set()
+                    .find(key.storedKey(), span.get().first() - 1)
+                    .flatMap(older -> revisions.spanOf(older.at().revision()));
+        }
+        return span.isPresent() && newest.removalRevision() < span.get().first()
+                ? OptionalLong.of(span.get().first() - 1)
+                : OptionalLong.empty();
     }
 
     private static boolean isAt(RowCursor rows, byte[] storedKey) {
@@ -221,18 +247,39 @@ public final class Reversal {
     private void bringBack(byte[] storedKey, Moment last, Optional<Change.Put> live, Change.Put old)
             throws IOException {
         // A key that had no lease must not end with one that it has got since, and the reverse.
-        boolean mayStay = live.isPresent() && (live.get().lease() == 0) == (old.lease() == 0);
+        long lease = isUndo && live.isPresent() ? leaseAfterUndo(live.get(), old) : 0;
+        boolean mayStay = live.isPresent()
+                && (lease == 0
+                        ? (live.get().lease() == 0) == (old.lease() == 0)
+                        : live.get().lease() == lease);
         if (mayStay && live.get().value().equals(old.value())) {
             unchanged++;
         } else if (!isReadable(old.value())) {
             leave(storedKey);
         } else if (mayStay && isSame(storedKey, last, live.get(), old)) {
             unchanged++;
-        } else if (old.lease() != 0) {
+        } else if (old.lease() != 0 && lease == 0) {
             leave(storedKey);
         } else {
-            put(storedKey, last, live, old);
+            put(storedKey, last, live, old, lease);
         }
+    }
+
+    /// Returns the lease under which an edit can be taken back; 0 for none. That is the old lease
+    /// while it lives. A put with a time to live ends the lease of the time before it, so then the
+    /// key keeps the new one.
+    private long leaseAfterUndo(Change.Put live, Change.Put old) throws IOException {
+        if (old.lease() == 0 || live.createRevision() != old.createRevision()) {
+            return 0;
+        }
+        if (LeaseRows.holding(read.set(), old, read.revision()).isPresent()) {
+            return old.lease();
+        }
+        boolean hasOwnTime = LeaseRows.find(read.set(), live.lease(), read.revision())
+                .filter(row -> LeaseRows.isImplicit(row)
+                        && row.createRevision() <= live.at().revision())
+                .isPresent();
+        return hasOwnTime ? live.lease() : 0;
     }
 
     private boolean isReadable(Stored value) throws IOException {
@@ -266,12 +313,13 @@ public final class Reversal {
         };
     }
 
-    private void put(byte[] storedKey, Moment last, Optional<Change.Put> live, Change.Put old) throws IOException {
+    private void put(byte[] storedKey, Moment last, Optional<Change.Put> live, Change.Put old, long lease)
+            throws IOException {
         Change.Put again = new Change.Put(
                 following(last, last.ordinal() + 1),
                 live.map(Change.Put::createRevision).orElse(0L),
                 live.map(Change.Put::version).orElse(0L) + 1,
-                0,
+                lease,
                 old.value());
         sink.change(storedKey, live.isPresent() ? 0 : 1, old.at().revision(), again);
         created += live.isPresent() ? 0 : 1;

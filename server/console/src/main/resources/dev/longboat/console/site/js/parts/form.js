@@ -13,7 +13,7 @@ import { Button, explained } from './basics.js';
 
 const fileMax = 16 * 1_048_576; // the longest body of a request
 
-/** @param {'new' | 'import' | 'export'} dialog */
+/** @param {'new' | 'import' | 'export' | 'undo' | 'restore'} dialog */
 export const openDialog = (dialog) => go({ dialog }, { soft: true });
 
 /** A dialog also reports its end when the address has closed it. A late write could then undo a click on a link. */

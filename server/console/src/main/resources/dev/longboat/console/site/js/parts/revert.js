@@ -83,7 +83,7 @@ function Plan({ plan, prefix, at, close, onOutdated }) {
 }
 
 /** One key of the plan; opened, what it is now beside what it will be. */
-function Item({ item, from }) {
+export function Item({ item, from }) {
   const [isOpen, setOpen] = useState(false);
   return html`
     <div class=${classes('plan-item', item.kind)}>

@@ -6,24 +6,28 @@ import { nameStart } from '../paths.js';
 import { text } from '../strings.js';
 import * as format from '../format.js';
 import { Empty } from './basics.js';
+import { isObject, useYaml } from './kube.js';
 
 const MiB = 1_048_576;
 const shownMax = MiB; // what the server puts into a document
 const savedMax = 16 * MiB; // what a browser can have as a file
 
 /** The beginning of a value, or what is there instead, for a line of a list. */
-export function preview({ deleted, value }) {
+export function preview({ key, deleted, value }) {
   if (deleted) return text.value.deleted;
+  if (isObject({ key, value })) return text.kube.object;
   return value === undefined ? text.value.omitted : brief(value.replace(/\s+/g, ' '), 120);
 }
 
 /** A value by its type, with numbered lines; names in JSON stand out. */
-export function Value({ version, at, as }) {
+export function Value({ version: stored, at, as }) {
+  const [, version, above] = useYaml(undefined, stored, as);
   const { type, lines } = useMemo(() => readable(version, as), [version.value, as]);
   const size = format.bytes(version.value_bytes ?? 0);
   if (version.deleted) return html`<${Empty} title=${text.value.deleted}>${text.value.deletedHint}</>`;
   if (!lines) return html`<${Empty} title=${text.value.large(size)}><${Saved} version=${version} at=${at} /></>`;
   return html`
+    ${above}
     <pre class=${classes('value', type)} role="group" tabindex="0" aria-label=${text.value.of(brief(version.key))}>
       ${lines.slice(0, linesMax).map((line) => html`
         <span class="line">${type === 'json' ? coloured(line) : line}${'\n'}</span>`)}
@@ -58,7 +62,7 @@ function useWhole(version) {
 
 /** Two versions side by side; on a narrow page one below the other. */
 export function Diff({ before, after, titles, as }) {
-  const [left, right] = [useWhole(before), useWhole(after)];
+  const [left, right, above] = useYaml(useWhole(before), useWhole(after), as);
   const rows = useMemo(
     () => compareLines(readable(left, as).lines, readable(right, as).lines),
     [left?.value, right?.value, as],
@@ -68,6 +72,7 @@ export function Diff({ before, after, titles, as }) {
     return html`<${Empty} title=${text.value.tooLargeToCompare}>${[left, right].map(sizeOf).join(' → ')}</>`;
   }
   return html`
+    ${above}
     <div class="diff">${['left', 'right'].map((side, index) => html`
       <div class="side">
         <div class="side-title">${titles[index]}</div>

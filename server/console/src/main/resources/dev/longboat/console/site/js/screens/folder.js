@@ -56,6 +56,7 @@ export function Folder({ address, moment }) {
         <div class="tools">
           ${!at && html`<${WriteButtons} />`}
           <${Button} onClick=${() => openDialog('export')}>${text.exporting.open}</>
+          ${!at && html`<${Button} onClick=${() => openDialog('undo')}>${text.undoing.open}</>`}
         </div>
       </div>
       <${Answered} of=${answer}>${list}</>

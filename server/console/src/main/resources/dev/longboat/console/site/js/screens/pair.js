@@ -6,6 +6,7 @@ import * as format from '../format.js';
 import { Answered, Button, Choice, Done, Empty } from '../parts/basics.js';
 import { Command, keyCommand } from '../parts/command.js';
 import { openDialog } from '../parts/form.js';
+import { isRestorable } from '../parts/kube.js';
 import { attempt, tell } from '../parts/receipt.js';
 import { Value } from '../parts/value.js';
 import { drafted, Editor, isEditable } from './editor.js';
@@ -61,6 +62,8 @@ function Tools({ version, at, as = 'auto', onEdit }) {
         onChoose=${(type) => go({ as: type === 'auto' ? '' : type }, { soft: true })} />
       <a class="button" href=${linkTo('history', { key })}>${text.screens.history}</a>
       ${!at && onEdit && isEditable(version) && html`<${Button} onClick=${onEdit}>${text.value.edit}</>`}
+      ${isRestorable(version) && html`
+        <${Button} kind="past" icon="back" onClick=${() => openDialog('restore')}>${text.kube.open}</>`}
       ${!at && deleted && html`<${Create} />`}
       ${!at && !deleted && html`<${Button} kind="danger" onClick=${end}>${text.value.remove}</>`}
     </div>`;

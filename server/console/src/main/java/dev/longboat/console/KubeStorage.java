@@ -1,0 +1,112 @@
+package dev.longboat.console;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.longboat.access.GuardedSnapshot;
+import dev.longboat.api.Condition;
+import dev.longboat.api.EventCursor;
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyCursor;
+import dev.longboat.api.KeyEvent;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.KeyVersion;
+import dev.longboat.api.NewValue;
+import dev.longboat.api.Operation;
+import dev.longboat.api.Order;
+import dev.longboat.api.Transaction;
+import dev.longboat.api.View;
+import dev.longboat.engine.Cancellation;
+import dev.longboat.kube.Storage;
+import dev.longboat.kube.Version;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// The keys of Kubernetes, as the caller of a question may use them. Safe for concurrent use.
+///
+/// @param prefix with a slash at the end
+record KubeStorage(Question question, String prefix) implements Storage {
+    /// Kubernetes stores nothing that is longer, and the server's memory must be spared.
+    private static final long VALUE_BYTES_MAX = 4 << 20;
+
+    @Override
+    public Optional<Version> get(String key, long revision) {
+        return question.store().get(Key.of(prefix + key), View.at(revision)).map(pair -> version(pair, true));
+    }
+
+    @Override
+    public Stream<Version> range(String folder, long revision, boolean withValues) {
+        try (GuardedSnapshot snapshot = question.store().snapshot(View.at(revision))) {
+            KeyCursor cursor = snapshot.keys(KeyRange.prefix(prefix + folder), Order.ASCENDING);
+            return Stream.generate(cursor::next)
+                    .takeWhile(isThere -> isThere)
+                    .map(_ -> version(cursor.current(), withValues))
+                    .onClose(cursor::close);
+        }
+    }
+
+    @Override
+    public List<Version> historyPage(String key, long before, int limit) {
+        try (GuardedSnapshot now = question.store().snapshot()) {
+            return now.history(Key.of(prefix + key), before, limit).stream()
+                    .map(event -> change(event, true))
+                    .toList();
+        }
+    }
+
+    @Override
+    public void forEachLastChange(String folder, Predicate<String> isWanted, Consumer<Version> visitor) {
+        try (GuardedSnapshot now = question.store().snapshot();
+                EventCursor events = now.events(KeyRange.prefix(prefix + folder), 0)) {
+            for (; events.next(); events.skipKey()) {
+                Version last = change(events.current(), false);
+                if (isWanted.test(last.key())) {
+                    visitor.accept(last);
+                }
+            }
+        }
+    }
+
+    @Override
+    public boolean commit(List<Write> writes) {
+        List<Condition> conditions = new ArrayList<>();
+        List<Operation> puts = new ArrayList<>();
+        for (Write write : writes) {
+            Key key = Key.of(prefix + write.key());
+            conditions.add(Condition.on(key).revision(Condition.Is.EQUAL, write.expectedRevision()));
+            puts.add(new Operation.Put(key, NewValue.of(write.value())));
+        }
+        return question.renewed()
+                .commit(new Transaction(conditions, puts, List.of()))
+                .succeeded();
+    }
+
+    private String relative(Key key) {
+        return new String(key.bytes(), UTF_8).substring(prefix.length());
+    }
+
+    private Version change(KeyEvent event, boolean withValue) {
+        return switch (event) {
+            case KeyEvent.Put(KeyValue pair) -> version(pair, withValue);
+            case KeyEvent.Deleted gone -> Version.delete(relative(gone.key()), gone.revision(), gone.stampMs());
+        };
+    }
+
+    private Version version(KeyValue pair, boolean withValue) {
+        Cancellation.check();
+        KeyVersion it = pair.version();
+        if (withValue && it.valueBytes() > VALUE_BYTES_MAX) {
+            throw KubeCalls.tooLarge(it.key());
+        }
+        return new Version(
+                relative(it.key()),
+                it.revision(),
+                it.createRevision(),
+                it.stampMs(),
+                withValue ? pair.value().bytes() : new byte[0]);
+    }
+}

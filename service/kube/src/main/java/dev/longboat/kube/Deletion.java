@@ -1,0 +1,51 @@
+package dev.longboat.kube;
+
+import dev.longboat.kube.Notice.Reason;
+import java.util.Iterator;
+
+/// The deletion that a restore takes back. Immutable.
+///
+/// @param moment the revision whose objects come back
+/// @param end the revision at which the object existed again, after which deletes are those of
+///     another deletion; [#OPEN] if all deletes since the moment count
+record Deletion(ObjectKey root, long moment, long end) {
+    static final long OPEN = Long.MAX_VALUE;
+
+    /// Finds the last deletion of an object. It began with the first version that has a
+    /// `deletionTimestamp`, or else with the delete.
+    static Deletion last(Storage storage, ObjectKey root) {
+        return lastBefore(storage, root, Long.MAX_VALUE);
+    }
+
+    /// Stands for all that an object has lost since a revision, or since its deletion began if that
+    /// was earlier.
+    static Deletion since(Storage storage, ObjectKey root, long revision) {
+        Version then =
+                storage.get(root.key(), revision).orElseThrow(() -> new KubeException(Reason.NOT_FOUND_THEN.of(root)));
+        return KubeObject.of(then).isTerminating()
+                ? lastBefore(storage, root, revision + 1)
+                : new Deletion(root, revision, OPEN);
+    }
+
+    private static Deletion lastBefore(Storage storage, ObjectKey root, long before) {
+        long start = 0;
+        long end = OPEN;
+        for (Iterator<Version> older = storage.history(root.key(), before).iterator(); older.hasNext(); ) {
+            Version version = older.next();
+            KubeObject object = KubeObject.of(version);
+            if (version.isDelete() || object.isTerminating()) {
+                start = version.revision();
+            } else if (start == 0) {
+                end = version.revision();
+            } else if (!object.isReadable() && root.isContainer()) {
+                throw new KubeException(Reason.NEEDS_MOMENT.of(root));
+            } else {
+                return new Deletion(root, start - 1, end);
+            }
+        }
+        if (start > 0) {
+            throw new KubeException(Reason.FORGOTTEN.of(root));
+        }
+        throw new KubeException((end == OPEN ? Reason.NOT_FOUND : Reason.NOT_DELETED).of(root));
+    }
+}

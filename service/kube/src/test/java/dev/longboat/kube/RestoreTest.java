@@ -1,0 +1,180 @@
+package dev.longboat.kube;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.longboat.kube.Notice.Reason;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/// What a restore writes, in which order, and what it leaves out.
+final class RestoreTest {
+    private static final String SHOP = "namespaces/shop";
+    private static final String WEB = "deployments/shop/web";
+    private static final String SET = "replicasets/shop/web-1";
+    private static final String POD = "pods/shop/web-1-a";
+    private static final String SECRET = "secrets/shop/login";
+    private static final String TERMINATING = ", 'deletionTimestamp': '1970-01-01T00:00:00Z'";
+
+    private final MemoryStorage storage = new MemoryStorage();
+    private final Restore restore = new Restore(storage, _ -> {});
+
+    RestoreTest() {
+        put(SHOP, "shop", "", "");
+        put(WEB, "web", "", "");
+        put(SET, "web-1", ownedBy("apps/v1", "Deployment", "web"), "");
+        put(POD, "pod", ownedBy("apps/v1", "ReplicaSet", "web-1"), "");
+        storage.put(SECRET, "k8s:enc:aesgcm:v1:one:x".getBytes(UTF_8));
+    }
+
+    private void put(String key, String uid, String metadata, String spec) {
+        storage.put(
+                key,
+                "{'apiVersion': 'v1', 'kind': 'Any', 'metadata': {'uid': '%s'%s}, 'spec': {%s}}"
+                        .formatted(uid, metadata, spec)
+                        .replace('\'', '"')
+                        .getBytes(UTF_8));
+    }
+
+    private static String ownedBy(String apiVersion, String kind, String name) {
+        return ", 'ownerReferences': [{'apiVersion': '%s', 'kind': '%s', 'name': '%s', 'uid': '%s', 'controller': true}]"
+                .formatted(apiVersion, kind, name, name);
+    }
+
+    private void deleteShop(String... more) {
+        put(SHOP, "shop", TERMINATING, "");
+        storage.delete(more);
+        storage.delete(WEB, SET, POD, SECRET, SHOP);
+    }
+
+    private static ObjectKey key(String key) {
+        return ObjectKey.parse(key).orElseThrow();
+    }
+
+    private RestorePlan plan(String root, long revision) {
+        return restore.plan(key(root), revision, Instant.ofEpochSecond(3600));
+    }
+
+    private List<String> written(RestorePlan plan) {
+        long before = storage.revision();
+        restore.run(plan, _ -> {});
+        return storage.writtenAfter(before);
+    }
+
+    @Test
+    void namespace_comesLast_withoutWhatWasGoingOrGoneOrElsewhere() {
+        List.of("jobs/shop/gone", "jobs/shop2/other", "events/shop/event", "pods/shop/bare")
+                .forEach(key -> put(key, key, "", ""));
+        put("jobs/shop/going", "going", TERMINATING, "");
+        storage.delete("jobs/shop/gone");
+        deleteShop("jobs/shop2/other", "events/shop/event", "pods/shop/bare", "jobs/shop/going");
+
+        assertThat(written(plan(SHOP, 0))).containsExactly(WEB, SET, "pods/shop/bare", SECRET, SHOP);
+        assertThat(storage.get(SHOP, 0).orElseThrow().value())
+                .isEqualTo(storage.get(SHOP, 1).orElseThrow().value());
+    }
+
+    @Test
+    void interruptedRestore_isFinished_andLaterDeletionsStay() {
+        String[] maps =
+                IntStream.range(0, 200).mapToObj(i -> "configmaps/shop/" + i).toArray(String[]::new);
+        Stream.of(maps).forEach(key -> put(key, key, "", ""));
+        deleteShop(maps);
+        assertThatThrownBy(() -> restore.run(plan(SHOP, 0), _ -> {
+                    throw new CancellationException();
+                }))
+                .isInstanceOf(CancellationException.class);
+
+        assertThat(written(plan(SHOP, 0))).hasSize(204 - 128);
+        storage.delete(SECRET);
+        assertThat(written(plan(SHOP, 0))).isEmpty();
+    }
+
+    @Test
+    void objectMadeSince_beforeOrAfterThePlan_staysAndGetsNoOldDependents() {
+        deleteShop();
+        put(SHOP, "new shop", "", "");
+        RestorePlan early = plan(SHOP, 0);
+        put(WEB, "new web", "", "");
+
+        assertThat(plan(SHOP, 0).count()).isEqualTo(1);
+        assertThat(plan(WEB, 0).obstacle()).contains(Reason.MADE_SINCE.of());
+        assertThat(restore.run(early, _ -> {})).isEqualTo(new Restore.Result(1, List.of(key(WEB), key(SET))));
+    }
+
+    @Test
+    void deployment_bringsItsDependents_butNoOrphanAndNoNeighbour() {
+        storage.delete(WEB, SET, POD, SECRET);
+        assertThat(plan(SET, 0).obstacle()).contains(Reason.NEEDS.of(key(WEB)));
+        assertThat(plan(WEB, 0).items())
+                .contains(new RestorePlan.Item(key(SECRET), false, Optional.of(Reason.OWNER_UNKNOWN.of())));
+        assertThat(written(plan(WEB, 0))).containsExactly(WEB, SET);
+
+        put(WEB, "web", TERMINATING, "");
+        put(SET, "web-1", "", "");
+        storage.delete(WEB, SET);
+        assertThat(written(plan(WEB, 0))).containsExactly(WEB);
+    }
+
+    @Test
+    void definition_comesFirst_withItsResourcesInNamespacesThatExist() {
+        String definition = ObjectKey.DEFINITIONS + "/widgets.example.com";
+        String widget = "example.com/widgets/shop/one";
+        put(
+                definition,
+                "crd",
+                "",
+                "'group': 'example.com', 'names': {'kind': 'Widget', 'plural': 'widgets', 'shortNames': ['wd']}");
+        put(widget, "one", "", "");
+        put("example.com/widgets/gone/two", "two", "", "");
+        put("configmaps/shop/a", "a", ownedBy("example.com/v1", "Widget", "one"), "");
+        storage.delete(definition, widget, "example.com/widgets/gone/two", "configmaps/shop/a");
+
+        assertThat(List.of("wd", "Widget", "widgets.v1.example.com"))
+                .allMatch(word ->
+                        new Kinds(storage).called(word).key("shop", "one").equals(key(widget)));
+        assertThat(written(plan(definition, 0))).containsExactly(definition, widget, "configmaps/shop/a");
+    }
+
+    @Test
+    void terminatingNamespace_isRestoredOnlyWhenStuck_withWhatTheLastPassTook() {
+        put(SHOP, "shop", TERMINATING, "");
+        put(WEB, "web", TERMINATING, "");
+        assertThatThrownBy(() -> restore.plan(key(SHOP), 0, Instant.EPOCH)).hasMessageContaining("still deleting");
+
+        new Restore(storage, _ -> storage.delete(SECRET)).run(plan(SHOP, 0), _ -> {});
+
+        assertThat(storage.range("", 0, true))
+                .hasSize(5)
+                .noneMatch(version -> KubeObject.of(version).isTerminating());
+    }
+
+    @Test
+    void emptiedNamespace_needsAMoment() {
+        long then = storage.revision();
+        storage.delete(WEB, SET);
+
+        assertThatThrownBy(() -> plan(SHOP, 0)).hasMessageContaining("has not been deleted");
+        assertThat(written(plan(SHOP, then))).containsExactly(WEB, SET);
+    }
+
+    @Test
+    void plan_namesTakenAddressesAndCredentials() {
+        String addresses = "'clusterIP': '10.0.0.7', 'ports': [{'nodePort': 30080}]";
+        put("services/specs/shop/web", "old", "", addresses);
+        deleteShop("services/specs/shop/web");
+        put("services/specs/yard/new", "new", "", addresses);
+
+        assertThat(plan(SHOP, 0).warnings())
+                .contains(
+                        Reason.CREDENTIALS.of("secret shop/login"),
+                        Reason.IP_TAKEN.of("10.0.0.7", "service shop/web", "service yard/new"),
+                        Reason.PORT_TAKEN.of(30080, "service shop/web", "service yard/new"));
+    }
+}

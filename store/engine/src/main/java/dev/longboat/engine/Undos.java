@@ -1,0 +1,68 @@
+package dev.longboat.engine;
+
+import dev.longboat.api.InvalidRequestException;
+import dev.longboat.api.Key;
+import dev.longboat.api.Undo;
+import dev.longboat.api.UndoBatch;
+import dev.longboat.api.Undone;
+import dev.longboat.engine.internal.commit.Undoer;
+import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
+
+/// Takes back sets of revisions in a [Store], with previews and in batches. Every method blocks on
+/// disk, and throws a [dev.longboat.api.RevisionException] if the revision before the first one can
+/// no longer be read. Safe for concurrent use.
+public final class Undos {
+    private final Store store;
+
+    Undos(Store store) {
+        this.store = store;
+    }
+
+    /// Takes the revisions back, in one new revision if the keys fit, and otherwise [#batch] by
+    /// batch. If a batch fails, those before it have taken effect, and a second call does the rest.
+    ///
+    /// @param author who does it; empty for nobody
+    public Undone run(Undo undo, String author) {
+        UndoBatch batch = batch(undo, author);
+        Undone sum = batch.undone();
+        while (batch.next().isPresent()) {
+            batch = batch(undo.from(batch.next().get()), author);
+            sum = sum.plus(batch.undone());
+        }
+        return sum;
+    }
+
+    /// Takes the revisions back for as many of the first keys as fit into one new revision.
+    ///
+    /// @throws InvalidRequestException also if the leader of the cluster has an earlier release
+    public UndoBatch batch(Undo undo, String author) {
+        Undoer.checkIsChange(undo.revisions().first());
+        Request.UndoSet request = new Request.UndoSet(undo, store.afterOwn(author));
+        try {
+            return store.parts.leader().perform(request, store);
+        } catch (InvalidRequestException e) {
+            throw e.reason() == InvalidRequestException.Reason.NUMBER_OUT_OF_RANGE
+                    ? new InvalidRequestException(
+                            e.reason(), "until the leader is upgraded, it can undo only one whole revision at a time")
+                    : e;
+        }
+    }
+
+    /// Returns what [#run] would do now, with 0 as the revision, and changes nothing.
+    ///
+    /// @param changed is told each key that would change, and a revision at which it had the value
+    ///     that comes back; 0 if it would be deleted
+    public Undone foresee(Undo undo, ObjLongConsumer<Key> changed) {
+        store.checkOpen();
+        return store.reverts.undoer().foresee(undo, changed);
+    }
+
+    /// Shows a visitor each key that the revisions have written, for example to check rights.
+    ///
+    /// @throws InvalidRequestException when more than `rowsMax` rows must be read to find them
+    public void forEachKey(Undo undo, long rowsMax, Consumer<Key> visitor) {
+        store.checkOpen();
+        store.reverts.undoer().forEach(undo, rowsMax, key -> visitor.accept(Key.ofStored(key.storedKey())));
+    }
+}

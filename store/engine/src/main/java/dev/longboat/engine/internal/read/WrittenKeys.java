@@ -1,0 +1,99 @@
+package dev.longboat.engine.internal.read;
+
+import dev.longboat.api.InvalidRequestException;
+import dev.longboat.api.Revisions;
+import dev.longboat.api.Undo;
+import dev.longboat.api.View;
+import dev.longboat.engine.Cancellation;
+import dev.longboat.engine.internal.lsm.ReadState;
+import dev.longboat.engine.internal.lsm.Watcher;
+import dev.longboat.rows.Change;
+import dev.longboat.rows.VersionReader;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/// Finds the keys that some revisions have written, in the order of the keys and in bounded memory.
+/// A key counts if one of these writes is its newest change, or its history still tells of one.
+/// Confined to one thread. Lifetime: borrows the read.
+public final class WrittenKeys {
+    /// How many rows are searched before this looks whether anybody still waits.
+    private static final int ROWS_AT_ONCE = 1000;
+
+    /// A key, with the oldest and the newest of the revisions that wrote it.
+    public record Written(byte[] storedKey, long first, long last) {}
+
+    private final ReadState read;
+    private final Revisions revisions;
+    private final VersionReader now;
+    private final ChangeScan scan;
+    private final Deque<Written> found = new ArrayDeque<>();
+    private long rowsLeft;
+    private boolean isScanned;
+
+    private final ChangeScan.Sink sink = new ChangeScan.Sink() {
+        @Override
+        public long through() {
+            return revisions.last();
+        }
+
+        @Override
+        public void add(long revision, int subRevision, byte[] storedKey, byte[] row) {
+            if (revisions.spanOf(revision).isPresent()) {
+                boolean isKnown =
+                        !found.isEmpty() && Arrays.equals(found.getLast().storedKey(), storedKey);
+                found.add(new Written(
+                        storedKey, revision, isKnown ? found.removeLast().last() : revision));
+            }
+        }
+    };
+
+    /// @param rowsMax the most rows to read
+    public WrittenKeys(ReadState read, Undo undo, long rowsMax) {
+        this.read = read;
+        this.revisions = undo.revisions();
+        this.now = new VersionReader(read.set(), read.reach(), read.revision(), View.NEWEST);
+        this.scan = new ChangeScan(new Watcher(undo.keys(), revisions.first(), () -> {}), revisions.first(), false);
+        this.rowsLeft = rowsMax;
+    }
+
+    /// Returns the next key; empty after the last.
+    ///
+    /// @throws InvalidRequestException when that takes more rows than may be read
+    public Optional<Written> next() throws IOException {
+        while (!isScanned || !found.isEmpty()) {
+            if (!isScanned && found.size() < 2) { // The last key may have further rows.
+                step();
+            } else {
+                Written key = found.removeFirst();
+                if (isTold(key.storedKey(), key.last())) {
+                    return Optional.of(key);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private void step() throws IOException {
+        Cancellation.check();
+        if (rowsLeft <= 0) {
+            throw new InvalidRequestException(
+                    InvalidRequestException.Reason.TRANSACTION_TOO_LARGE,
+                    "so much has changed since revision " + revisions.first()
+                            + " that it takes long to find out what that did: revert its keys instead, or"
+                            + " ask somebody who may write all keys");
+        }
+        isScanned = scan.step(read.set(), (int) Math.min(rowsLeft, ROWS_AT_ONCE), sink);
+        rowsLeft -= ROWS_AT_ONCE;
+    }
+
+    /// Whether it does not depend on merges that a key has a row of this revision.
+    private boolean isTold(byte[] storedKey, long revision) throws IOException {
+        Predicate<Change> isIt = change -> change.at().revision() == revision;
+        return now.newestChange(storedKey).filter(isIt).isPresent()
+                || now.changes(storedKey, revision + 1, 1).stream().anyMatch(isIt);
+    }
+}
