@@ -70,6 +70,17 @@ final class KubeVerbTest {
     }
 
     @Test
+    void restore_ofMoreObjectsThanATransactionHolds_bringsAllBack() {
+        for (int i = 0; i < 130; i++) {
+            served.store().put("/registry/secrets/default/" + i, "k8s:enc:aesgcm:v1:one:x");
+        }
+        long then = served.store().revision();
+        assertThat(served.lbclient("del", "--prefix", "/registry/secrets/")).isZero();
+
+        assertThat(kube(0, "restore ns default --yes --rev " + then)).contains("130 of 130");
+    }
+
+    @Test
     void wrongRequest_isExplained() {
         assertThat(kube(2, "get nothing shop")).contains("no kind");
         assertThat(kube(2, "get cm")).contains("missing: NAME");

@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 ///
 /// Confined to one thread.
 final class WriteOrder {
-    /// The limits of a transaction, which servers of all releases accept.
-    private static final int OBJECTS_MAX = 128;
+    /// A transaction may have 128 conditions and operations, and each object takes one of both.
+    private static final int OBJECTS_MAX = 64;
 
     private static final long BYTES_MAX = 2 << 20;
 

@@ -91,7 +91,7 @@ final class RestoreTest {
                 }))
                 .isInstanceOf(CancellationException.class);
 
-        assertThat(written(plan(SHOP, 0))).hasSize(204 - 128);
+        assertThat(written(plan(SHOP, 0))).hasSize(204 - 64);
         storage.delete(SECRET);
         assertThat(written(plan(SHOP, 0))).isEmpty();
     }
