@@ -206,7 +206,7 @@ final class StoreImage implements Image {
         while (true) {
             store.health().check();
             TableSet set = store.state().hold();
-            SegmentPins.Range pinned = store.pins().pin();
+            SegmentPins.Range pinned = store.pins().pinFiles();
             boolean taken = false;
             try (SegmentPins.Range _ = store.pins().pinFrom(1)) {
                 ManifestState live = store.manifest().state();

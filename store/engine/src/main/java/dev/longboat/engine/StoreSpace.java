@@ -48,12 +48,12 @@ public final class StoreSpace {
 
     /// Writes all files anew, without what has been purged, erased or trimmed before this call.
     /// Reads and writes go on. The future completes when the old files are deleted, which waits for
-    /// open snapshots and for reachable results with old values, or when that has proved impossible.
+    /// open snapshots and for reachable results with old values, or when that has failed.
     public CompletableFuture<VacuumStatus> vacuum() {
         return parts.callers().given(parts.writer(), beginVacuum());
     }
 
-    /// Begins a [#vacuum()] unless one with this id has begun lately, and tells how far it has come.
+    /// Begins a [#vacuum()] unless one with this id has begun lately, and returns its status.
     /// This is for callers who poll. Never blocks.
     public synchronized VacuumStatus vacuum(long id) {
         CompletableFuture<VacuumStatus> run = vacuums.computeIfAbsent(id, _ -> beginVacuum());

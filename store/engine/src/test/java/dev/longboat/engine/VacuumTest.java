@@ -10,6 +10,8 @@ import dev.longboat.api.Sweep;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.VacuumStatus;
 import dev.longboat.api.View;
+import dev.longboat.backup.Image;
+import dev.longboat.backup.ImageFile;
 import dev.longboat.testkit.CrashChoice;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
@@ -106,6 +108,31 @@ final class VacuumTest {
 
             assertThat(finish(store).state()).isEqualTo(VacuumStatus.State.DONE);
             assertThat(leaks()).isEmpty();
+        }
+    }
+
+    @Test
+    void backups_thatFollowEachOtherWithoutAGap_keepTheirFiles_andLetItEnd() {
+        try (Store store = open(OPTIONS)) {
+            leak(store);
+            purge(store);
+            Image image = store.image();
+            assertThat(finish(store).detail()).contains("backups");
+
+            for (int round = 0; round < 5; round++) {
+                assertThat(image.files())
+                        .filteredOn(file -> file.kind() != ImageFile.Kind.MADE)
+                        .map(ImageFile::name)
+                        .isSubsetOf(disk.atRest().files());
+                Image next = store.image();
+                image.close();
+                image = next;
+                finish(store);
+            }
+
+            assertThat(finish(store).state()).isEqualTo(VacuumStatus.State.DONE);
+            assertThat(leaks()).isEmpty();
+            image.close();
         }
     }
 

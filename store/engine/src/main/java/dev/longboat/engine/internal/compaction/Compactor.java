@@ -139,8 +139,9 @@ public final class Compactor implements WorkerDriver.Work {
             if (pressed) {
                 collector.findDroppedResults(false);
             }
-            Set<Integer> kept = !pressed && space.isTight() ? collector.segmentsOfReaders() : Set.of();
-            Set<Integer> victims = collector.victims(set, pressed, kept, space.bytesForMoves());
+            boolean isTight = pressed || space.isTight();
+            Set<Integer> kept = !pressed && isTight ? collector.segmentsOfReaders() : Set.of();
+            Set<Integer> victims = collector.victims(set, pressed, kept, space.bytesForMoves(), isTight);
             boolean hasWorked = compact(set, reach, victims, pressed, pace)
                     || (!victims.isEmpty() && compact(set, reach, Set.of(), pressed, pace))
                     || (pressed && (earlySeal.step(set, space.roomBytes()) || shortenHistory(set, reach, pace)))

@@ -29,6 +29,10 @@ final class ReclaimPass {
     /// How long a pass for space waits for those who still read old files.
     private static final long READERS_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    /// A vacuum fails after so many steps in a row in which it can neither work nor name what it
+    /// waits for. One is too few, because a reader may let go in the middle of a step.
+    private static final int STUCK_STEPS_MAX = 3;
+
     /// How much a pass takes out.
     enum Goal {
         /// What the horizon hides, and segments of which a fifth is garbage.
@@ -82,6 +86,7 @@ final class ReclaimPass {
     private long flushedRevision;
     private long sealedNanos;
     private long workedNanos;
+    private int stuckSteps;
     private boolean hasLeftFiles;
     private VacuumStatus status = new VacuumStatus(VacuumStatus.State.RUNNING, 0, "begins");
 
@@ -126,6 +131,7 @@ final class ReclaimPass {
             case ENDED -> false;
         };
         if (hasWorked) {
+            stuckSteps = 0;
             workedNanos = parts.clock().monotonicNanos();
         }
         return hasWorked;
@@ -230,6 +236,7 @@ final class ReclaimPass {
         }
         if (old.stream().anyMatch(segment -> parts.pins().isPinned(segment.id()))
                 || parts.collector().hasEmptied(set, old)
+                || parts.collector().isFileKeptBelow(firstNewSegment)
                 || parts.collector().isTableHeldBelow(firstNewTable)) {
             return await(bytesLeft, "waits for reads, uploads or backups that have begun earlier");
         }
@@ -240,8 +247,8 @@ final class ReclaimPass {
         if (file.isEmpty()) {
             return end(VacuumStatus.State.DONE, "");
         }
-        if (!isHeldUp()) {
-            return false; // What was in the way may have gone during this step.
+        if (++stuckSteps < STUCK_STEPS_MAX) {
+            return false;
         }
         return old.isEmpty()
                 ? end(VacuumStatus.State.FAILED, file.get() + " could not be deleted: restart, and try again")
@@ -283,6 +290,7 @@ final class ReclaimPass {
     }
 
     private boolean await(long bytesLeft, String what) {
+        stuckSteps = 0;
         report(bytesLeft, what);
         hasLeftFiles = goal != Goal.EVERYTHING && isHeldUp();
         return hasLeftFiles && end(VacuumStatus.State.FAILED, what);

@@ -79,6 +79,9 @@ public final class SegmentCollector {
     /// Tables that merges have retired, and that readers may still hold.
     private final List<LiveTable> retired = new ArrayList<>();
 
+    /// Segments that have left the chain, and whose files a copy of the store still needs.
+    private final Set<Integer> undeleted = new LinkedHashSet<>();
+
     /// The bytes that have been chosen to move out of each segment that readers still keep.
     private final Map<Integer, Long> movedFromKept = new HashMap<>();
 
@@ -110,7 +113,7 @@ public final class SegmentCollector {
         List<Integer> taken =
                 pins.retire(applied().stream().map(ChainedSegment::id).toList());
         if (taken.isEmpty()) {
-            return false;
+            return deleteFiles();
         }
         try {
             manifest.append(new ManifestEdit.Retired(taken));
@@ -119,7 +122,23 @@ public final class SegmentCollector {
             throw e;
         }
         pauseNanos = Math.min(pauseNanos, PAUSE_NANOS_MIN);
-        for (int segment : taken) {
+        undeleted.addAll(taken);
+        deleteFiles();
+        return true;
+    }
+
+    /// Whether the file of a retired segment before this one is kept for a copy.
+    boolean isFileKeptBelow(int first) {
+        return undeleted.stream().anyMatch(segment -> segment < first);
+    }
+
+    /// Deletes the files of retired segments that no copy needs, and says if there were any.
+    private boolean deleteFiles() {
+        List<Integer> free = undeleted.stream()
+                .filter(segment -> !pins.isBeingCopied(segment))
+                .toList();
+        for (int segment : free) {
+            undeleted.remove(segment);
             try {
                 journal.delete(segment);
             } catch (IOException e) {
@@ -127,7 +146,7 @@ public final class SegmentCollector {
                         System.Logger.Level.WARNING, "a segment's file stays until the next start: " + e.getMessage());
             }
         }
-        return true;
+        return !free.isEmpty();
     }
 
     /// Calls the garbage collector if results alone keep segments. A full store cannot wait for it,
@@ -180,12 +199,14 @@ public final class SegmentCollector {
     /// @param kept segments whose room may not come back soon, so that little is moved out of them
     /// @param roomBytes how many bytes may be written before any are freed. Moved values get three
     ///     quarters at most, because they take several merges, and others write meanwhile
-    Set<Integer> victims(TableSet set, boolean pressed, Set<Integer> kept, long roomBytes) {
+    /// @param isTight whether space is too scarce for moves out of files that a copy keeps
+    Set<Integer> victims(TableSet set, boolean pressed, Set<Integer> kept, long roomBytes, boolean isTight) {
         movedFromKept.keySet().retainAll(kept);
         return victims(
                 set,
                 applied(),
                 (segment, move) -> move.liveBytes() > 0
+                        && !(isTight && pins.isBeingCopied(segment.id()))
                         && (pressed ? isWorthMoving(segment, move) : isSparseAndFree(segment, move.liveBytes())),
                 kept,
                 roomBytes);
@@ -194,7 +215,14 @@ public final class SegmentCollector {
     /// Chooses victims among these segments, however much of them is live. The one with the least
     /// live bytes comes first.
     Set<Integer> victimsAmong(TableSet set, List<ChainedSegment> segments, long roomBytes) {
-        return victims(set, segments, (segment, _) -> !pins.hasEntries(segment.id()), Set.of(), roomBytes);
+        // A copy may take long, so nothing more leaves its files before earlier moves have paid.
+        boolean waits = hasEmptied(set, segments) || !undeleted.isEmpty();
+        return victims(
+                set,
+                segments,
+                (segment, _) -> !pins.hasEntries(segment.id()) && !(waits && pins.isBeingCopied(segment.id())),
+                Set.of(),
+                roomBytes);
     }
 
     private Set<Integer> victims(

@@ -39,6 +39,9 @@ public final class SegmentPins {
     private final Set<Range> ranges = new HashSet<>();
 
     @GuardedBy("this")
+    private final Set<Range> copies = new HashSet<>();
+
+    @GuardedBy("this")
     private final Set<Reachable> reachable = new HashSet<>();
 
     private final ReferenceQueue<Object> unreachable = new ReferenceQueue<>();
@@ -94,6 +97,7 @@ public final class SegmentPins {
         public void close() {
             synchronized (SegmentPins.this) {
                 ranges.remove(this);
+                copies.remove(this);
             }
         }
     }
@@ -101,6 +105,19 @@ public final class SegmentPins {
     /// Begins a range that covers nothing yet.
     public Range pin() {
         return pinFrom(Integer.MAX_VALUE);
+    }
+
+    /// Begins a range for a copy of the store. It keeps the files of its segments, but lets them
+    /// leave the chain. Otherwise one copy after the other would keep garbage for ever.
+    public synchronized Range pinFiles() {
+        Range range = new Range(Integer.MAX_VALUE);
+        copies.add(range);
+        return range;
+    }
+
+    /// Whether a copy of the store still needs the file of the segment.
+    public synchronized boolean isBeingCopied(int segment) {
+        return copies.stream().anyMatch(range -> range.covers(segment));
     }
 
     /// Begins a range that covers a segment and all later ones.
