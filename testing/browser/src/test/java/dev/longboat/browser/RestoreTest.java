@@ -30,7 +30,7 @@ final class RestoreTest {
         }
     }
 
-    private static void compare(Workplace workplace) {
+    private static void compare(Workplace workplace) throws IOException {
         ConsolePage page = workplace.page();
         page.open("browse?key=" + SECRET);
         page.sees("pre.value", "password: '***'");
