@@ -34,6 +34,13 @@ public interface Disk {
     /// @throws NoSuchFileException when there is none
     DiskFile openToRead(String name) throws IOException;
 
+    /// Like [#openToRead], but reads may come from the operating system's page cache, which can
+    /// differ from the device. This is for bytes that are durable, never change again, and are
+    /// checked against a checksum.
+    default DiskFile openToReadCached(String name) throws IOException {
+        return openToRead(name);
+    }
+
     /// Fills `target` from a file that is open only meanwhile. If the disk keeps file handles in
     /// reserve, it may use them. This is for the few reads without which writing cannot go on.
     default void readWithReserve(String name, ByteBuffer target, long position) throws IOException {

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /// A [Disk] in a directory of a machine with Linux or macOS. On other systems, every call that
 /// would use a file is refused.
 ///
-/// Files that are opened with [WriteMode#DURABLE] or only for reading bypass the operating system's
+/// Files that are opened with [WriteMode#DURABLE] or by [#openToRead] bypass the operating system's
 /// cache if the file system allows it. If not, and always on macOS, a durable write is a buffered
 /// write followed by a sync. Files and directories are created for their owner alone (0600 and
 /// 0700).
@@ -219,6 +219,11 @@ public final class LinuxDisk implements Disk {
         ownership.requireOwned();
         boolean durable = mode == WriteMode.DURABLE;
         return spareHandles.open(() -> open(name, new Opening(true, durable, durable)));
+    }
+
+    @Override
+    public DiskFile openToReadCached(String name) throws IOException {
+        return open(name, new Opening(false, false, false));
     }
 
     @Override

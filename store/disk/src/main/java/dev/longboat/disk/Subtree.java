@@ -35,6 +35,11 @@ public final class Subtree implements Disk {
     }
 
     @Override
+    public DiskFile openToReadCached(String name) throws IOException {
+        return disk.openToReadCached(below(name));
+    }
+
+    @Override
     public DiskFile openToRead(String name) throws IOException {
         return disk.openToRead(below(name));
     }

@@ -206,6 +206,9 @@ final class LinuxDiskTest {
             assertThat(((LinuxFile) file).direct()).isEqualTo(possible);
             assertThat(((LinuxFile) cached).direct()).isFalse();
         }
+        try (DiskFile file = disk.openToReadCached("probe")) {
+            assertThat(((LinuxFile) file).direct()).isFalse();
+        }
     }
 
     @Test

@@ -14,7 +14,7 @@ import java.util.List;
 /// @param members the places of the values' pointers in the list that was asked for
 record GatheredRead(int segment, int generation, int offset, int length, List<Integer> members) {
     /// The largest gap that is read and thrown away, instead of beginning another read.
-    private static final int GAP_BYTES_MAX = 32 << 10;
+    private static final int GAP_BYTES_MAX = 8 << 10;
 
     private static final int BYTES_MAX = 1 << 20;
 

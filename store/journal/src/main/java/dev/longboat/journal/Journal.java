@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /// ```
 ///
 /// **Threads.** The methods that write, from `begin` to `mark`, and `close` belong to the writer
-/// and are confined to one thread at a time. `read`, `readAll`, `delete`, `durable`, `statistics`
+/// and are confined to one thread at a time. The reads, `delete`, `durable`, `statistics`
 /// and `segmentBytes` may be called from any thread.
 ///
 /// **Failures.** After an [ExhaustedException] (the disk is full, or no file can be opened) the
@@ -311,7 +311,7 @@ public final class Journal implements Closeable {
         return durable;
     }
 
-    /// Reads all bytes that `pointer` refers to into `target`, at its position.
+    /// Reads all bytes that `pointer` refers to from the device into `target`, at its position.
     ///
     /// @throws DamagedFileException when they are not the bytes for which the pointer was made (J8)
     public void read(Pointer pointer, ByteBuffer target) throws IOException {
@@ -332,7 +332,14 @@ public final class Journal implements Closeable {
         }
     }
 
-    /// Reads the bytes that each of the pointers refers to. Neighbours are read together, so that
+    /// Like [#read], but the bytes may come from the page cache. So they are right, and say nothing
+    /// about the device.
+    public byte[] readCached(Pointer pointer) throws IOException {
+        checkDurable(pointer);
+        return readers.readCached(pointer, durable);
+    }
+
+    /// Like [#readCached] for each of the pointers. Neighbours are read together, so that
     /// many small values that were written one after another need few reads.
     ///
     /// @return the bytes for each pointer, in the order of the pointers
@@ -341,7 +348,7 @@ public final class Journal implements Closeable {
         for (Pointer pointer : pointers) {
             checkDurable(pointer);
         }
-        return readers.readAll(pointers);
+        return readers.readAll(pointers, durable);
     }
 
     private void checkDurable(Pointer pointer) throws DamagedFileException {

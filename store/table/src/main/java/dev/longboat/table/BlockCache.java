@@ -18,13 +18,17 @@ import org.jspecify.annotations.Nullable;
 public final class BlockCache implements Closeable {
     private static final int SCRATCH_COUNT = 64;
 
+    /// So many references lie between two slots, so that threads do not share a cache line.
+    private static final int SCRATCH_STRIDE = 32;
+
     private static final long HEAP_BYTES_MIN = 256 << 10;
 
     private final SlabCache slabs;
     private final long heapBytesMax;
     private final AtomicLong heapBytes = new AtomicLong();
     private final AtomicLong owners = new AtomicLong();
-    private final AtomicReferenceArray<@Nullable BlockScratch> scratches = new AtomicReferenceArray<>(SCRATCH_COUNT);
+    private final AtomicReferenceArray<@Nullable BlockScratch> scratches =
+            new AtomicReferenceArray<>(SCRATCH_COUNT * SCRATCH_STRIDE);
 
     /// @param bytesMax the most native memory to use; below 1 MiB nothing is cached
     public BlockCache(long bytesMax) {
@@ -95,7 +99,7 @@ public final class BlockCache implements Closeable {
     BlockScratch borrow() {
         int start = (int) Thread.currentThread().threadId();
         for (int i = 0; i < 4; i++) {
-            BlockScratch scratch = scratches.getAndSet((start + i) & (SCRATCH_COUNT - 1), null);
+            BlockScratch scratch = scratches.getAndSet(slot(start + i), null);
             if (scratch != null) {
                 return scratch;
             }
@@ -103,11 +107,15 @@ public final class BlockCache implements Closeable {
         return new BlockScratch();
     }
 
+    private static int slot(int number) {
+        return (number & (SCRATCH_COUNT - 1)) * SCRATCH_STRIDE + SCRATCH_STRIDE / 2;
+    }
+
     void release(BlockScratch scratch) {
         scratch.reset();
         int start = (int) Thread.currentThread().threadId();
         for (int i = 0; i < 4; i++) {
-            if (scratches.compareAndSet((start + i) & (SCRATCH_COUNT - 1), null, scratch)) {
+            if (scratches.compareAndSet(slot(start + i), null, scratch)) {
                 return;
             }
         }

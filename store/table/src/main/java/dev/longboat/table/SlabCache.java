@@ -9,6 +9,7 @@ import java.lang.foreign.SegmentAllocator;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /// A cache of byte strings in native memory. The key of each entry consists of two longs: an owner
 /// and an offset.
@@ -41,6 +42,7 @@ public final class SlabCache implements Closeable {
     private static final int STRIPE_BITS = 6;
 
     private final Object slabs = new Object();
+    private final AtomicBoolean isOffering = new AtomicBoolean();
 
     /// The elements are set under `slabs`. They are read under `slabs`, or under a stripe that
     /// refers to them.
@@ -114,6 +116,18 @@ public final class SlabCache implements Closeable {
     ///     if the cache has no memory or is closed; then there is no entry with this key
     public boolean put(long owner, long offset, ByteBuffer value) {
         return put(owner, offset, MemorySegment.ofBuffer(value), value.remaining(), 0);
+    }
+
+    /// Adds bytes that a reader has missed, unless another reader is adding some. To read them
+    /// again costs less than to wait for the lock.
+    public void offer(long owner, long offset, byte[] value) {
+        if (isOffering.compareAndSet(false, true)) {
+            try {
+                put(owner, offset, MemorySegment.ofArray(value), value.length, 0);
+            } finally {
+                isOffering.set(false);
+            }
+        }
     }
 
     /// Adds an entry.

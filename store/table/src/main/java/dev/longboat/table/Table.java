@@ -44,7 +44,7 @@ public final class Table implements Closeable {
         return String.format("tables/%08d.tbl", tableId);
     }
 
-    /// Opens the file `name` as the table `tableId` of `store`.
+    /// Opens the file `name` as the table `tableId` of `store`. All its reads go to the device.
     ///
     /// @throws DamagedFileException when the header, footer or facts are damaged or belong to
     ///     another table
@@ -58,6 +58,15 @@ public final class Table implements Closeable {
             file.close();
             throw failure;
         }
+    }
+
+    /// Like [#open], for a table that serves reads. It is opened from the device, and then read
+    /// through the page cache. Its file must keep its name while it is in use.
+    public static Table openCached(Disk disk, String name, UUID store, long tableId, BlockCache cache)
+            throws IOException {
+        Table checked = open(disk, name, store, tableId, cache);
+        checked.close();
+        return new Table(checked.file.openCached(disk), checked.summary);
     }
 
     private static Table open(DiskFile file, TableIdentity identity, BlockCache cache) throws IOException {
@@ -278,7 +287,7 @@ public final class Table implements Closeable {
         return new TableCursor(this, file.borrow(), Interest.ALL, file.readAhead());
     }
 
-    /// Reads every byte of the file without the cache and checks everything that can be checked:
+    /// Reads every byte of the file from the device and checks everything that can be checked:
     /// checksums, order, separators, filters, counts, and that the sections cover the file without
     /// a gap.
     ///
@@ -286,7 +295,7 @@ public final class Table implements Closeable {
     public void verify() throws IOException {
         pin();
         try {
-            new TableVerifier(file, summary).verify();
+            file.onDevice(sections -> new TableVerifier(sections, summary).verify());
         } finally {
             release();
         }

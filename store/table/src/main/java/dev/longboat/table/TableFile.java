@@ -1,11 +1,13 @@
 package dev.longboat.table;
 
 import dev.longboat.disk.DamagedFileException;
+import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;
 import java.io.EOFException;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /// Reads the sections of one table from the cache, or otherwise from the disk. Each section is
 /// verified against the span that points to it (T3). Safe for concurrent use.
@@ -18,7 +20,20 @@ final class TableFile {
     private final IndexTop top;
     private final boolean memoryOnly;
 
+    /// Where the file is opened again to read the device; null if `file` itself reads the device.
+    private final @Nullable Disk device;
+
+    /// Work on the sections of a table.
+    interface Reading {
+        void of(TableFile sections) throws IOException;
+    }
+
     TableFile(DiskFile file, TableIdentity identity, Footer footer, BlockCache cache) {
+        this(file, identity, footer, cache, null);
+    }
+
+    private TableFile(DiskFile file, TableIdentity identity, Footer footer, BlockCache cache, @Nullable Disk device) {
+        this.device = device;
         this.file = file;
         this.identity = identity;
         this.footer = footer;
@@ -30,6 +45,7 @@ final class TableFile {
 
     /// Creates a view of the same sections that only uses memory.
     private TableFile(TableFile other) {
+        this.device = other.device;
         this.file = other.file;
         this.identity = other.identity;
         this.footer = other.footer;
@@ -43,6 +59,22 @@ final class TableFile {
     /// read, its methods throw [NotCachedException].
     TableFile inMemory() {
         return new TableFile(this);
+    }
+
+    /// Opens the same file for reads through the page cache.
+    TableFile openCached(Disk disk) throws IOException {
+        return new TableFile(disk.openToReadCached(name()), identity, footer, cache, disk);
+    }
+
+    /// Does some reading past the page cache.
+    void onDevice(Reading reading) throws IOException {
+        if (device == null) {
+            reading.of(this);
+            return;
+        }
+        try (DiskFile direct = device.openToRead(name())) {
+            reading.of(new TableFile(direct, identity, footer, cache));
+        }
     }
 
     String name() {
@@ -250,11 +282,15 @@ final class TableFile {
         verify(span, bytes, span.length());
     }
 
-    private void verify(Span span, byte[] bytes, int length) throws DamagedFileException {
+    /// Wrong bytes from the page cache are replaced by those of the device, if these are right.
+    private void verify(Span span, byte[] bytes, int length) throws IOException {
         int found = identity.checksum(span.offset(), bytes, length);
         if (found != span.crc32c()) {
-            throw damaged(
-                    span, String.format("%d bytes have CRC32C %08x instead of %08x", length, found, span.crc32c()));
+            if (device == null) {
+                throw damaged(
+                        span, String.format("%d bytes have CRC32C %08x instead of %08x", length, found, span.crc32c()));
+            }
+            onDevice(sections -> sections.readVerified(span, bytes));
         }
     }
 

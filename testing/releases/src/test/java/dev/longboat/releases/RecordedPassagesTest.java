@@ -46,7 +46,8 @@ final class RecordedPassagesTest {
     private Path directory;
 
     static Stream<Recording> sources() {
-        return Recording.named(Effort.isLong() ? "(?!cluster|restored|repository|archive).*" : "killed|backup-incremental");
+        return Recording.named(
+                Effort.isLong() ? "(?!cluster|restored|repository|archive).*" : "killed|backup-incremental");
     }
 
     static Stream<Recording> clusters() {

@@ -63,7 +63,7 @@ public final class TableFiles {
 
     private Table openFile(String name, long id) throws IOException {
         try {
-            return Table.open(disk, name, store, id, cache);
+            return Table.openCached(disk, name, store, id, cache);
         } catch (NoSuchFileException e) {
             DamagedFileException missing = new DamagedFileException(name, 0, "the table's file is missing");
             missing.initCause(e);

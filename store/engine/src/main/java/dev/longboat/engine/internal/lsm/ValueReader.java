@@ -123,13 +123,18 @@ public final class ValueReader {
         if (hot.isPresent()) {
             return hot.get();
         }
-        byte[] bytes = new byte[pointer.length()];
-        readFromDisk(pointer, ByteBuffer.wrap(bytes));
-        remember(pointer, ByteBuffer.wrap(bytes));
-        return bytes;
+        try {
+            byte[] bytes = journal().readCached(pointer);
+            if (bytes.length <= cachedBytesMax) {
+                cache.offer(owner(pointer), pointer.offset(), bytes);
+            }
+            return bytes;
+        } catch (IOException e) {
+            throw failure(e);
+        }
     }
 
-    /// Reads and verifies the bytes on the disk, whatever is in the cache.
+    /// Reads and verifies the bytes on the device, whatever is in any cache.
     public void readFromDisk(Pointer pointer, ByteBuffer target) {
         try {
             journal().read(pointer, target);
@@ -145,9 +150,7 @@ public final class ValueReader {
         if (hot.isPresent()) {
             return hot.get();
         }
-        byte[] bytes = new byte[pointer.length()];
-        journal().read(pointer, ByteBuffer.wrap(bytes));
-        return bytes;
+        return journal().readCached(pointer);
     }
 
     /// Reads the bytes of many pointers at once. Bytes that are close together are read together.
