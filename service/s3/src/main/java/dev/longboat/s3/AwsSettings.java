@@ -1,22 +1,24 @@
 package dev.longboat.s3;
 
+import dev.longboat.certs.Certificates;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.X509Certificate;
 import java.util.Optional;
-import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
-import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
-import software.amazon.awssdk.auth.credentials.ContainerCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.InstanceProfileCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+import software.amazon.awssdk.awscore.client.builder.AwsClientBuilder;
+import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
+import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.profiles.ProfileFile;
 import software.amazon.awssdk.regions.Region;
 
-/// The keys, the region and the endpoint that options, variables and the profile give, in this
-/// order. The SDK's own search is not used, because it ends by asking the metadata service of a
-/// cloud, on any machine (SB2). Immutable.
+/// The region, the endpoints and the CA that options, variables and the profile give, in this
+/// order. Immutable.
 ///
 /// Its methods throw an `IllegalArgumentException` that says what is missing or wrong.
 final class AwsSettings {
@@ -43,50 +45,59 @@ final class AwsSettings {
                 .map(path -> ProfileFile.builder().content(path).type(type).build());
     }
 
-    private Optional<String> variable(String name) {
+    Optional<String> variable(String name) {
         return Optional.ofNullable(options.environment().get(name))
                 .map(String::strip)
                 .filter(value -> !value.isEmpty());
     }
 
-    private Optional<String> property(String name) {
-        return profiles.profile(profileName).flatMap(profile -> profile.property(name));
+    Optional<String> property(String profile, String name) {
+        return profiles.profile(profile).flatMap(found -> found.property(name));
     }
 
-    ProfileFile profiles() {
-        return profiles;
+    private Optional<String> property(String name) {
+        return property(profileName, name);
     }
 
     String profileName() {
         return profileName;
     }
 
-    AwsCredentialsProvider credentials() {
-        if (options.instanceRole()) {
-            boolean isContainer = variable("AWS_CONTAINER_CREDENTIALS_RELATIVE_URI")
-                    .or(() -> variable("AWS_CONTAINER_CREDENTIALS_FULL_URI"))
-                    .isPresent();
-            return isContainer ? ContainerCredentialsProvider.create() : InstanceProfileCredentialsProvider.create();
+    boolean usesInstanceRole() {
+        return options.instanceRole();
+    }
+
+    /// Sets what the clients of all services share. [S3Retries] repeats their requests.
+    <B extends AwsClientBuilder<B, ?>> B configured(B client) {
+        return client.region(region())
+                .defaultsMode(DefaultsMode.STANDARD) // A profile's "auto" would ask the metadata service.
+                .overrideConfiguration(calls -> calls.defaultProfileFile(profiles)
+                        .defaultProfileName(profileName)
+                        .retryStrategy(AwsRetryStrategy.doNotRetry()));
+    }
+
+    /// Returns TLS that trusts only the CAs of the user's bundle; empty if there is none.
+    Optional<SSLContext> trust() {
+        return variable("AWS_CA_BUNDLE")
+                .map(file -> trusting("AWS_CA_BUNDLE", file))
+                .or(() -> property("ca_bundle").map(file -> trusting("ca_bundle", file)));
+    }
+
+    private static SSLContext trusting(String setting, String file) {
+        try {
+            KeyStore anchors = KeyStore.getInstance(KeyStore.getDefaultType());
+            anchors.load(null, null);
+            for (X509Certificate certificate : Certificates.read(Path.of(file))) {
+                anchors.setCertificateEntry("ca-" + anchors.size(), certificate);
+            }
+            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            trust.init(anchors);
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(null, trust.getTrustManagers(), null);
+            return context;
+        } catch (IOException | GeneralSecurityException e) {
+            throw new IllegalArgumentException(setting + ": " + e.getMessage(), e);
         }
-        Optional<String> id = variable("AWS_ACCESS_KEY_ID");
-        Optional<String> secret = variable("AWS_SECRET_ACCESS_KEY");
-        Optional<String> token = variable("AWS_SESSION_TOKEN");
-        if (id.isPresent() && secret.isPresent()) {
-            return StaticCredentialsProvider.create(
-                    token.isPresent()
-                            ? AwsSessionCredentials.create(id.get(), secret.get(), token.get())
-                            : AwsBasicCredentials.create(id.get(), secret.get()));
-        }
-        if (property("aws_access_key_id")
-                .or(() -> property("credential_process"))
-                .isEmpty()) {
-            throw new IllegalArgumentException("there are no keys: set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY,"
-                    + " put them into the profile " + profileName + ", or give --s3-instance-role");
-        }
-        return ProfileCredentialsProvider.builder()
-                .profileFile(profiles)
-                .profileName(profileName)
-                .build();
     }
 
     Region region() {
@@ -99,12 +110,16 @@ final class AwsSettings {
 
     /// Returns the service; empty for that of AWS.
     Optional<URI> endpoint() {
-        return options.endpoint()
-                .or(() -> variable("AWS_ENDPOINT_URL_S3")
-                        .or(() -> variable("AWS_ENDPOINT_URL"))
-                        .or(() -> property("endpoint_url"))
-                        .map(text -> S3Options.parseEndpoint(text)
-                                .orElseThrow(() -> new IllegalArgumentException(
-                                        "the endpoint \"" + text + "\" is not a URL such as https://s3.example.org"))));
+        return options.endpoint().or(() -> endpointOf("S3"));
+    }
+
+    /// Returns where variables or the profile put a service, such as `STS`; empty for AWS.
+    Optional<URI> endpointOf(String service) {
+        return variable("AWS_ENDPOINT_URL_" + service)
+                .or(() -> variable("AWS_ENDPOINT_URL"))
+                .or(() -> property("endpoint_url"))
+                .map(text -> S3Options.parseEndpoint(text)
+                        .orElseThrow(() -> new IllegalArgumentException(
+                                "the endpoint \"" + text + "\" is not a URL such as https://s3.example.org")));
     }
 }

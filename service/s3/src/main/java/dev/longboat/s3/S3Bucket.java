@@ -1,69 +1,89 @@
 package dev.longboat.s3;
 
 import dev.longboat.backup.ObjectStore;
+import dev.longboat.disk.Clock;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.NoSuchFileException;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
-import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
+import java.util.concurrent.ConcurrentHashMap;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
-import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.utils.Md5Utils;
 
 /// The objects below a prefix of a bucket. It needs four requests: ListObjectsV2, GetObject,
-/// PutObject with `If-None-Match`, and DeleteObject. The SDK repeats a request that fails for a
-/// passing reason, with growing pauses. Confined to one thread at a time. Lifetime: owns its client
-/// until closed.
+/// PutObject with `If-None-Match`, and DeleteObject. Confined to one thread at a time. Lifetime:
+/// owns its clients until closed.
 final class S3Bucket implements ObjectStore {
-    private static final int ATTEMPTS_MAX = 4;
-    private static final Duration CONNECT_TIME_MAX = Duration.ofSeconds(10);
-    private static final Duration SILENCE_MAX = Duration.ofSeconds(30);
-    private static final Duration ATTEMPT_TIME_MAX = Duration.ofMinutes(5);
-
-    /// S3's answers when the name is taken, and when another request is taking it.
     private static final int PRECONDITION_FAILED = 412;
 
-    private static final int CONFLICT = 409;
-    private static final int SERVER_ERROR_MIN = 500;
+    /// Whether each place honours `If-None-Match`. A server opens its bucket again and again, and
+    /// should test it and warn only once.
+    private static final Map<String, Boolean> HONOURS_CONDITIONS = new ConcurrentHashMap<>();
 
+    private final HttpTransport transport;
+    private final AwsKeys keys;
     private final S3Client client;
+    private final S3Retries retries;
     private final String bucket;
     private final String prefix;
-    private final String service;
+    private final String place;
+    private final System.Logger log;
 
-    private S3Bucket(S3Client client, String bucket, String prefix, String service) {
-        this.client = client;
+    /// The outcome of a conditional write.
+    private enum Put {
+        WRITTEN,
+        TAKEN,
+        UNSUPPORTED
+    }
+
+    private S3Bucket(String bucket, String prefix, AwsSettings settings, S3Timeouts timeouts, System.Logger log) {
         this.bucket = bucket;
         this.prefix = prefix;
-        this.service = service;
+        this.log = log;
+        place = name(bucket, prefix) + " at "
+                + settings.endpoint().map(URI::toString).orElse("AWS");
+        retries = new S3Retries(place, timeouts, Clock.system(), Thread::sleep, log);
+        transport = new HttpTransport(settings, timeouts);
+        keys = new AwsKeys(settings, transport, timeouts.stall());
+        try {
+            client = builder(settings)
+                    .httpClient(transport)
+                    .credentialsProvider(keys.find())
+                    .build();
+        } catch (RuntimeException e) {
+            keys.close();
+            transport.close();
+            throw e;
+        }
     }
 
     /// Finds the keys and prepares requests, but sends none.
     ///
     /// @param prefix empty, or ends with a slash
     static ObjectStore open(String bucket, String prefix, S3Options options) throws BucketException {
+        return open(bucket, prefix, options, S3Timeouts.DEFAULTS, System.getLogger("dev.longboat.s3"));
+    }
+
+    static S3Bucket open(String bucket, String prefix, S3Options options, S3Timeouts timeouts, System.Logger log)
+            throws BucketException {
         try {
-            AwsSettings settings = new AwsSettings(options);
-            return new S3Bucket(
-                    client(settings),
-                    bucket,
-                    prefix,
-                    settings.endpoint().map(URI::toString).orElse("AWS"));
+            return new S3Bucket(bucket, prefix, new AwsSettings(options), timeouts, log);
         } catch (IllegalArgumentException | IllegalStateException | UncheckedIOException | SdkException e) {
             throw new BucketException(name(bucket, prefix) + ": " + e.getMessage(), e, false);
         }
@@ -71,98 +91,145 @@ final class S3Bucket implements ObjectStore {
 
     /// Other services than AWS often have no DNS name for each bucket, and do not know the SDK's
     /// checksums in chunked bodies. `Content-MD5` protects an upload everywhere.
-    private static S3Client client(AwsSettings settings) {
+    private static S3ClientBuilder builder(AwsSettings settings) {
         Optional<URI> endpoint = settings.endpoint();
-        S3ClientBuilder client = S3Client.builder()
-                .credentialsProvider(settings.credentials())
-                .region(settings.region())
-                .defaultsMode(DefaultsMode.STANDARD) // A profile's "auto" would ask the metadata service.
+        S3ClientBuilder client = settings.configured(S3Client.builder())
                 .forcePathStyle(endpoint.isPresent())
                 .crossRegionAccessEnabled(endpoint.isEmpty())
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
-                .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false))
-                .httpClientBuilder(UrlConnectionHttpClient.builder()
-                        .connectionTimeout(CONNECT_TIME_MAX)
-                        .socketTimeout(SILENCE_MAX))
-                .overrideConfiguration(calls -> calls.defaultProfileFile(settings.profiles())
-                        .defaultProfileName(settings.profileName())
-                        .apiCallAttemptTimeout(ATTEMPT_TIME_MAX)
-                        .retryStrategy(AwsRetryStrategy.standardRetryStrategy().toBuilder()
-                                .maxAttempts(ATTEMPTS_MAX)
-                                .build()));
+                .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false));
         endpoint.ifPresent(client::endpointOverride);
-        return client.build();
+        return client;
     }
 
-    /// An answer has 1,000 objects at most, and the paginator asks for the next ones.
     @Override
     public SortedMap<String, Long> list(String folder) throws IOException {
+        return list(folder, ListObjectsV2Request.builder());
+    }
+
+    /// A response has 1,000 objects at most. A failure repeats only its own page.
+    private SortedMap<String, Long> list(String folder, ListObjectsV2Request.Builder request) throws IOException {
         String start = prefix + folder + "/";
+        request.bucket(bucket).prefix(start);
         SortedMap<String, Long> sizes = new TreeMap<>();
-        try {
-            client.listObjectsV2Paginator(request -> request.bucket(bucket).prefix(start))
-                    .contents()
-                    .forEach(object -> sizes.put(object.key().substring(start.length()), object.size()));
-            return sizes;
-        } catch (SdkException | UncheckedIOException e) {
-            throw failure("list " + folder, e);
+        while (true) {
+            ListObjectsV2Response page = retries.send("list " + folder, () -> page(request.build()));
+            page.contents().forEach(object -> sizes.put(object.key().substring(start.length()), object.size()));
+            String next = page.nextContinuationToken();
+            if (next == null || next.isEmpty()) {
+                return sizes;
+            }
+            request.continuationToken(next);
         }
+    }
+
+    /// The SDK takes any XML for an empty listing, such as the page of a proxy or a console.
+    private ListObjectsV2Response page(ListObjectsV2Request request) {
+        ListObjectsV2Response page = client.listObjectsV2(request);
+        if (page.name() == null && page.isTruncated() == null && !page.hasContents()) {
+            throw new IllegalStateException(
+                    "the response is no listing of a bucket; is this the endpoint of the S3 API?");
+        }
+        return page;
+    }
+
+    @Override
+    public SortedMap<String, Long> listAfter(String folder, String name) throws IOException {
+        return list(folder, ListObjectsV2Request.builder().startAfter(prefix + folder + "/" + name));
     }
 
     @Override
     public byte[] read(String name) throws IOException {
+        return retries.send("read " + name, () -> get(name))
+                .orElseThrow(() -> new NoSuchFileException(this + "/" + name));
+    }
+
+    private Optional<byte[]> get(String name) {
         try {
-            return client.getObjectAsBytes(request -> request.bucket(bucket).key(prefix + name))
-                    .asByteArrayUnsafe();
+            return Optional.of(
+                    client.getObjectAsBytes(request -> request.bucket(bucket).key(prefix + name))
+                            .asByteArrayUnsafe());
         } catch (NoSuchKeyException _) {
-            throw new NoSuchFileException(this + "/" + name);
-        } catch (SdkException | UncheckedIOException e) {
-            throw failure("read " + name, e);
+            return Optional.empty();
         }
     }
 
-    /// The name may be taken by this very call, if an answer was lost and the request repeated.
+    /// The name may be taken by this very call, if a response was lost and the request repeated.
     @Override
     public boolean create(String name, byte[] bytes) throws IOException {
-        try {
-            client.putObject(
-                    request -> request.bucket(bucket)
-                            .key(prefix + name)
-                            .ifNoneMatch("*")
-                            .contentMD5(Base64.getEncoder().encodeToString(Md5Utils.computeMD5Hash(bytes))),
-                    RequestBody.fromContentProvider(
-                            () -> new ByteArrayInputStream(bytes), bytes.length, "application/octet-stream"));
-            return true;
-        } catch (SdkException | UncheckedIOException e) {
-            if (e instanceof S3Exception refusal
-                    && (refusal.statusCode() == PRECONDITION_FAILED || refusal.statusCode() == CONFLICT)) {
-                return Arrays.equals(read(name), bytes);
-            }
-            throw failure("write " + name, e);
+        return retries.send(
+                "write " + name,
+                () -> HONOURS_CONDITIONS.getOrDefault(place, false)
+                        ? putIfAbsent(name, bytes) == Put.WRITTEN || isTakenBy(name, bytes)
+                        : createAfterLooking(name, bytes));
+    }
+
+    /// Creates an object at a service that is not known to honour `If-None-Match`. The first object
+    /// tests that by being written twice, which leaves nothing behind.
+    private boolean createAfterLooking(String name, byte[] bytes) {
+        Optional<byte[]> existing = get(name);
+        if (existing.isPresent()) {
+            return Arrays.equals(existing.get(), bytes);
         }
+        Put first = HONOURS_CONDITIONS.containsKey(place) ? Put.UNSUPPORTED : putIfAbsent(name, bytes);
+        switch (first) {
+            case TAKEN -> noteConditions(true);
+            case WRITTEN -> noteConditions(putIfAbsent(name, bytes) == Put.TAKEN);
+            case UNSUPPORTED -> {
+                put(name, bytes, false);
+                noteConditions(false);
+            }
+        }
+        return first != Put.TAKEN || isTakenBy(name, bytes);
+    }
+
+    private void noteConditions(boolean areHonoured) {
+        if (HONOURS_CONDITIONS.putIfAbsent(place, areHonoured) == null && !areHonoured) {
+            log.log(
+                    System.Logger.Level.WARNING,
+                    place + " does not support conditional writes (If-None-Match),"
+                            + " so two writers at once can spoil each other's backups; let only one write there");
+        }
+    }
+
+    /// If the object has been deleted since its name was found taken, the write is repeated.
+    private boolean isTakenBy(String name, byte[] bytes) {
+        return Arrays.equals(
+                bytes,
+                get(name)
+                        .orElseThrow(() -> new UncheckedIOException(
+                                new IOException("the service refuses the name, but has no such object"))));
+    }
+
+    private Put putIfAbsent(String name, byte[] bytes) {
+        try {
+            put(name, bytes, true);
+            return Put.WRITTEN;
+        } catch (S3Exception e) {
+            return switch (e.statusCode()) {
+                case PRECONDITION_FAILED -> Put.TAKEN;
+                case S3Failure.NOT_IMPLEMENTED -> Put.UNSUPPORTED;
+                default -> throw e;
+            };
+        }
+    }
+
+    private void put(String name, byte[] bytes, boolean isConditional) {
+        client.putObject(
+                request -> request.bucket(bucket)
+                        .key(prefix + name)
+                        .ifNoneMatch(isConditional ? "*" : null)
+                        .contentMD5(Base64.getEncoder().encodeToString(Md5Utils.computeMD5Hash(bytes))),
+                RequestBody.fromContentProvider(
+                        () -> new ByteArrayInputStream(bytes), bytes.length, "application/octet-stream"));
     }
 
     @Override
     public void delete(String name) throws IOException {
-        try {
-            client.deleteObject(request -> request.bucket(bucket).key(prefix + name));
-        } catch (SdkException | UncheckedIOException e) {
-            throw failure("delete " + name, e);
-        }
-    }
-
-    private BucketException failure(String action, RuntimeException e) {
-        String reason = e instanceof S3Exception refusal
-                        && refusal.awsErrorDetails() != null
-                        && refusal.awsErrorDetails().errorCode() != null
-                ? refusal.awsErrorDetails().errorCode() + ": "
-                        + refusal.awsErrorDetails().errorMessage()
-                : String.valueOf(e.getMessage());
-        boolean isTemporary = !(e instanceof S3Exception answer)
-                || answer.statusCode() >= SERVER_ERROR_MIN
-                || answer.isThrottlingException();
-        return new BucketException(this + " at " + service + ": cannot " + action + ": " + reason, e, isTemporary);
+        retries.send(
+                "delete " + name,
+                () -> client.deleteObject(request -> request.bucket(bucket).key(prefix + name)));
     }
 
     private static String name(String bucket, String prefix) {
@@ -178,5 +245,7 @@ final class S3Bucket implements ObjectStore {
     @Override
     public void close() {
         client.close();
+        keys.close();
+        transport.close();
     }
 }

@@ -5,14 +5,16 @@
 /// [BucketException]. The layout of the objects belongs to the module `backup`.
 /// [EncryptedObjects] hides them with a [BackupKey], and a [BackupReader] finds the one to restore.
 ///
-/// **Files.** It reads `~/.aws/config` and `~/.aws/credentials`.
+/// **Files.** It reads `~/.aws/config` and `~/.aws/credentials`, a CA bundle, and the token of
+/// [AwsKeys].
 ///
-/// **Threads.** Requests run on the caller's thread. While a bucket is open, the AWS SDK has
-/// threads that end requests which take too long.
+/// **Threads.** The caller's thread waits for a request, and repeats it ([S3Retries]). While a
+/// bucket is open, the threads of its [HttpTransport] move the bytes.
 ///
 /// **Invariants.**
 /// - SB1. No class of the SDK is loaded before a bucket is opened.
 /// - SB2. Without keys, no request is sent, unless the user has asked for the machine's role.
+/// - SB3. Every request ends within its [S3Timeouts], whatever the other side does.
 @NullMarked
 package dev.longboat.s3;
 

@@ -63,13 +63,6 @@ final class BackupLocationTest {
                 .hasMessageContaining("holds \"CATALOGUE\"");
     }
 
-    /// SB2.
-    @Test
-    void withoutKeys_noProviderIsMade() {
-        assertThatThrownBy(() -> new AwsSettings(options(Map.of("AWS_ENDPOINT_URL", ENDPOINT))).credentials())
-                .hasMessageContaining("there are no keys: set AWS_ACCESS_KEY_ID");
-    }
-
     @Test
     void profile_givesWhatNoVariableOrOptionGives() throws IOException {
         Path aws = Files.createDirectory(home.resolve(".aws"));
@@ -90,7 +83,7 @@ final class BackupLocationTest {
                 S3Options.parseEndpoint("http://127.0.0.1:2"),
                 false));
 
-        assertThat(profile.credentials().resolveCredentials().accessKeyId()).isEqualTo("id");
+        assertThat(profile.property(profile.profileName(), "aws_access_key_id")).contains("id");
         assertThat(profile.region().id()).isEqualTo("eu-west-1");
         assertThat(profile.endpoint()).contains(URI.create(ENDPOINT));
         assertThat(overridden.region().id()).isEqualTo("here");

@@ -76,6 +76,34 @@ final class S3BucketTest {
         }
     }
 
+    /// The service may refuse such an upload before it has read the body.
+    @Test
+    void longUpload_thatIsRefused_getsItsResponse() throws IOException {
+        byte[] piece = new byte[8 << 20];
+        try (ObjectStore objects = location("/long").openToWrite(options(variables))) {
+            assertThat(objects.create("f/x", piece)).isTrue();
+            piece[0]++;
+            assertThat(objects.create("f/x", piece)).isFalse();
+        }
+        Map<String, String> wrong = new HashMap<>(variables);
+        wrong.put("AWS_SECRET_ACCESS_KEY", "wrong");
+        try (ObjectStore objects = S3Bucket.open(SeaweedFs.BUCKET, "long/", options(wrong))) {
+            assertThatThrownBy(() -> objects.create("f/y", piece)).hasMessageContaining("SignatureDoesNotMatch");
+        }
+    }
+
+    @Test
+    void listAfter_leavesOutEarlierNames() throws IOException {
+        try (S3Bucket objects =
+                S3Bucket.open(SeaweedFs.BUCKET, "after/", options(variables), S3Timeouts.DEFAULTS, new LoggedLines())) {
+            objects.create("f/1", new byte[0]);
+            objects.create("f/2", new byte[0]);
+
+            assertThat(objects.listAfter("f", "1")).containsOnlyKeys("2");
+            assertThat(objects.listAfter("f", "2")).isEmpty();
+        }
+    }
+
     @Test
     void list_goesBeyondOnePage() throws IOException {
         try (ObjectStore objects = location("").openToWrite(options(variables))) {

@@ -3,83 +3,68 @@ package dev.longboat.s3;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
-import dev.longboat.backup.ObjectStore;
+import dev.longboat.testkit.SimClock;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterEach;
+import java.net.ConnectException;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import software.amazon.awssdk.core.exception.SdkClientException;
+import software.amazon.awssdk.services.s3.model.S3Exception;
 
-/// What a bucket does about answers that SeaweedFS cannot be made to give.
+/// How long requests are repeated, by a simulated clock.
 final class S3RetriesTest {
-    private static final byte[] BYTES = {1, 2, 3};
+    private final RuntimeException refused = SdkClientException.create("failed", new ConnectException("refused"));
 
-    private final Queue<Integer> statuses = new ConcurrentLinkedQueue<>();
-    private final List<String> requests = new CopyOnWriteArrayList<>();
-    private final HttpServer service;
-    private final ObjectStore objects;
+    private final SimClock clock = new SimClock(0);
+    private final LoggedLines log = new LoggedLines();
+    private final S3Retries retries = new S3Retries("s3://b", S3Timeouts.DEFAULTS, clock, clock::advance, log);
 
-    S3RetriesTest() throws IOException {
-        service = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
-        service.createContext("/", this::answer);
-        service.start();
-        Map<String, String> variables = Map.of(
-                "AWS_ENDPOINT_URL", "http://127.0.0.1:" + service.getAddress().getPort(),
-                "AWS_ACCESS_KEY_ID", "id",
-                "AWS_SECRET_ACCESS_KEY", "secret",
-                "AWS_SESSION_TOKEN", "token");
-        objects = S3Bucket.open("bucket", "p/", new S3Options(variables, Optional.empty(), false));
-    }
-
-    private void answer(HttpExchange exchange) throws IOException {
-        try (exchange) {
-            exchange.getRequestBody().readAllBytes();
-            requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI() + " "
-                    + exchange.getRequestHeaders().getFirst("X-Amz-Security-Token"));
-            boolean hasBody = exchange.getRequestMethod().equals("GET");
-            exchange.sendResponseHeaders(statuses.remove(), hasBody ? BYTES.length : -1);
-            if (hasBody) {
-                exchange.getResponseBody().write(BYTES);
+    private String sendDuring(Duration outage, RuntimeException failure) throws BucketException {
+        return retries.send("read x", () -> {
+            if (clock.wallMillis() < outage.toMillis()) {
+                throw failure;
             }
-        }
+            return "done";
+        });
     }
 
-    @AfterEach
-    void stop() {
-        objects.close();
-        service.stop(0);
+    private static RuntimeException status(int status) {
+        return S3Exception.builder().statusCode(status).build();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {408, 409, 429, 500, 502, 503})
+    void busyMinute_isWaitedOut_andLogged(int status) throws IOException {
+        assertThat(sendDuring(Duration.ofMinutes(1), status(status))).isEqualTo("done");
+
+        assertThat(log.lines.getFirst()).contains("s3://b: cannot read x: HTTP status " + status, "trying again");
+        assertThat(log.lines).hasSizeLessThan(6).endsWith("s3://b responds again");
     }
 
     @Test
-    void create_whoseFirstAttemptFailedButTookEffect_succeeds() throws IOException {
-        statuses.addAll(List.of(503, 412, 200));
+    void serviceThatWentAway_isGivenUpAfterNinetySeconds() throws IOException {
+        sendDuring(Duration.ZERO, refused);
 
-        assertThat(objects.create("f/x", BYTES)).isTrue();
-
-        assertThat(requests)
-                .containsExactly("PUT /bucket/p/f/x token", "PUT /bucket/p/f/x token", "GET /bucket/p/f/x token");
+        assertGivesUp(refused, 90, true);
     }
 
     @Test
-    void passingFailures_areTriedFourTimes_andARefusalOnce() {
-        statuses.addAll(List.of(500, 500, 500, 500, 403));
+    void serviceThatNeverResponded_isGivenUpAfterFiveSeconds() {
+        assertGivesUp(refused, 5, true);
+    }
 
-        assertThatThrownBy(() -> objects.delete("f/x"))
+    @ParameterizedTest
+    @ValueSource(ints = {400, 403, 404, 501})
+    void refusal_isNotRepeated(int status) {
+        assertGivesUp(status(status), 0, false);
+    }
+
+    private void assertGivesUp(RuntimeException failure, int seconds, boolean isTemporary) {
+        assertThatThrownBy(() -> sendDuring(Duration.ofDays(1), failure))
                 .isInstanceOfSatisfying(
-                        BucketException.class, e -> assertThat(e.isTemporary()).isTrue());
-        assertThat(requests).hasSize(4);
-        assertThatThrownBy(() -> objects.delete("f/x"))
-                .hasMessageContaining("403")
-                .isInstanceOfSatisfying(
-                        BucketException.class, e -> assertThat(e.isTemporary()).isFalse());
-        assertThat(requests).hasSize(5);
+                        BucketException.class, e -> assertThat(e.isTemporary()).isEqualTo(isTemporary));
+        assertThat(clock.wallMillis()).isEqualTo(seconds * 1000L);
     }
 }
