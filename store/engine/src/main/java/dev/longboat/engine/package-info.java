@@ -52,7 +52,7 @@
 /// - E22. Commits of a [Caller] keep their order, and delay other callers by one turn at most.
 /// - E23. A revert changes all of its keys at one revision, or none. It deletes no key by mistake.
 /// - E24. Sites that have merged the same updates have the same versions, in any order of arrival.
-/// - E25. Once a range has been read, reading its present costs what is alive in it.
+/// - E25. While the index of live keys holds a range, reading its present costs what is alive.
 @NullMarked
 package dev.longboat.engine;
 

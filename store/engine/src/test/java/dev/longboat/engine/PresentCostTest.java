@@ -92,6 +92,8 @@ final class PresentCostTest {
         delete(jobs(0, ALIVE / 2));
         put(jobs(ALIVE, 1000));
         delete(jobs(ALIVE, 900));
+        store.commit(Transaction.of(
+                new Operation.Purge(KeyRange.only(store.put("other", "").key()))));
 
         assertThat(blocks(() -> assertThat(list(then, Order.ASCENDING)).isEqualTo(left)))
                 .isLessThan(2 * blocks(() -> left.forEach(key -> store.get(key, then))));
@@ -99,6 +101,33 @@ final class PresentCostTest {
         try (Snapshot snapshot = store.snapshot(then)) {
             assertThat(snapshot.tally(JOBS, 1000)).isEqualTo(new Tally(ALIVE, ALIVE, true));
         }
+    }
+
+    @Test
+    void purge_costsAReadOfThePastOnlyItsOwnKey() {
+        put(jobs(0, ALIVE + DEAD));
+        delete(jobs(ALIVE, ALIVE + DEAD));
+        View then = View.at(store.revision());
+        store.commit(Transaction.of(new Operation.Purge(KeyRange.only(job(0)))));
+        List<Key> left = list(View.NEWEST, Order.ASCENDING);
+        long gets = blocks(() -> left.forEach(store::get));
+
+        assertThat(blocks(() -> assertThat(list(then, Order.ASCENDING)).isEqualTo(left)))
+                .isLessThan(2 * gets);
+        assertThat(blocks(() -> assertThat(count(then, JOBS)).isEqualTo(ALIVE - 1)))
+                .isLessThan(gets);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void listOfKeysThatWereAllDeletedSince_isWhole(Order order) {
+        reopen(64 << 20);
+        put(jobs(0, DEAD));
+        List<Key> all = list(View.NEWEST, order);
+        View then = View.at(store.revision());
+        delete(jobs(ALIVE, DEAD));
+
+        assertThat(list(then, order)).hasSize(DEAD).isEqualTo(all);
     }
 
     /// The index has no room for these keys, only for their counts.

@@ -29,20 +29,16 @@ final class KeySpan {
     /// About how many rows a scan would meet besides one for each live key.
     private long deadRows;
 
-    /// No key of the span was created or deleted after this revision.
+    /// No key of the span was created, deleted or had versions removed after this revision.
     private long changedAt;
 
-    /// No version in the span was removed after this revision.
-    private long removedAt;
-
-    KeySpan(KeyRange range, List<byte[]> keys, long deadRows, long changedAt, long removedAt) {
+    KeySpan(KeyRange range, List<byte[]> keys, long deadRows, long changedAt) {
         this.range = range;
         this.keys = new ArrayList<>(keys);
         this.keyBytes = keys.stream().mapToLong(KeySpan::bytesOf).sum();
         this.count = keys.size();
         this.deadRows = deadRows;
         this.changedAt = changedAt;
-        this.removedAt = removedAt;
     }
 
     /// Returns the heap that a key takes in a list.
@@ -83,10 +79,6 @@ final class KeySpan {
         return changedAt;
     }
 
-    long removedAt() {
-        return removedAt;
-    }
-
     long keyBytes() {
         return keyBytes;
     }
@@ -110,9 +102,9 @@ final class KeySpan {
     /// Adds a key that was created, or takes away one that was deleted.
     ///
     /// @return false, with nothing done, if that contradicts what the span knows
-    boolean tryApply(UndoLog.Entry change) {
+    boolean tryApply(KeyLog.Entry change) {
         boolean isCreated = change.delta() > 0;
-        if (isListed()) {
+        if (isListed() && change.delta() != 0) {
             int found = Collections.binarySearch(keys, change.key(), Arrays::compareUnsigned);
             if (isCreated == (found >= 0)) {
                 return false;
@@ -125,13 +117,9 @@ final class KeySpan {
             keyBytes += change.delta() * bytesOf(change.key());
         }
         count += change.delta();
-        deadRows += isCreated ? 0 : 2;
+        deadRows += change.delta() < 0 ? 2 : 0;
         changedAt = Math.max(changedAt, change.revision());
         return true;
-    }
-
-    void noteRemoval(long revision) {
-        removedAt = revision;
     }
 
     /// Keeps only the count.
@@ -142,12 +130,12 @@ final class KeySpan {
 
     /// Returns a part of a listed span.
     KeySpan part(KeyRange part) {
-        return new KeySpan(part, keysIn(part), deadRows / 2, changedAt, removedAt);
+        return new KeySpan(part, keysIn(part), deadRows / 2, changedAt);
     }
 
     /// Returns a part of a counted span that has this many keys.
     KeySpan part(KeyRange part, long partCount) {
-        KeySpan span = new KeySpan(part, List.of(), deadRows / 2, changedAt, removedAt);
+        KeySpan span = new KeySpan(part, List.of(), deadRows / 2, changedAt);
         span.count = partCount;
         return span;
     }
@@ -169,8 +157,7 @@ final class KeySpan {
                 KeyRange.ofStored(from(), next.to()),
                 both,
                 deadRows + next.deadRows,
-                Math.max(changedAt, next.changedAt),
-                Math.max(removedAt, next.removedAt));
+                Math.max(changedAt, next.changedAt));
         span.count = count + next.count;
         return span;
     }

@@ -7,16 +7,14 @@ import dev.longboat.rows.Change;
 import dev.longboat.rows.Effect;
 import dev.longboat.rows.StoredKeys;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.NavigableSet;
-import java.util.TreeSet;
+import java.util.Optional;
 import java.util.function.Function;
 
 /// Knows which keys of programs are alive, in the ranges that reads have scanned (E25). A scan
 /// reports what it has found through a [ScanReport], and from then on each commit keeps that up to
 /// date. The index holds only the present, in a [SpanMap]. For a read at an earlier revision it
-/// takes back what the [UndoLog] has recorded since.
+/// takes back what the [KeyLog] has recorded since.
 ///
 /// It is a cache: of any range it may say that the rows must be scanned. A read holds nothing of it
 /// but one short [Stretch].
@@ -33,21 +31,16 @@ public final class LiveIndex {
     private final SpanMap spans;
 
     @GuardedBy("this")
-    private final UndoLog log;
-
-    /// No version of any key was removed after this revision.
-    @GuardedBy("this")
-    private long removedAt;
+    private final KeyLog log;
 
     /// What a read sees. Immutable.
     ///
     /// @param revision the revision that it shows
     /// @param began the store's revision when it began
     public record AsOf(long revision, long began) {
-        /// Whether a removal up to this revision may have changed what the read sees of the past.
-        /// The log does not say how.
-        private boolean mayBeRewritten(long removedAt) {
-            return revision < began && revision < removedAt;
+        /// Whether a change has altered the past that the read sees. Only the rows say how.
+        boolean isRewrittenBy(KeyLog.Entry later) {
+            return later.isRemoval() && later.revision() <= began;
         }
     }
 
@@ -59,14 +52,13 @@ public final class LiveIndex {
     }
 
     /// The first part of a range, in which all spans are of the same use.
-    private record Run(KeyRange range, Use use, List<KeySpan> spans) {}
+    private record Section(KeyRange range, Use use, List<KeySpan> spans) {}
 
     /// @param bytesMax the heap for the spans and the log together
     /// @param revision the revision after which all effects will be applied
     public LiveIndex(long bytesMax, long revision) {
         this.spans = new SpanMap(bytesMax / 2);
-        this.log = new UndoLog(bytesMax / 2, revision);
-        this.removedAt = revision;
+        this.log = new KeyLog(bytesMax / 2, revision);
     }
 
     /// Applies an effect, before any read can see its revision.
@@ -76,18 +68,11 @@ public final class LiveIndex {
         if ((effect.keysDelta() == 0 && !isRemoval) || !StoredKeys.isData(key)) {
             return;
         }
-        long revision = effect.change().at().revision();
+        KeyLog.Entry change = new KeyLog.Entry(key, effect.change().at().revision(), effect.keysDelta(), isRemoval);
         synchronized (this) {
-            if (isRemoval) {
-                removedAt = revision;
-                spans.containing(key).ifPresent(span -> span.noteRemoval(revision));
-            }
-            if (effect.keysDelta() != 0) {
-                UndoLog.Entry change = new UndoLog.Entry(key, revision, effect.keysDelta());
-                log.add(change);
-                spans.apply(change);
-                spans.evictIfFull();
-            }
+            log.add(change);
+            spans.apply(change);
+            spans.evictIfFull();
         }
     }
 
@@ -97,19 +82,19 @@ public final class LiveIndex {
     /// @param keysEnough the part ends soon after this many keys
     public Stretch keys(KeyRange range, Order order, AsOf asOf, int keysEnough) {
         List<byte[]> keys = new ArrayList<>();
-        Run run;
-        UndoLog.Tail later;
+        Section section;
+        KeyLog.Tail later;
         synchronized (this) {
-            run = run(range, order, asOf, keysEnough, span -> span.isListed() ? Use.ANSWERS : Use.EVICTED);
-            if (run.use() != Use.ANSWERS) {
-                return new Stretch.Unknown(run.range(), run.use() == Use.EVICTED);
+            section = section(range, order, asOf, keysEnough, span -> span.isListed() ? Use.ANSWERS : Use.EVICTED);
+            if (section.use() != Use.ANSWERS) {
+                return new Stretch.Unknown(section.range(), section.use() == Use.EVICTED);
             }
-            for (KeySpan span : inOrder(run.spans(), order)) {
+            for (KeySpan span : inOrder(section.spans(), order)) {
                 keys.addAll(span.keysIn(range));
             }
-            later = changesOf(run, asOf);
+            later = changesOf(section, asOf);
         }
-        return shortened(run.range(), inOrder(undone(keys, later.within(run.range())), order), order);
+        return Rollback.keys(section.range(), keys, later.within(section.range()), order, asOf);
     }
 
     /// Counts the live keys of the first part of a range, or says that it must be scanned.
@@ -117,29 +102,35 @@ public final class LiveIndex {
     /// @param range not empty
     public Stretch count(KeyRange range, AsOf asOf) {
         long count = 0;
-        Run run;
-        UndoLog.Tail later;
+        Section section;
+        KeyLog.Tail later;
         synchronized (this) {
             Function<KeySpan, Use> use =
                     span -> span.isListed() || range.contains(span.range()) ? Use.ANSWERS : Use.NONE;
-            run = run(range, Order.ASCENDING, asOf, Long.MAX_VALUE, use);
-            if (run.use() != Use.ANSWERS) {
-                return new Stretch.Unknown(run.range(), false);
+            section = section(range, Order.ASCENDING, asOf, Long.MAX_VALUE, use);
+            if (section.use() != Use.ANSWERS) {
+                return new Stretch.Unknown(section.range(), false);
             }
-            for (KeySpan span : run.spans()) {
+            for (KeySpan span : section.spans()) {
                 count += span.isListed() ? span.keysIn(range).size() : span.count();
             }
-            later = changesOf(run, asOf);
+            later = changesOf(section, asOf);
         }
-        for (UndoLog.Entry change : later.within(run.range())) {
-            count -= change.delta();
+        List<KeyLog.Entry> changes = later.within(section.range());
+        Optional<KeyRange> rewritten = Rollback.rewritten(changes, asOf);
+        if (rewritten.isPresent()) {
+            KeyRange before = Stretch.before(rewritten.get().storedFrom(), range, Order.ASCENDING);
+            return before.isEmpty() ? new Stretch.Unknown(rewritten.get(), false) : count(before, asOf);
         }
-        return new Stretch.Counted(run.range(), count, run.spans().size());
+        return new Stretch.Counted(
+                section.range(),
+                count - Rollback.growth(changes),
+                section.spans().size());
     }
 
     /// Returns the gap at the beginning of a range, or the spans that follow each other there.
     @GuardedBy("this")
-    private Run run(KeyRange range, Order order, AsOf asOf, long keysEnough, Function<KeySpan, Use> useOf) {
+    private Section section(KeyRange range, Order order, AsOf asOf, long keysEnough, Function<KeySpan, Use> useOf) {
         boolean ascends = order == Order.ASCENDING;
         byte[] reached = ascends ? range.storedFrom() : range.storedTo();
         List<KeySpan> taken = new ArrayList<>();
@@ -149,7 +140,7 @@ public final class LiveIndex {
             KeyRange gap = ascends ? KeyRange.ofStored(reached, span.from()) : KeyRange.ofStored(span.to(), reached);
             Use next = holdsFor(span, asOf) ? useOf.apply(span) : Use.NONE;
             if (taken.isEmpty() && !gap.isEmpty()) {
-                return new Run(gap, Use.NONE, taken);
+                return new Section(gap, Use.NONE, taken);
             }
             if (!gap.isEmpty()
                     || (!taken.isEmpty() && next != use)
@@ -163,49 +154,19 @@ public final class LiveIndex {
             reached = ascends ? span.to() : span.from();
         }
         KeyRange passed = Stretch.before(reached, range, order);
-        return new Run(taken.isEmpty() || !range.contains(passed) ? range : passed, use, taken);
+        return new Section(taken.isEmpty() || !range.contains(passed) ? range : passed, use, taken);
     }
 
     /// Whether a span and the log together say what a read sees.
     @GuardedBy("this")
     private boolean holdsFor(KeySpan span, AsOf asOf) {
-        return (span.changedAt() <= asOf.revision() || log.reaches(asOf.revision()))
-                && !asOf.mayBeRewritten(span.removedAt());
+        return span.changedAt() <= asOf.revision() || log.reaches(asOf.revision());
     }
 
     @GuardedBy("this")
-    private UndoLog.Tail changesOf(Run run, AsOf asOf) {
-        boolean hasChanged = run.spans().stream().anyMatch(span -> span.changedAt() > asOf.revision());
-        return hasChanged ? log.after(asOf.revision()) : UndoLog.Tail.EMPTY;
-    }
-
-    /// Returns ascending keys as they were before these changes.
-    private static List<byte[]> undone(List<byte[]> keys, List<UndoLog.Entry> changes) {
-        if (changes.isEmpty()) {
-            return keys;
-        }
-        NavigableSet<byte[]> before = new TreeSet<>(Arrays::compareUnsigned);
-        before.addAll(keys);
-        for (UndoLog.Entry change : changes.reversed()) {
-            if (change.delta() > 0) {
-                before.remove(change.key());
-            } else {
-                before.add(change.key());
-            }
-        }
-        return new ArrayList<>(before);
-    }
-
-    private static Stretch shortened(KeyRange range, List<byte[]> keys, Order order) {
-        long bytes = 0;
-        for (int i = 0; i < keys.size(); i++) {
-            bytes += KeySpan.bytesOf(keys.get(i));
-            if (bytes > STRETCH_BYTES_MAX && i > 0) {
-                return new Stretch.Listed(
-                        Stretch.through(keys.get(i - 1), range, order), List.copyOf(keys.subList(0, i)));
-            }
-        }
-        return new Stretch.Listed(range, keys);
+    private KeyLog.Tail changesOf(Section section, AsOf asOf) {
+        boolean hasChanged = section.spans().stream().anyMatch(span -> span.changedAt() > asOf.revision());
+        return hasChanged ? log.after(asOf.revision()) : KeyLog.Tail.EMPTY;
     }
 
     /// Turns a list from ascending order into that of a read, or back.
@@ -216,15 +177,26 @@ public final class LiveIndex {
     /// Takes over what a scan has found, unless that is too old to be brought up to date.
     ///
     /// @param found listed spans in ascending order, without gaps
-    synchronized void add(List<KeySpan> found, AsOf asOf) {
-        if (log.reaches(asOf.revision()) && !asOf.mayBeRewritten(removedAt)) {
-            for (KeySpan span : found) {
-                span.noteRemoval(removedAt);
+    void add(List<KeySpan> found, AsOf asOf) {
+        KeyRange range =
+                KeyRange.ofStored(found.getFirst().from(), found.getLast().to());
+        KeyLog.Tail searched;
+        synchronized (this) {
+            if (!log.reaches(asOf.revision())) {
+                return;
             }
-            KeyRange range =
-                    KeyRange.ofStored(found.getFirst().from(), found.getLast().to());
-            spans.replace(range, found, log.after(asOf.revision()).within(range));
-            spans.evictIfFull();
+            searched = log.after(asOf.revision());
+        }
+        List<KeyLog.Entry> later = searched.within(range); // This may take long, and writers go on.
+        if (later.stream().anyMatch(asOf::isRewrittenBy)) {
+            return;
+        }
+        synchronized (this) {
+            if (log.reaches(asOf.revision())) {
+                later.addAll(log.after(asOf.revision()).since(searched).within(range));
+                spans.replace(range, found, later);
+                spans.evictIfFull();
+            }
         }
     }
 

@@ -70,7 +70,7 @@ public final class ScanReport implements AutoCloseable {
 
     private void endSpan(KeyRange range) {
         long deadRows = Math.max(0, rows - keys.size());
-        unreported.add(new KeySpan(range, LiveIndex.inOrder(keys, order), deadRows, asOf.revision(), 0));
+        unreported.add(new KeySpan(range, LiveIndex.inOrder(keys, order), deadRows, asOf.revision()));
         rest = Stretch.behind(range, rest, order);
         keys.clear();
         keyBytes = 0;

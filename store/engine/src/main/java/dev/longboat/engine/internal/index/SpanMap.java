@@ -48,7 +48,7 @@ final class SpanMap {
     }
 
     /// Applies a change to the span of its key, if there is one.
-    void apply(UndoLog.Entry change) {
+    void apply(KeyLog.Entry change) {
         KeySpan span = containing(change.key()).orElse(null);
         if (span == null) {
             return;
@@ -71,7 +71,7 @@ final class SpanMap {
     ///
     /// @param listed spans that together are the range
     /// @param later what has changed in the range since they were read
-    void replace(KeyRange range, List<KeySpan> listed, List<UndoLog.Entry> later) {
+    void replace(KeyRange range, List<KeySpan> listed, List<KeyLog.Entry> later) {
         List<KeySpan> old = List.copyOf(overlapping(range, Order.ASCENDING));
         old.forEach(this::remove);
         listed.forEach(this::add);

@@ -12,7 +12,8 @@ public sealed interface Stretch {
 
     /// The keys are known.
     ///
-    /// @param keys all keys that are alive there, in the order of the read
+    /// @param keys all keys that are alive there, in the order of the read. If it reads the past,
+    ///     also those whose versions were removed since, which it may or may not see
     record Listed(KeyRange range, List<byte[]> keys) implements Stretch {}
 
     /// The number of keys is known.

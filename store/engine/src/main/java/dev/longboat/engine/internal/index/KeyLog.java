@@ -8,7 +8,7 @@ import java.util.List;
 /// The keys that were created and deleted lately, in the order of their revisions, as many as fit
 /// into a budget. Read backwards, it turns the present keys into those of a recent revision.
 /// Guarded by the [LiveIndex].
-final class UndoLog {
+final class KeyLog {
     private static final int SLOTS_MIN = 64;
     private static final int ENTRY_OVERHEAD_BYTES = 56;
 
@@ -23,12 +23,18 @@ final class UndoLog {
     /// All entries above this revision are here.
     private long floor;
 
-    /// @param delta 1 if the key was created, and -1 if it was deleted
-    record Entry(byte[] key, long revision, int delta) {}
+    /// @param delta 1 if the key was created, -1 if it was deleted, and otherwise 0
+    /// @param isRemoval whether versions of it were removed, which changes its past too
+    record Entry(byte[] key, long revision, int delta, boolean isRemoval) {}
 
     /// The entries above some revision, oldest first. Immutable.
     record Tail(List<Entry> entries) {
         static final Tail EMPTY = new Tail(List.of());
+
+        /// Returns the entries that have come since an earlier tail of the same revision.
+        Tail since(Tail earlier) {
+            return new Tail(entries.subList(earlier.entries.size(), entries.size()));
+        }
 
         List<Entry> within(KeyRange range) {
             List<Entry> found = new ArrayList<>();
@@ -42,7 +48,7 @@ final class UndoLog {
         }
     }
 
-    UndoLog(long bytesMax, long revision) {
+    KeyLog(long bytesMax, long revision) {
         this.bytesMax = bytesMax;
         this.floor = revision;
     }
