@@ -109,6 +109,20 @@ final class ReliefTest {
     }
 
     @Test
+    void history_thatWouldFreeNextToNothing_stays_whileWritesFit() {
+        try (Store store = open(true, A_DAY)) {
+            IntStream.range(0, 6).forEach(i -> store.put("small", "v" + i));
+            for (int i = 0; store.statistics().space().usedBytes() < CAPACITY_BYTES * 0.9; i++) {
+                put(store, "key/" + i);
+                compact(store);
+            }
+            store.space().relieve().join();
+
+            assertThat(store.oldestRevision()).isEqualTo(1);
+        }
+    }
+
+    @Test
     void store_thatIsFullOfLiveKeys_comesToRest() {
         try (Store store = open(true, A_DAY)) {
             fill(store, 1000);

@@ -38,6 +38,10 @@ final class Relief {
     /// A replica keeps one part in this many of its capacity for nodes that lag.
     private static final int BACKLOG_SHARE = 16;
 
+    /// Until space is critical, compacted history stays if all of it is smaller than one part in
+    /// this many of the space that is left.
+    private static final int GAIN_SHARE = 4;
+
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long LOG_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -98,7 +102,7 @@ final class Relief {
         }
         tell(set);
         if (trim != null) {
-            return trim.isDone() && afterTrim(!trim.isCompletedExceptionally());
+            return trim.isDone() && afterTrim(trim);
         }
         if (pass == null) {
             return isDue() && parts.clock().monotonicNanos() - retryNanos >= 0 && begin(set);
@@ -154,24 +158,24 @@ final class Relief {
         }
     }
 
-    private boolean afterTrim(boolean hasSucceeded) {
+    private boolean afterTrim(CompletableFuture<Void> ended) {
         trim = null;
-        if (hasSucceeded || state.reach().horizon() > passHorizon) {
+        if (!shortage.mayTrim()) {
+            rest();
+        } else if (!ended.isCompletedExceptionally() || state.reach().horizon() > passHorizon) {
             hasNews = true;
             beginPass();
         } else {
             retryNanos = parts.clock().monotonicNanos() + RETRY_NANOS;
-            answer();
+            served.forEach(each -> each.completeExceptionally(ended.exceptionNow()));
+            served.clear();
         }
         return true;
     }
 
     private void rest() {
         shortage.noteRest(passCompacted);
-        answer();
-    }
 
-    private void answer() {
         served.forEach(each -> each.complete(null));
         served.clear();
     }
@@ -202,6 +206,10 @@ final class Relief {
         if (revision <= oldest || isLost(revision)) {
             return false;
         }
+        long worthBytes = parts.space().headroomBytes() / GAIN_SHARE;
+        if (!shortage.isCritical() && !TrimGain.reaches(set, compacted, worthBytes)) {
+            return false;
+        }
         stepLeast *= 2;
         trim = trimTo(revision);
         return true;
@@ -230,7 +238,7 @@ final class Relief {
                         .orElse(Long.MAX_VALUE);
             });
         } catch (UnreadableException _) {
-            return Long.MAX_VALUE;
+            return oldest + (long) Math.ceil(Math.min(1, share) * (state.revision() - oldest));
         }
     }
 
@@ -248,7 +256,7 @@ final class Relief {
         if (shortage.mayTrim()) {
             lane.accept(new Proposal.Trim(revision, new Caller(), 0, done));
         } else {
-            done.cancel(false);
+            done.complete(null);
         }
         return done;
     }
