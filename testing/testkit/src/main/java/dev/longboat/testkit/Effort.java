@@ -1,6 +1,6 @@
 package dev.longboat.testkit;
 
-/// Says how much work a test may do: a small share in `make test`, and all of it in
+/// Says how much work a test may do: a share in the first two tiers, and all of it in
 /// `make test-long`, which sets the system property `longboat.long`. A test that cannot do less has
 /// the JUnit tag `long` instead, and only `make test-long` runs it. Holds no state.
 public final class Effort {

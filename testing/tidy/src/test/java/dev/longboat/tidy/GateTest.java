@@ -42,7 +42,8 @@ final class GateTest {
         shell.write("disk/target/surefire-reports/TEST-a.xml", GOOD);
         shell.write("disk/target/surefire-reports/TEST-b.xml", report(2, 0, 0, 0, ""));
         Shell.Ended ended = count("0");
-        assertThat(ended.output()).endsWith("Tests run: 7, Failures: 0, Errors: 0, Skipped: 0\n7 passed, 0 failed, 0 skipped\n");
+        assertThat(ended.output())
+                .endsWith("Tests run: 7, Failures: 0, Errors: 0, Skipped: 0\n7 passed, 0 failed, 0 skipped\n");
         assertThat(ended.code()).isZero();
     }
 
@@ -50,7 +51,8 @@ final class GateTest {
     void failuresAndErrors_areRed() throws Exception {
         shell.write("disk/target/surefire-reports/TEST-a.xml", report(5, 1, 2, 0, ""));
         Shell.Ended ended = count("0");
-        assertThat(ended.output()).endsWith("Tests run: 5, Failures: 1, Errors: 2, Skipped: 0\n2 passed, 3 failed, 0 skipped\n");
+        assertThat(ended.output())
+                .endsWith("Tests run: 5, Failures: 1, Errors: 2, Skipped: 0\n2 passed, 3 failed, 0 skipped\n");
         assertThat(ended.code()).isEqualTo(1);
     }
 
