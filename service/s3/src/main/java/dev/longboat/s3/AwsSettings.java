@@ -63,6 +63,10 @@ final class AwsSettings {
         return profileName;
     }
 
+    boolean isSameAs(AwsSettings other) {
+        return options.equals(other.options) && profiles.equals(other.profiles);
+    }
+
     boolean usesInstanceRole() {
         return options.instanceRole();
     }

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -32,10 +33,7 @@ import software.amazon.awssdk.utils.Md5Utils;
 final class S3Bucket implements ObjectStore {
     private static final int PRECONDITION_FAILED = 412;
 
-    /// Whether each place honours `If-None-Match`. A server opens its bucket again and again, and
-    /// should test it and warn only once.
-    private static final Map<String, Boolean> HONOURS_CONDITIONS = new ConcurrentHashMap<>();
-
+    private final KnownBucket known;
     private final HttpTransport transport;
     private final AwsKeys keys;
     private final S3Client client;
@@ -58,13 +56,16 @@ final class S3Bucket implements ObjectStore {
         this.log = log;
         place = name(bucket, prefix) + " at "
                 + settings.endpoint().map(URI::toString).orElse("AWS");
-        retries = new S3Retries(place, timeouts, Clock.system(), Thread::sleep, log);
+        known = KnownBucket.at(place);
+        retries = new S3Retries(place, known, timeouts, Clock.system(), Thread::sleep, log);
         transport = new HttpTransport(settings, timeouts);
         keys = new AwsKeys(settings, transport, timeouts.stall());
         try {
-            client = builder(settings)
+            AwsCredentialsProvider provider = keys.find();
+ AwsCredentialsProvider remembering = () -> known.keys(settings, provider);
+ client = builder(settings)
                     .httpClient(transport)
-                    .credentialsProvider(keys.find())
+                    .credentialsProvider(remembering)
                     .build();
         } catch (RuntimeException e) {
             keys.close();
@@ -160,7 +161,7 @@ final class S3Bucket implements ObjectStore {
     public boolean create(String name, byte[] bytes) throws IOException {
         return retries.send(
                 "write " + name,
-                () -> HONOURS_CONDITIONS.getOrDefault(place, false)
+                () -> known.has(KnownBucket.Conditions.HONOURED)
                         ? putIfAbsent(name, bytes) == Put.WRITTEN || isTakenBy(name, bytes)
                         : createAfterLooking(name, bytes));
     }
@@ -172,7 +173,7 @@ final class S3Bucket implements ObjectStore {
         if (existing.isPresent()) {
             return Arrays.equals(existing.get(), bytes);
         }
-        Put first = HONOURS_CONDITIONS.containsKey(place) ? Put.UNSUPPORTED : putIfAbsent(name, bytes);
+        Put first = known.has(KnownBucket.Conditions.MISSING) ? Put.UNSUPPORTED : putIfAbsent(name, bytes);
         switch (first) {
             case TAKEN -> noteConditions(true);
             case WRITTEN -> noteConditions(putIfAbsent(name, bytes) == Put.TAKEN);
@@ -185,7 +186,7 @@ final class S3Bucket implements ObjectStore {
     }
 
     private void noteConditions(boolean areHonoured) {
-        if (HONOURS_CONDITIONS.putIfAbsent(place, areHonoured) == null && !areHonoured) {
+        if (known.noteConditions(areHonoured) && !areHonoured) {
             log.log(
                     System.Logger.Level.WARNING,
                     place + " does not support conditional writes (If-None-Match),"

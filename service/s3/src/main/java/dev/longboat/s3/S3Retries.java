@@ -28,12 +28,13 @@ final class S3Retries {
     private final S3Timeouts timeouts;
     private final Clock clock;
     private final Sleeper sleeper;
-    private boolean hasResponded;
+    private final KnownBucket known;
 
     /// @param place names the bucket and its service in messages
-    S3Retries(String place, S3Timeouts timeouts, Clock clock, Sleeper sleeper, System.Logger log) {
+    S3Retries(String place, KnownBucket known, S3Timeouts timeouts, Clock clock, Sleeper sleeper, System.Logger log) {
         this.log = log;
         this.place = place;
+this.known = known;
         this.timeouts = timeouts;
         this.clock = clock;
         this.sleeper = sleeper;
@@ -47,7 +48,7 @@ final class S3Retries {
         while (true) {
             try {
                 T result = request.get();
-                hasResponded = true;
+                known.noteResponse();
                 if (outage != null && outage.wasLogged) {
                     log.log(System.Logger.Level.INFO, place + " responds again");
                 }
@@ -72,10 +73,14 @@ final class S3Retries {
             S3Failure failure = S3Failure.of(thrown);
             String message = place + ": cannot " + action + ": " + failure.reason();
             if (failure.kind() == S3Failure.Kind.PERMANENT) {
+known.forgetKeys();
                 throw new BucketException(message, thrown, false);
             }
             failures++;
-            hasResponded |= failure.kind() == S3Failure.Kind.BUSY;
+            if (failure.kind() == S3Failure.Kind.BUSY) {
+known.noteResponse();
+}
+boolean hasResponded = known.hasResponded();
             Duration left = (hasResponded ? timeouts.outage() : timeouts.firstContact())
                     .minusNanos(clock.monotonicNanos() - startNanos);
             if (!left.isPositive()) {

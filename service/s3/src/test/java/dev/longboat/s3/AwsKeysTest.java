@@ -78,6 +78,24 @@ final class AwsKeysTest {
     }
 
     @Test
+    void temporaryKeys_outliveTheOpenBucket_untilTheyAreRefusedOrTheProfileChanges() throws IOException {
+        useWebIdentity();
+        useConfig("[default]", "role_session_name=one");
+        service.request();
+        service.request();
+        assertThat(service.stsRequests).hasSize(1);
+
+        service.faults.add(MockS3.error(403, "AccessDenied"));
+        assertThatThrownBy(service::request).hasMessageContaining("AccessDenied");
+        service.request();
+        assertThat(service.stsRequests).hasSize(2);
+
+        useConfig("[default]", "role_session_name=two");
+        service.request();
+        assertThat(service.stsRequests).hasSize(3);
+    }
+
+    @Test
     void keysThatEnd_areRenewedWithTheNewestToken() throws IOException {
         useWebIdentity();
         service.keysLifetime = Duration.ofSeconds(30);

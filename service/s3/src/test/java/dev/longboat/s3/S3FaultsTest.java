@@ -96,8 +96,8 @@ final class S3FaultsTest {
     }
 
     @Test
-    void create_whoseResponseWasLost_succeeds() throws IOException {
-        try (S3Bucket bucket = openUsed(S3Timeouts.DEFAULTS)) {
+    void create_whoseResponseWasLost_succeeds_alsoRightAfterAReopening() throws IOException {
+        try (S3Bucket bucket = openUsed(new S3Timeouts(LONG, LONG, LONG, Duration.ZERO))) {
             service.faults.add(service::store);
 
             assertThat(bucket.create("f/x", BYTES)).isTrue();
