@@ -7,6 +7,8 @@ import java.util.concurrent.CancellationException;
 public final class PauseDriver {
     private PauseDriver() {}
 
+    /// Blocks for so long.
+    ///
     /// @throws CancellationException if the thread is interrupted
     public static void pause(Duration time) {
         try {

@@ -72,6 +72,8 @@ public final class Reverts {
     /// Says what has been done.
     @FunctionalInterface
     interface Report<T> {
+        /// Returns the result.
+        ///
         /// @param revision that of the change; 0 when nothing has changed
         T of(Reversal done, long revision);
     }
