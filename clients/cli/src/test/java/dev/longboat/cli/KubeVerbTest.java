@@ -36,7 +36,7 @@ final class KubeVerbTest {
 
     @Test
     void object_isShownWithItsChanges() {
-        assertThat(kube(0, "get cm shop --rev 3")).contains("data:\n  currency: USD\n");
+        assertThat(kube(0, "get cm shop --rev 3 -o yaml")).contains("data:\n  currency: USD\n");
         assertThat(kube(0, "get ConfigMap/shop -o ndjson")).contains("{\"currency\":\"EUR\"}");
         assertThat(kube(0, "history configmaps shop")).contains("changed\tdata.currency\n", "new");
         assertThat(kube(0, "diff cm shop")).contains("-  currency: USD\n+  currency: EUR\n");

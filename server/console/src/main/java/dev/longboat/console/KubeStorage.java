@@ -92,7 +92,8 @@ record KubeStorage(Question question, String prefix) implements Storage {
     private Version change(KeyEvent event, boolean withValue) {
         return switch (event) {
             case KeyEvent.Put(KeyValue pair) -> version(pair, withValue);
-            case KeyEvent.Deleted gone -> Version.delete(relative(gone.key()), gone.revision(), gone.stampMs());
+            case KeyEvent.Deleted gone ->
+                Version.delete(relative(gone.key()), gone.revision(), gone.ordinal(), gone.stampMs());
         };
     }
 
@@ -106,6 +107,7 @@ record KubeStorage(Question question, String prefix) implements Storage {
                 relative(it.key()),
                 it.revision(),
                 it.createRevision(),
+                it.ordinal(),
                 it.stampMs(),
                 withValue ? pair.value().bytes() : new byte[0]);
     }

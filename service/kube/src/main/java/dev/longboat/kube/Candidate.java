@@ -5,14 +5,16 @@ import java.util.List;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
-/// What a restore needs to know of an object as it was at the moment. Immutable.
+/// What a restore needs to know of a version of an object. Immutable.
 ///
 /// @param uid empty if the value cannot be read
 /// @param isDerived whether Kubernetes makes it anew from other objects
 /// @param value the bytes, if there was memory to keep them
 record Candidate(
         ObjectKey key,
+        long revision,
         long createRevision,
+        long ordinal,
         String uid,
         List<Owner> owners,
         boolean isDerived,
@@ -52,7 +54,9 @@ record Candidate(
         };
         return new Candidate(
                 key,
+                version.revision(),
                 version.createRevision(),
+                version.ordinal(),
                 object.uid(),
                 List.copyOf(owners),
                 isDerived,
@@ -62,7 +66,7 @@ record Candidate(
 
     /// Returns the original bytes.
     byte[] read(Storage storage, long moment) {
-        return value.or(() -> storage.get(key.key(), moment).map(Version::value))
+        return value.or(() -> storage.get(key.key(), Math.max(moment, revision)).map(Version::value))
                 .orElseThrow(() -> new KubeException(Notice.Reason.FORGOTTEN.of(key)));
     }
 

@@ -3,6 +3,7 @@ package dev.longboat.kube;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -24,6 +25,7 @@ final class Candidates {
     private final Kinds kinds;
     private final Map<ObjectKey, Candidate> found = new LinkedHashMap<>();
     private final Set<ObjectKey> missing = new HashSet<>();
+    private final Map<String, Map<String, Version>> lastChanges = new HashMap<>();
     private long keptBytes;
 
     Candidates(Storage storage, Deletion deletion) {
@@ -40,6 +42,38 @@ final class Candidates {
     /// Whether this is a candidate whose key does not exist now.
     boolean isMissing(ObjectKey key) {
         return missing.contains(key);
+    }
+
+    /// Returns the last change of a candidate's key. Those of a folder are read together.
+    Optional<Version> lastChange(ObjectKey key) {
+        return Optional.ofNullable(
+                lastChanges.computeIfAbsent(key.parent(), this::lastChangesIn).get(key.key()));
+    }
+
+    private Map<String, Version> lastChangesIn(String parent) {
+        Map<String, Version> changes = new HashMap<>();
+        storage.forEachLastChange(
+                parent,
+                key -> ObjectKey.parse(key).filter(found::containsKey).isPresent(),
+                last -> changes.put(last.key(), last));
+        return changes;
+    }
+
+    /// Returns the last version of the same object that is known to have no `deletionTimestamp`.
+    Candidate lastIntact(Candidate then) {
+        if (lastChange(then.key())
+                .filter(last -> last.ordinal() == then.ordinal())
+                .isPresent()) {
+            return then;
+        }
+        return storage.history(then.key().key(), Long.MAX_VALUE)
+                .takeWhile(version -> version.revision() > then.revision())
+                .flatMap(version -> Stream.of(KubeObject.of(version))
+                        .filter(object ->
+                                object.isReadable() && object.uid().equals(then.uid()) && !object.isTerminating())
+                        .map(object -> Candidate.of(then.key(), version, object, kinds, false)))
+                .findFirst()
+                .orElse(then);
     }
 
     /// Walks the keys of then and now side by side, and returns those that differ by their parents.

@@ -8,7 +8,8 @@ import java.util.Iterator;
 /// @param moment the revision whose objects come back
 /// @param end the revision at which the object existed again, after which deletes are those of
 ///     another deletion; [#OPEN] if all deletes since the moment count
-record Deletion(ObjectKey root, long moment, long end) {
+/// @param isChosen whether the caller named the moment, and so wants the versions of then
+record Deletion(ObjectKey root, long moment, long end, boolean isChosen) {
     static final long OPEN = Long.MAX_VALUE;
 
     /// Finds the last deletion of an object. It began with the first version that has a
@@ -24,7 +25,7 @@ record Deletion(ObjectKey root, long moment, long end) {
                 storage.get(root.key(), revision).orElseThrow(() -> new KubeException(Reason.NOT_FOUND_THEN.of(root)));
         return KubeObject.of(then).isTerminating()
                 ? lastBefore(storage, root, revision + 1)
-                : new Deletion(root, revision, OPEN);
+                : new Deletion(root, revision, OPEN, true);
     }
 
     private static Deletion lastBefore(Storage storage, ObjectKey root, long before) {
@@ -40,7 +41,7 @@ record Deletion(ObjectKey root, long moment, long end) {
             } else if (!object.isReadable() && root.isContainer()) {
                 throw new KubeException(Reason.NEEDS_MOMENT.of(root));
             } else {
-                return new Deletion(root, start - 1, end);
+                return new Deletion(root, start - 1, end, false);
             }
         }
         if (start > 0) {

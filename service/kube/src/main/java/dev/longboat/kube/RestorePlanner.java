@@ -91,6 +91,10 @@ final class RestorePlanner {
         KubeObject present = now.map(KubeObject::of).orElse(KubeObject.ABSENT);
         boolean isSame = now.isPresent() && isSameObject(member, now.get(), present);
         if (isSame && !present.isTerminating()) {
+            if (!present.isReadable()
+                    && !Arrays.equals(now.orElseThrow().value(), member.read(storage, deletion.moment()))) {
+                leftOut.put(key, Reason.MAYBE_TERMINATING.of());
+            }
             return;
         }
         if (member.isDerived()) {
@@ -98,9 +102,10 @@ final class RestorePlanner {
         } else if (now.isPresent() && !isSame) {
             leftOut.put(key, Reason.MADE_SINCE.of());
         } else if (isDeletedLater(key)) {
-            leftOut.put(key, Reason.DELETED_LATER.of());
+            leftOut.put(key, Reason.DELETED_LATER.of(deletion.moment()));
         } else {
-            steps.put(key, new Step(member, now.map(Version::revision).orElse(0L)));
+            Candidate version = deletion.isChosen() && now.isEmpty() ? member : candidates.lastIntact(member);
+            steps.put(key, new Step(version, now.map(Version::revision).orElse(0L)));
         }
     }
 
@@ -113,8 +118,7 @@ final class RestorePlanner {
 
     private boolean isDeletedLater(ObjectKey key) {
         return deletion.end() != Deletion.OPEN
-                && storage.historyPage(key.key(), Long.MAX_VALUE, 1).stream()
-                        .anyMatch(last -> last.revision() > deletion.end());
+                && candidates.lastChange(key).stream().anyMatch(last -> last.revision() > deletion.end());
     }
 
     /// Leaves out what would lack its namespace or definition, or be collected for lack of owners.

@@ -35,14 +35,24 @@ final class RestoreWarnings {
         addConflicts(
                 storage,
                 moment,
-                keys.stream().filter(key -> key.isIn(ObjectKey.SERVICES)).toList(),
+                steps.stream()
+                        .map(Step::object)
+                        .filter(object -> object.key().isIn(ObjectKey.SERVICES))
+                        .toList(),
                 warnings);
         return List.copyOf(warnings);
     }
 
+    /// Names the first objects of each of some kinds.
     private static Optional<String> named(List<ObjectKey> keys, String... folders) {
+        return Stream.of(folders)
+                .flatMap(folder -> namedIn(keys, folder).stream())
+                .reduce((one, other) -> one + ", " + other);
+    }
+
+    private static Optional<String> namedIn(List<ObjectKey> keys, String folder) {
         List<String> names = keys.stream()
-                .filter(key -> key.isIn(folders))
+                .filter(key -> key.isIn(folder))
                 .map(ObjectKey::toString)
                 .toList();
         String first = names.stream().limit(NAMED_MAX).collect(Collectors.joining(", "));
@@ -50,7 +60,7 @@ final class RestoreWarnings {
         return names.isEmpty() ? Optional.empty() : Optional.of(first + more);
     }
 
-    private static void addConflicts(Storage storage, long moment, List<ObjectKey> services, Set<Notice> warnings) {
+    private static void addConflicts(Storage storage, long moment, List<Candidate> services, Set<Notice> warnings) {
         if (services.isEmpty()) {
             return;
         }
@@ -59,8 +69,9 @@ final class RestoreWarnings {
             present.forEach(version -> ObjectKey.parse(version.key())
                     .ifPresent(key -> addresses(version, warnings).forEach(address -> holders.put(address, key))));
         }
-        for (ObjectKey service : services) {
-            for (Address address : storage.get(service.key(), moment)
+        for (Candidate object : services) {
+            ObjectKey service = object.key();
+            for (Address address : storage.get(service.key(), Math.max(moment, object.revision()))
                     .map(old -> addresses(old, warnings))
                     .orElse(List.of())) {
                 ObjectKey holder = holders.getOrDefault(address, service);

@@ -47,7 +47,7 @@ final class KubeObjectTest {
     }
 
     private static KubeObject decoded(byte[] value) {
-        return KubeObject.of(new Version("", 7, 7, 0, value));
+        return KubeObject.of(new Version("", 7, 7, 1, 0, value));
     }
 
     private static KubeObject decoded(String value) {

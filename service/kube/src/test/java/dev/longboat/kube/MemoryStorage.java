@@ -16,11 +16,16 @@ final class MemoryStorage implements Storage {
 
     void put(String key, byte[] value) {
         long revision = revision() + 1;
-        add(new Version(key, revision, get(key, 0).map(Version::createRevision).orElse(revision), 0, value));
+        add(new Version(
+                key, revision, get(key, 0).map(Version::createRevision).orElse(revision), puts(key) + 1, 0, value));
     }
 
     void delete(String... keys) {
-        Stream.of(keys).forEach(key -> add(Version.delete(key, revision() + 1, 0)));
+        Stream.of(keys).forEach(key -> add(Version.delete(key, revision() + 1, puts(key), 0)));
+    }
+
+    private long puts(String key) {
+        return history(key, Long.MAX_VALUE).findFirst().map(Version::ordinal).orElse(0L);
     }
 
     private void add(Version version) {

@@ -94,6 +94,11 @@ final class RestoreTest {
         assertThat(written(plan(SHOP, 0))).hasSize(204 - 64);
         storage.delete(SECRET);
         assertThat(written(plan(SHOP, 0))).isEmpty();
+        long moment = plan(SHOP, 0).moment();
+        assertThat(plan(SHOP, 0).items())
+                .map(RestorePlan.Item::notice)
+                .contains(Optional.of(Reason.DELETED_LATER.of(moment)));
+        assertThat(written(plan(SHOP, moment))).containsExactly(SECRET);
     }
 
     @Test
@@ -153,6 +158,33 @@ final class RestoreTest {
         assertThat(storage.range("", 0, true))
                 .hasSize(5)
                 .noneMatch(version -> KubeObject.of(version).isTerminating());
+    }
+
+    @Test
+    void editDuringTheDeletion_comesBack() {
+        put(SHOP, "shop", TERMINATING, "");
+        put(WEB, "web", "", "'replicas': 7");
+        put(WEB, "web", TERMINATING, "'replicas': 8");
+        deleteShop();
+
+        written(plan(SHOP, 0));
+
+        assertThat(KubeObject.of(storage.get(WEB, 0).orElseThrow()).text("/spec/replicas"))
+                .isEqualTo("7");
+    }
+
+    @Test
+    void cancelledDeletion_keepsEditsSinceTheMoment_andNamesWhatCannotBeRead() {
+        long then = storage.revision();
+        put(WEB, "web", "", "'replicas': 7");
+        put(WEB, "web", TERMINATING, "");
+        storage.put(SECRET, "k8s:enc:aesgcm:v1:one:y".getBytes(UTF_8));
+
+        assertThat(plan(SHOP, then).items())
+                .contains(new RestorePlan.Item(key(SECRET), false, Optional.of(Reason.MAYBE_TERMINATING.of())));
+        assertThat(written(plan(SHOP, then))).containsExactly(WEB);
+        assertThat(KubeObject.of(storage.get(WEB, 0).orElseThrow()).text("/spec/replicas"))
+                .isEqualTo("7");
     }
 
     @Test

@@ -75,7 +75,7 @@ final class UndosTest {
                         .toList();
                 boolean isOurs = since.stream().allMatch(isChosen);
                 expected.put(key, isOurs && !since.isEmpty() ? since.getFirst().before() : value(key));
-                if (!isOurs) {
+                if (!isOurs && !since.getFirst().before().equals(value(key))) {
                     left.add(Key.of(key));
                 }
             }
@@ -88,6 +88,7 @@ final class UndosTest {
             assertThat(done.leftKeys()).isEqualTo(left).isEqualTo(foreseen.leftKeys());
             assertThat(done.keys()).isEqualTo(foreseen.keys());
             assertThat(store.revision()).isEqualTo(before + Math.min(1, done.keys()));
+            assertThat(store.undo(Undo.of(chosen)).leftKeys()).isEqualTo(left);
         }
     }
 

@@ -180,8 +180,10 @@ final class KubeRestoreSuiteTest {
         } else if (object.path("apiVersion").asString().equals("storage.k8s.io/v1beta1")) {
             copy.put("apiVersion", "storage.k8s.io/v1");
         }
-        copy.at("/spec/volumeClaimTemplates").forEach(claim -> ((ObjectNode) claim).remove(List.of("apiVersion", "kind")));
-        if (object.path("kind").asString().equals("PersistentVolumeClaim") && !object.path("status").has("phase")) {
+        copy.at("/spec/volumeClaimTemplates")
+                .forEach(claim -> ((ObjectNode) claim).remove(List.of("apiVersion", "kind")));
+        if (object.path("kind").asString().equals("PersistentVolumeClaim")
+                && !object.path("status").has("phase")) {
             copy.withObject("/status").put("phase", "Pending");
         }
         return copy;

@@ -104,7 +104,8 @@ record ClientStorage(LongboatClient client, String prefix) implements Storage {
     private Version change(KeyEvent event) {
         return switch (event) {
             case KeyEvent.Put(KeyValue pair) -> version(pair);
-            case KeyEvent.Deleted gone -> Version.delete(relative(gone.key()), gone.revision(), gone.stampMs());
+            case KeyEvent.Deleted gone ->
+                Version.delete(relative(gone.key()), gone.revision(), gone.ordinal(), gone.stampMs());
         };
     }
 
@@ -114,6 +115,7 @@ record ClientStorage(LongboatClient client, String prefix) implements Storage {
                 relative(it.key()),
                 it.revision(),
                 it.createRevision(),
+                it.ordinal(),
                 it.stampMs(),
                 pair.valueOmitted() ? new byte[0] : pair.value().bytes());
     }

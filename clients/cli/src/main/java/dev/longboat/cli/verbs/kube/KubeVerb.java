@@ -35,6 +35,7 @@ import picocli.CommandLine.Spec;
 /// Implements `lbclient kube`. Confined to the main thread.
 @Command(
         name = "kube",
+        preprocessor = YamlOption.class,
         description = {
             "Read the objects of Kubernetes and their past, and bring deleted ones back.",
             "restore takes back one deletion: of an object with its dependents, a namespace with its contents, or a",

@@ -74,7 +74,7 @@ record ObjectPages(Call call, Storage storage, Rendering rendering) {
             List<String> fields = object.changedSince(next.map(KubeObject::of).orElse(KubeObject.ABSENT));
             Object detail = fields.isEmpty() && object.notice().isPresent()
                     ? phrase(object.notice().get())
-                    : String.join(", ", fields);
+                    : Phrase.exactly(ShownText.of(String.join(", ", fields)));
             rows.row(version.revision(), Instant.ofEpochMilli(version.stampMs()), change(version, object), detail);
         }
         call.report().records(new Facts(), rows);

@@ -187,15 +187,42 @@ public final class Reversal {
                         ? before(revisions, key, VersionReader.changeAt(rows).at())
                         : OptionalLong.empty();
                 if (before.isPresent()) {
-                    revision = before.getAsLong();
-                    then = new VersionReader(read.set(), read.reach(), read.revision(), View.at(revision));
+                    goBackTo(before.getAsLong());
                     look(storedKey, VersionReader.changeAt(rows), rows, false);
                 } else {
                     untouched.remove(storedKey);
-                    leave(storedKey);
+                    if (revisions.first() < revisions.last() && isAt(rows, storedKey) && isBack(revisions, key, rows)) {
+                        unchanged++;
+                    } else {
+                        leave(storedKey);
+                    }
                 }
             }
         }
+    }
+
+    private void goBackTo(long earlier) {
+        revision = earlier;
+        then = new VersionReader(read.set(), read.reach(), read.revision(), View.at(earlier));
+    }
+
+    /// Whether a key that has changed since is again what it was before the revisions. An undo that
+    /// is run again after an interruption must not name its own work as a conflict.
+    private boolean isBack(Revisions revisions, WrittenKeys.Written key, RowCursor rows) throws IOException {
+        goBackTo(revisions.spanOf(key.first()).orElseThrow().first() - 1);
+        byte[] storedKey = key.storedKey();
+        Change newest = VersionReader.changeAt(rows);
+        if (newest.at().removalRevision() > revision) {
+            return false;
+        }
+        Optional<Change.Put> old = then.seen(rows, storedKey);
+        if (!(newest instanceof Change.Put live)) {
+            return old.isEmpty() && !then.mayHaveLost(storedKey, newest);
+        }
+        return old.isPresent()
+                && live.lease() == old.get().lease()
+                && (live.value().equals(old.get().value())
+                        || (isReadable(old.get().value()) && isSame(storedKey, live.at(), live, old.get())));
     }
 
     /// Returns the revision to which an undo brings a key back. It is empty if a change since then
