@@ -63,14 +63,9 @@ final class Seeding {
         if (source.orElse(null) instanceof FoundingRule rule) {
             CompletableFuture<FoundingRule.Decision> asked =
                     CompletableFuture.supplyAsync(() -> rule.decide(madeRevision), driver);
-            while (asked.thenApply(_ -> false)
-                    .completeOnTimeout(true, RETRY_MILLIS, TimeUnit.MILLISECONDS)
-                    .join()) {
-                if (driver.isClosed()) {
-                    throw new CancellationException("the node stops");
-                }
-                nodeHealth.waits(founder.name() + " founds no cluster until it can tell whether there are backups.");
-            }
+            String asking = founder.name() + " founds no cluster until it can tell whether there are backups.";
+for (int waits = 0; asked.thenApply(_ -> false).completeOnTimeout(true, RETRY_MILLIS, TimeUnit.MILLISECONDS).join(); waits++) {
+ if (waits == 0 || driver.isClosed()) { note(asking); } }
             beginsEmpty = asked.join() instanceof FoundingRule.Empty;
             if (asked.join() instanceof FoundingRule.Wait wait) {
                 String sentence = founder.name() + " founds no cluster, because " + wait.reason() + ".";

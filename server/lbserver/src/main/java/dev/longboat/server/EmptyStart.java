@@ -50,11 +50,12 @@ final class EmptyStart {
         if (!hasBackups || !isEmpty(config.data())) {
             return;
         }
-        webPort.waitsFor(() -> "the server is empty, and looks for its backups");
+        EmptyStart start = new EmptyStart(config, webPort, stop);
+start.note(Level.INFO, "the server is empty, and looks for its backups");
         webPort.listenEarly();
         // A stop must not wait for a bucket. The next start clears what a restore leaves.
         CompletableFuture<Optional<String>> refusal = CompletableFuture.supplyAsync(
-                new EmptyStart(config, webPort, stop)::run,
+                start::run,
                 work -> Thread.ofPlatform().daemon().name("lb-founding").start(work));
         CompletableFuture.anyOf(refusal, stop).join();
         if (stop.isDone()) {
