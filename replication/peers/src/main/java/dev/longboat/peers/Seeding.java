@@ -64,8 +64,15 @@ final class Seeding {
             CompletableFuture<FoundingRule.Decision> asked =
                     CompletableFuture.supplyAsync(() -> rule.decide(madeRevision), driver);
             String asking = founder.name() + " founds no cluster until it can tell whether there are backups.";
-for (int waits = 0; asked.thenApply(_ -> false).completeOnTimeout(true, RETRY_MILLIS, TimeUnit.MILLISECONDS).join(); waits++) {
- if (waits == 0 || driver.isClosed()) { note(asking); } }
+            for (int waits = 0;
+                    asked.thenApply(_ -> false)
+                            .completeOnTimeout(true, RETRY_MILLIS, TimeUnit.MILLISECONDS)
+                            .join();
+                    waits++) {
+                if (waits == 0 || driver.isClosed()) {
+                    note(asking);
+                }
+            }
             beginsEmpty = asked.join() instanceof FoundingRule.Empty;
             if (asked.join() instanceof FoundingRule.Wait wait) {
                 String sentence = founder.name() + " founds no cluster, because " + wait.reason() + ".";

@@ -121,7 +121,7 @@ final class BackupSchedule {
             list();
             long beganMillis = clock.wallMillis();
             origin.store().barrier().join();
-            Optional<String> objection = lineage.objection(listing.lines());
+            Optional<String> objection = lineage.objection(listing.lines(), beganMillis);
             if (objection.isPresent()) {
                 upkeep.pause();
                 log.protectedUntil(OptionalLong.empty());
@@ -167,7 +167,7 @@ final class BackupSchedule {
 
     /// Lists the place once a minute, and more often while a backup is due.
     private void list() throws IOException {
-        Optional<IndexHeader> last = listing.lines().newestOf(origin.series());
+        Optional<IndexHeader> last = listing.lines().newestOf(lineage.series());
         if (place.renew()) {
             listing.refresh(place);
             listedMillis = nowMillis();
@@ -184,7 +184,7 @@ final class BackupSchedule {
     /// @param beganMillis the store has all that was acknowledged before this time
     private long look(long beganMillis) throws IOException {
         Lines lines = listing.lines();
-        Optional<IndexHeader> last = lines.newestOf(origin.series());
+        Optional<IndexHeader> last = lines.newestOf(lineage.series());
         boolean isOwn = last.filter(choice::continues).isPresent();
         Optional<BackupIndex> own = isOwn ? indexOf(last.orElseThrow()) : Optional.empty();
         boolean isUrgent = last.isEmpty() || (isOwn && (lineage.reportRival(lines, last.get()) || isSpoilt(own)));
@@ -194,6 +194,9 @@ final class BackupSchedule {
         }
         reportAge();
         own.ifPresentOrElse(index -> upkeep.tend(lines.of(index.header().series()), index), upkeep::pause);
+        if (last.filter(it -> lineage.isRetired(lines, it)).isPresent()) {
+            return everyMillis;
+        }
         long millisLeft = isUrgent ? 0 : millisUntilNext(last.orElseThrow());
         if (millisLeft > 0) {
             return millisLeft;
@@ -216,7 +219,7 @@ final class BackupSchedule {
     }
 
     private void reportAge() throws IOException {
-        log.protectedUntil(listing.lines().of(origin.series()).reversed().stream()
+        log.protectedUntil(listing.lines().of(lineage.series()).reversed().stream()
                 .filter(IndexHeader::isSound)
                 .mapToLong(good -> Math.max(good.takenMillis(), confirmedMillis))
                 .findFirst());
@@ -260,7 +263,7 @@ final class BackupSchedule {
                             number,
                             new ImageUpload.Known(before, isLost, present, fingerprints),
                             this::checkNotOvertaken)
-                    .send(origin.series(), takenMillis, provenance(lines, last, number));
+                    .send(lineage.series(), takenMillis, provenance(lines, last, number));
         }
         checkNotOvertaken();
         if (!BackupListing.publish(place, index)) {

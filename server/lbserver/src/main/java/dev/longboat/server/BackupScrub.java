@@ -7,6 +7,7 @@ import dev.longboat.backup.internal.ImageUpload;
 import dev.longboat.backup.internal.IndexCodec;
 import dev.longboat.backup.internal.Piece;
 import dev.longboat.disk.DamagedFileException;
+import dev.longboat.disk.FileErrors;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreImages;
 import java.io.IOException;
@@ -44,6 +45,10 @@ final class BackupScrub {
     private final BackupLog log;
     private final Deque<Piece> unread = new ArrayDeque<>();
     private final Set<Piece> lost = ConcurrentHashMap.newKeySet();
+
+    /// The damaged pieces whose mending has failed, and is tried again.
+    private final Set<Piece> unmended = ConcurrentHashMap.newKeySet();
+
     private long budgetBytes = FIRST_SHARE_BYTES;
 
     /// @param random orders the pieces, so that a server which often restarts reaches all of them
@@ -55,7 +60,7 @@ final class BackupScrub {
     }
 
     boolean isLost(Piece piece) {
-        return lost.contains(piece);
+        return lost.contains(piece) || unmended.contains(piece);
     }
 
     /// Writes the newest index and its base again if they are damaged.
@@ -79,8 +84,9 @@ final class BackupScrub {
     /// @param pieces each with the newest backup that has it
     void checkPieces(Map<Piece, Long> pieces, Map<String, Long> present, BackupIndex newest) throws IOException {
         lost.retainAll(pieces.keySet());
+        unmended.retainAll(pieces.keySet());
         for (Map.Entry<Piece, Long> piece : pieces.entrySet()) {
-            if (!piece.getKey().isIn(present)) {
+            if (unmended.remove(piece.getKey()) || !piece.getKey().isIn(present)) {
                 check(piece.getKey(), piece.getValue(), newest);
             }
         }
@@ -113,18 +119,23 @@ final class BackupScrub {
         try {
             var _ = piece.read(place);
         } catch (DamagedFileException e) {
-            boolean isMended = false;
             try {
-                isMended = mend(piece, newest) || mend(piece, new IndexCodec(place).read(number));
+                boolean isMended = mend(piece, newest) || mend(piece, new IndexCodec(place).read(number));
+                if (!isMended) {
+                    lost.add(piece);
+                }
                 report(e, isMended, number);
             } catch (NoSuchFileException _) {
                 // Its backup has been deleted meanwhile.
             } catch (DamagedFileException _) {
+                lost.add(piece);
                 report(e, false, number);
-            } finally {
-                if (!isMended) {
-                    lost.add(piece);
-                }
+            } catch (IOException | RuntimeException failure) {
+                unmended.add(piece);
+                log.failure(
+                        Level.ERROR,
+                        "damage in " + place + " cannot be mended yet: " + e.getMessage() + "; "
+                                + FileErrors.describe(failure));
             }
         }
     }

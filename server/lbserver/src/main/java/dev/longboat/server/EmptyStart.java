@@ -51,7 +51,7 @@ final class EmptyStart {
             return;
         }
         EmptyStart start = new EmptyStart(config, webPort, stop);
-start.note(Level.INFO, "the server is empty, and looks for its backups");
+        start.note(Level.INFO, "the server is empty, and looks for its backups");
         webPort.listenEarly();
         // A stop must not wait for a bucket. The next start clears what a restore leaves.
         CompletableFuture<Optional<String>> refusal = CompletableFuture.supplyAsync(

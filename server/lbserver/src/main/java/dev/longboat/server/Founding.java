@@ -4,8 +4,10 @@ import dev.longboat.api.BackupException;
 import dev.longboat.api.StoreException;
 import dev.longboat.backup.BackupCatalogue;
 import dev.longboat.backup.ObjectStore;
+import dev.longboat.backup.internal.BackupIndex;
 import dev.longboat.backup.internal.BackupListing;
 import dev.longboat.backup.internal.Lines;
+import dev.longboat.backup.internal.Piece;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.FileErrors;
 import dev.longboat.peers.FoundingRule;
@@ -13,6 +15,9 @@ import dev.longboat.peers.SeedSource;
 import dev.longboat.s3.BackupLocation;
 import dev.longboat.s3.BucketException;
 import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
@@ -25,6 +30,7 @@ final class Founding implements FoundingRule {
     private final BackupConfig config;
     private final BackupListing listing = new BackupListing();
     private BackupLocation.@Nullable OpenBackup backup;
+    private boolean isEmptyLogged;
 
     Founding(BackupConfig config) {
         this.config = config;
@@ -41,13 +47,30 @@ final class Founding implements FoundingRule {
             return hasSource() ? new FromSource() : new Empty();
         }
         BackupLocation place = config.to().get();
+        Optional<BackupLocation> within = config.foundFrom().filter(place::isBeside);
+        Optional<Path> missing =
+                place.path().map(path -> path.toAbsolutePath().getParent()).filter(Files::notExists);
+        if (within.isPresent() && missing.isPresent()) {
+            return new Wait("it cannot tell whether " + place + " has backups: mount or make " + missing.get());
+        }
         try (ObjectStore objects = place.openToWrite(config.s3())) {
             listing.refresh(objects);
+            if (listing.isEmpty()
+                    && objects.listAfter(Piece.FOLDER, BackupIndex.digits(2)).keySet().stream()
+                            .anyMatch(Piece.NAME.asMatchPredicate())) {
+                return new Wait(
+                        place
+                                + " has the pieces of several backups, but no index. Bring its folder backups back, or name another --backup-to");
+            }
         } catch (IOException | StoreException e) {
             return new Wait("it cannot tell whether " + place + " has backups: " + FileErrors.describe(e));
         }
-        Optional<BackupLocation> within = config.foundFrom().filter(place::isBeside);
+
         if (listing.isEmpty()) {
+            if (!isEmptyLogged) {
+                isEmptyLogged = true;
+                BackupLog.LOGGER.log(Level.INFO, place + " has no backup yet");
+            }
             return !hasSource() || within.filter(it -> it.number().isEmpty()).isPresent()
                     ? new Empty()
                     : new FromSource();

@@ -62,6 +62,11 @@ final class RunsFile {
     static void endLastRun(Path data, long revision) {
         try {
             RunsFile runs = new RunsFile(data);
+            if (runs.ends.isEmpty() && runs.disk.exists(DataDirectory.RUNS)) {
+                BackupLog.LOGGER.log(
+                        Level.WARNING,
+                        data.resolve(DataDirectory.RUNS) + " is damaged, so scheduled backups begin a new line");
+            }
             if (runs.ends.containsValue(OPEN)) {
                 runs.ends.replaceAll((_, end) -> Math.min(end, revision));
                 runs.write();

@@ -6,10 +6,16 @@ import static org.awaitility.Awaitility.await;
 
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Sweep;
+import dev.longboat.backup.BackupPart;
+import dev.longboat.backup.BackupRepository;
+import dev.longboat.backup.BackupSource;
 import dev.longboat.backup.FinishedBackup;
 import dev.longboat.backup.ObjectStore;
+import dev.longboat.backup.RepositoryUpload;
+import dev.longboat.backup.internal.BackupIndex;
 import dev.longboat.backup.internal.BackupListing;
 import dev.longboat.backup.internal.IndexCodec;
+import dev.longboat.backup.internal.IndexHeader;
 import dev.longboat.backup.internal.KeepPolicy;
 import dev.longboat.calls.BackupStatus;
 import dev.longboat.disk.Clock;
@@ -23,7 +29,6 @@ import dev.longboat.s3.S3Options;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -129,7 +134,7 @@ final class BackupHistoriesTest {
     private void assertCopyStops() throws IOException {
         run("staging", "b");
 
-        assertThat(run("production")).isOne();
+        assertThat(run("production", "first")).isOne();
         assertThat(run("staging", "c")).isOne();
         assertThat(run("production", "order")).isZero();
 
@@ -149,26 +154,104 @@ final class BackupHistoriesTest {
     }
 
     @Test
-    void rolledBackDirectory_writesNothing_howeverFarItHasGoneSince() throws IOException {
+    void rolledBackDirectory_supersedesNothing_howeverFarItHasGoneSince() throws IOException {
         try (Store store = open("data", "a")) {
             BackupSchedule schedule = schedule(store, "data");
             schedule.step();
-            copy("data", "snapshot");
+            cloneDisk("data", "snapshot");
             store.put("order", "7");
             schedule.step();
         }
-        Files.move(
-                folder.resolve("data/IDENTITY"),
-                folder.resolve("snapshot/IDENTITY"),
-                StandardCopyOption.REPLACE_EXISTING);
+
         try (Store store = open("snapshot", "b", "c", "d")) {
             store.trimTo(store.revision());
         }
 
         assertThat(run("snapshot", "e")).isOne();
 
-        assertThat(status.takenMillis()).isEmpty();
-        assertRestoreHas("order");
+        assertThat(run("snapshot", "f")).isZero();
+        assertChoiceBetween(2, 4);
+    }
+
+    private void assertChoiceBetween(long one, long other) {
+        assertThatThrownBy(() -> restore("check"))
+                .hasMessageContainingAll("overlap", BackupIndex.placeOf(one), BackupIndex.placeOf(other));
+    }
+
+    /// Copies a directory as a clone of its disk does, which keeps the inodes.
+    private void cloneDisk(String from, String to) throws IOException {
+        copy(from, to);
+        Files.delete(folder.resolve(to + "/IDENTITY"));
+        Files.createLink(folder.resolve(to + "/IDENTITY"), folder.resolve(from + "/IDENTITY"));
+    }
+
+    @Test
+    void originalWhoseCloneWasFaster_goesOnInAFork() throws IOException {
+        run("production", "a");
+        cloneDisk("production", "clone");
+        run("clone", "b");
+
+        assertThat(run("production")).isOne();
+        assertThat(run("clone", "c")).isOne();
+        assertThat(run("production", "order")).isZero();
+
+        assertChoiceBetween(4, 5);
+    }
+
+    @Test
+    void manualBackup_isSupersededOnlyByAStoreThatHasItsChanges() throws IOException {
+        backUpByHand("data", "first");
+        assertThat(run("data", "a")).isZero();
+        cloneDisk("data", "snapshot");
+        backUpByHand("data", "order");
+
+        assertThat(run("snapshot")).isOne();
+        run("snapshot", "b", "c");
+
+        assertChoiceBetween(3, 5);
+    }
+
+    private void backUpByHand(String name, String key) throws IOException {
+        RepositoryUpload upload =
+                new BackupRepository(place().openToWrite(NO_BUCKET)).upload(IndexHeader.MANUAL, Clock.system());
+        try (Store store = open(name, key);
+                BackupSource source = new BackupSource(store.image(), upload.held())) {
+            for (Optional<BackupPart> part = source.next(); part.isPresent(); part = source.next()) {
+                upload.accept(part.get());
+            }
+        }
+        upload.publish(() -> {});
+    }
+
+    @Test
+    void lostServerThatBootsAgain_doesNotDisturbItsSuccessor() throws IOException {
+        run("lost", "a");
+        restore("next");
+        run("next", "b");
+
+        assertThat(run("lost")).isOne();
+
+        assertThat(run("next", "c")).isZero();
+        assertRestoreHas("c");
+    }
+
+    @Test
+    void damagedRunsFile_endsNoBackups() throws IOException {
+        run("data", "a");
+        Files.writeString(folder.resolve("data/RUNS"), "damage");
+
+        assertThat(run("data", "b") + run("data", "c")).isOne();
+
+        assertChoiceBetween(1, 3);
+    }
+
+    @Test
+    void placeThatHasLostItsIndexes_isNotEmpty() throws Exception {
+        run("data", "a");
+        run("data", "b");
+        Files.move(folder.resolve("kept/backups"), folder.resolve("elsewhere"));
+
+        assertThat(decision(place().toString(), 0).toString()).contains("no index");
     }
 
     @Test

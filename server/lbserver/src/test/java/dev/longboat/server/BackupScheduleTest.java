@@ -310,6 +310,26 @@ final class BackupScheduleTest {
     }
 
     @Test
+    void mendThatFails_isTriedAgain_andAnOlderIndexIsCheckedToo() throws IOException {
+        change();
+        stepAfter(Duration.ZERO);
+        damage("pieces/" + objects.list("pieces").firstKey());
+        duringNextUpload = () -> {
+            throw new UncheckedIOException(new IOException("refused"));
+        };
+        stepAfter(Duration.ofMinutes(1));
+        stepAfter(Duration.ofMinutes(1));
+        verifyAll();
+        long failures = status.failures();
+
+        damage("backups/0000000001");
+        stepAfter(Duration.ofMinutes(1));
+        stepAfter(Duration.ofMinutes(1));
+
+        assertThat(status.failures()).isEqualTo(failures + 1);
+    }
+
+    @Test
     void damagedNewestIndex_isFollowedByABackup_evenIfNothingChanges() throws IOException {
         schedule.step();
         change();

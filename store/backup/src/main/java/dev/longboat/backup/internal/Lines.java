@@ -1,11 +1,11 @@
 package dev.longboat.backup.internal;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The histories in a place. A *line* is the backups of one server or cluster, of which each has
 /// all changes of those before. A restored store begins a line that *replaces* those which had
@@ -53,16 +53,27 @@ public record Lines(List<IndexHeader> headers) {
     }
 
     /// Returns the newest backup of each history that nothing has replaced. A manual backup counts
-    /// while it is the newest of all.
+    /// as part of the line that it continues, and otherwise only if no line could have its changes.
     public List<IndexHeader> current() {
         long replaced = replacedUpTo();
-        List<IndexHeader> current = new ArrayList<>(ends());
-        current.removeIf(end -> end.number() <= replaced);
-        if (!headers.isEmpty() && headers.getLast().isManual()) {
-            current.removeIf(end -> continues(headers.getLast(), end));
-            current.add(headers.getLast());
-        }
-        return List.copyOf(current);
+        List<IndexHeader> ends = ends();
+        Optional<IndexHeader> manual = newestOf(IndexHeader.MANUAL)
+                .filter(it -> it.number() > replaced)
+                .filter(it -> it.equals(headers.getLast()) || ends.stream().allMatch(end -> first(end) > it.number()));
+        return Stream.concat(
+                        ends.stream().filter(end -> end.number() > replaced).map(this::tip), manual.stream())
+                .distinct()
+                .toList();
+    }
+
+    /// Returns the manual backup that continues the end of a line, or else that end.
+    public IndexHeader tip(IndexHeader end) {
+        return of(IndexHeader.MANUAL).reversed().stream()
+                .filter(manual -> manual.number() > end.number() && continues(manual, end))
+                .filter(manual -> ends().stream()
+                        .noneMatch(other -> first(other) > end.number() && first(other) < manual.number()))
+                .findFirst()
+                .orElse(end);
     }
 
     /// The nodes of a cluster have different identities, so only the revision tells there.
