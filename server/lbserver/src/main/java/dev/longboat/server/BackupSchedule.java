@@ -170,6 +170,9 @@ final class BackupSchedule {
         Optional<IndexHeader> last = listing.lines().newestOf(lineage.series());
         if (place.renew()) {
             listing.refresh(place);
+            if (last.isPresent() && listing.isEmpty()) {
+                log.failure(Level.ERROR, "all backups in " + place + " are gone: deleted, or no longer mounted");
+            }
             listedMillis = nowMillis();
         } else if (nowMillis() - listedMillis >= LOOK_MILLIS
                 && (last.isEmpty() || (millisUntilNext(last.get()) == 0 && hasChanged(last.get())))) {

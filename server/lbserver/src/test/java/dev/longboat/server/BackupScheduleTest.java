@@ -365,6 +365,17 @@ final class BackupScheduleTest {
     }
 
     @Test
+    void backupsThatVanish_areReported_andBegunAnew() throws IOException {
+        schedule.step();
+        objects.delete("backups/0000000001");
+
+        stepAfter(Duration.ofMinutes(1));
+
+        assertThat(status.failures()).isOne();
+        assertThat(backups()).containsExactly("0000000002");
+    }
+
+    @Test
     void stalledRequest_isCountedWhileItLasts() {
         duringNextUpload = () -> {
             clock.advance(Duration.ofSeconds(30));
