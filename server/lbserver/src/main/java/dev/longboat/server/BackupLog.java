@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 /// Tells the log and the metrics how scheduled backups go. Every failure is counted, but the same
 /// one is logged once a minute, and so is success. Safe for concurrent use.
 final class BackupLog {
-    static final System.Logger LOGGER = System.getLogger(BackupSchedule.class.getName());
+    static final System.Logger LOGGER = System.getLogger("dev.longboat.server.BackupSchedule");
 
     private static final long REPEAT_NANOS = TimeUnit.MINUTES.toNanos(1);
 

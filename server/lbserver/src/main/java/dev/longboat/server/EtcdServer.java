@@ -20,7 +20,7 @@ import java.util.Optional;
 /// loops of the other services. Safe for concurrent use.
 ///
 /// @param url where clients reach it, as the list of members says
-record EtcdServer(Listening listening, String url, GrpcServer grpc, Gateway gateway) {
+record EtcdServer(Listening listening, String url, GrpcServer grpc, Gateway gateway) implements Listener {
     /// What the etcd API needs to know of the server. Immutable.
     ///
     /// @param tls encrypts every connection; empty for clear text
@@ -72,28 +72,35 @@ record EtcdServer(Listening listening, String url, GrpcServer grpc, Gateway gate
         private String url(Listening listening) {
             String scheme = config.isEncrypted() ? "https://" : "http://";
             if (backing.member().isPresent()) {
-                Address node = NodeServices.clientAddress(
-                        config, listening, backing.member().get());
+                Address node = listening.clientAddress(config, backing.member().get());
                 return scheme + new Address(node.host(), listening.port());
             }
             return scheme
                     + (listening.isLoopback()
                             ? listening.names().getFirst()
-                            : StartScreen.host(listening) + ":" + listening.port());
+                            : listening.host() + ":" + listening.port());
         }
     }
 
     /// Takes no new connection and no new call.
-    void refuseNew() {
+    @Override
+    public void refuseNew() {
         grpc.refuseNew();
     }
 
     /// Waits for the calls in flight, then ends those that are left.
     ///
     /// @return whether all calls had ended in time
-    boolean drain(Duration most) throws InterruptedException {
+    @Override
+    public boolean drain(Duration most) throws InterruptedException {
         long deadline = System.nanoTime() + most.toNanos();
         boolean drained = grpc.drain(most);
         return gateway.drain(Duration.ofNanos(deadline - System.nanoTime())) && drained;
+    }
+
+    @Override
+    public void close() {
+        grpc.disconnect();
+        gateway.end();
     }
 }

@@ -52,7 +52,7 @@ import java.util.concurrent.TimeUnit;
 
 /// The network side: one gRPC server with our own services, health, reflection and channelz, or one
 /// with those of etcd. Safe for concurrent use.
-final class GrpcServer {
+final class GrpcServer implements Listener {
     private static final int CONNECTION_WINDOW_BYTES = 4 << 20;
     private static final int METADATA_BYTES_MAX = 16 << 10;
     private static final int HANDSHAKE_SECONDS = 5;
@@ -78,8 +78,10 @@ final class GrpcServer {
     private final Server server;
     private final HealthStatusManager health;
     private final Loops loops;
+    private final Listening listening;
 
-    private GrpcServer(Server server, HealthStatusManager health, Loops loops) {
+    private GrpcServer(Server server, HealthStatusManager health, Loops loops, Listening listening) {
+        this.listening = listening;
         this.server = server;
         this.health = health;
         this.loops = loops;
@@ -108,7 +110,7 @@ final class GrpcServer {
                 new ConnectionSlots(config.connectionsMax(), new TlsHandshakes(config.callBudgetBytes()));
         ConnectionGate gate = new ConnectionGate(slots, config.callBudgetBytes(), config.isEncrypted());
         NettyServerBuilder builder = builder(config, listening, loops, gate).permitKeepAliveTime(10, TimeUnit.SECONDS);
-        return new Prepared(builder, notServing(services()), loops, slots, gate);
+        return new Prepared(builder, listening, notServing(services()), loops, slots, gate);
     }
 
     private static HealthStatusManager notServing(List<ServiceDescriptor> services) {
@@ -145,6 +147,7 @@ final class GrpcServer {
     /// @param slots those of the connections on all ports, also on ports that others listen on
     record Prepared(
             NettyServerBuilder builder,
+            Listening listening,
             HealthStatusManager health,
             Loops loops,
             ConnectionSlots slots,
@@ -189,7 +192,7 @@ final class GrpcServer {
             List<ServiceDescriptor> reported = services.stream()
                     .map(ServerServiceDefinition::getServiceDescriptor)
                     .toList();
-            return new Prepared(etcd, notServing(reported), loops, slots, shared)
+            return new Prepared(etcd, listening, notServing(reported), loops, slots, shared)
                     .listen(resources, List.of(), tls, reported);
         }
 
@@ -220,7 +223,7 @@ final class GrpcServer {
                         .scheduleWithFixedDelay(
                                 () -> report(resources, reported), REPORT_MILLIS, REPORT_MILLIS, TimeUnit.MILLISECONDS);
             }
-            return new GrpcServer(server, health, loops);
+            return new GrpcServer(server, health, loops, listening);
         }
 
         /// Ends the event loops after a start that has failed.
@@ -284,7 +287,8 @@ final class GrpcServer {
 
     /// Reports to health checks that the server is stopping, and takes no new connection and no new
     /// call.
-    void refuseNew() {
+    @Override
+    public void refuseNew() {
         health.enterTerminalState();
         server.shutdown();
     }
@@ -292,7 +296,8 @@ final class GrpcServer {
     /// Waits for the calls in flight, then ends those that are left.
     ///
     /// @return whether all calls had ended in time
-    boolean drain(Duration most) throws InterruptedException {
+    @Override
+    public boolean drain(Duration most) throws InterruptedException {
         boolean drained = server.awaitTermination(most.toMillis(), TimeUnit.MILLISECONDS);
         if (!drained) {
             server.shutdownNow();
@@ -303,8 +308,19 @@ final class GrpcServer {
 
     /// Ends the event loops, with every connection that is left. To be called when nobody else uses
     /// them any more.
-    void end() {
-        server.shutdownNow();
+    @Override
+    public void close() {
+        disconnect();
         loops.end();
+    }
+
+    /// Ends every connection, and leaves the event loops running.
+    void disconnect() {
+        server.shutdownNow();
+    }
+
+    @Override
+    public Listening listening() {
+        return listening;
     }
 }

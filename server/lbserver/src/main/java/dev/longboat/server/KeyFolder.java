@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /// A folder through which sites introduce themselves: each writes a file `NAME.site`, and trusts
 /// those of the others. Confined to the thread `mesh`.
 final class KeyFolder {
-    private static final System.Logger LOGGER = System.getLogger(KeyFolder.class.getName());
+    private static final System.Logger LOGGER = System.getLogger("dev.longboat.server.KeyFolder");
     private static final String ENDING = ".site";
 
     private final Path folder;

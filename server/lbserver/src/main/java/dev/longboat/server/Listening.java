@@ -1,15 +1,19 @@
 package dev.longboat.server;
 
+import dev.longboat.peers.Address;
+import dev.longboat.peers.Member;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// The addresses that a server listens on, with their final ports. Immutable.
 ///
@@ -35,12 +39,10 @@ record Listening(List<InetSocketAddress> sockets, FreePorts free) {
 
     /// Returns the ports that the settings of the APIs name.
     static Set<Integer> namedPorts(ServerConfig config) {
-        Set<Integer> named = new HashSet<>(config.ports());
-        config.textPort().ifPresent(named::add);
-        config.httpPort().ifPresent(named::add);
-        config.etcd().map(EtcdConfig::port).ifPresent(named::add);
-        named.removeIf(port -> port <= 0);
-        return named;
+        return Arrays.stream(Port.values())
+                .flatMap(port -> port.numbers(config).stream())
+                .filter(number -> number > 0)
+                .collect(Collectors.toSet());
     }
 
     /// Listens for a moment on every port that the configuration names.
@@ -142,5 +144,36 @@ record Listening(List<InetSocketAddress> sockets, FreePorts free) {
         String host = socket.getAddress().getHostAddress();
         return (host.contains(":") ? "[" + host.replace("0:0:0:0:0:0:0:1", "::1") + "]" : host) + ":"
                 + socket.getPort();
+    }
+
+    /// Returns the name or address by which other machines call this one.
+    String host() {
+        InetAddress address = sockets().stream()
+                .map(InetSocketAddress::getAddress)
+                .filter(it -> !it.isLoopbackAddress())
+                .findFirst()
+                .orElse(InetAddress.getLoopbackAddress());
+        if (address.isLoopbackAddress()) {
+            return "localhost";
+        }
+        if (address.isAnyLocalAddress()) {
+            return OwnCertificates.machineName().orElse("localhost");
+        }
+        String text = address.getHostAddress().split("%", 2)[0];
+        return text.contains(":") ? "[" + text + "]" : text;
+    }
+
+    /// Returns where clients on other machines reach the services, or else those on this one.
+    Address clientAddress(ServerConfig config, Member member) {
+        Optional<Address> given = config.node().flatMap(NodeConfig::clientAddress);
+        if (given.isPresent()) {
+            return given.get();
+        }
+        InetAddress address = sockets().stream()
+                .map(InetSocketAddress::getAddress)
+                .filter(it -> !it.isLoopbackAddress())
+                .findFirst()
+                .orElse(sockets().getFirst().getAddress());
+        return new Address(address.isAnyLocalAddress() ? member.address().host() : address.getHostAddress(), port());
     }
 }

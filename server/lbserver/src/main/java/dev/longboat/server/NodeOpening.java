@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 /// Opens the member of a node, and waits while its name is not known: an orchestrator may publish
 /// that only after the process has started. Confined to the thread that starts the node.
 final class NodeOpening {
-    private static final System.Logger LOGGER = System.getLogger(NodeOpening.class.getName());
+    private static final System.Logger LOGGER = System.getLogger("dev.longboat.server.NodeOpening");
     private static final long RETRY_MILLIS = 500;
 
     /// The backlog for nodes that lag takes at most this part of the disk, while nobody needs it.

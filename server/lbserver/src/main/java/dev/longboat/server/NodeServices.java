@@ -1,13 +1,12 @@
 package dev.longboat.server;
 
 import dev.longboat.api.StoreClosedException;
-import dev.longboat.peers.Address;
 import dev.longboat.peers.Member;
 import dev.longboat.raft.Node;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -76,7 +75,7 @@ record NodeServices(RunningServer server, ServerConfig config, CompletableFuture
                 RunningServer server = RunningServer.serve(config, version, backing, startup, former);
                 member.admitsWhile(() -> server.protection().access().trouble().isEmpty()
                         && !startup.rootUser().isPending());
-                member.serves(clientAddress(config, server.listening(), member));
+                member.serves(server.listening().clientAddress(config, member));
                 return new NodeServices(server, with(config, ports(server)), exchanged);
             } catch (StoreClosedException e) {
                 backing.await(exchanged);
@@ -87,38 +86,21 @@ record NodeServices(RunningServer server, ServerConfig config, CompletableFuture
         }
     }
 
-    /// Returns where clients on other machines reach the services, or else those on this one.
-    static Address clientAddress(ServerConfig config, Listening listening, Member member) {
-        Optional<Address> given = config.node().flatMap(NodeConfig::clientAddress);
-        if (given.isPresent()) {
-            return given.get();
-        }
-        InetAddress address = listening.sockets().stream()
-                .map(InetSocketAddress::getAddress)
-                .filter(it -> !it.isLoopbackAddress())
-                .findFirst()
-                .orElse(listening.sockets().getFirst().getAddress());
-        return new Address(
-                address.isAnyLocalAddress() ? member.address().host() : address.getHostAddress(), listening.port());
+    private static Map<Setting, String> ports(RunningServer server) {
+        return Arrays.stream(Port.values())
+                .collect(Collectors.toMap(
+                        Port::setting,
+                        port -> server.listeners()
+                                .at(port)
+                                .map(NodeServices::numbers)
+                                .orElse("off")));
     }
 
-    private static Map<Setting, String> ports(RunningServer server) {
-        return Map.of(
-                Setting.PORT,
-                server.listening().sockets().stream()
-                        .map(socket -> String.valueOf(socket.getPort()))
-                        .distinct()
-                        .collect(Collectors.joining(",")),
-                Setting.HTTP_PORT,
-                server.web().map(web -> String.valueOf(web.listening().port())).orElse("off"),
-                Setting.ETCD_PORT,
-                server.etcd()
-                        .map(etcd -> String.valueOf(etcd.listening().port()))
-                        .orElse("off"),
-                Setting.TEXT_PORT,
-                server.text()
-                        .map(text -> String.valueOf(text.listening().port()))
-                        .orElse("off"));
+    private static String numbers(Listener listener) {
+        return listener.listening().sockets().stream()
+                .map(socket -> String.valueOf(socket.getPort()))
+                .distinct()
+                .collect(Collectors.joining(","));
     }
 
     /// Returns a configuration with other values, which count as given where the old ones were.

@@ -26,7 +26,7 @@ import java.util.Set;
 /// The authority and the certificate that a server makes for itself, in the directory `tls` beside
 /// the files of its store. Confined to one thread at a time.
 final class OwnCertificates {
-    private static final System.Logger LOGGER = System.getLogger(OwnCertificates.class.getName());
+    private static final System.Logger LOGGER = System.getLogger("dev.longboat.server.OwnCertificates");
 
     /// How long before its end a certificate is renewed.
     private static final Duration AHEAD = Duration.ofDays(30);
@@ -116,7 +116,7 @@ final class OwnCertificates {
     }
 
     /// Returns every name and address by which clients may call a server.
-    static List<String> hosts(ServerConfig config, Listening listening) throws IOException {
+    static List<String> hosts(ServerConfig config, List<InetSocketAddress> sockets) throws IOException {
         Set<String> hosts = new LinkedHashSet<>(List.of("localhost", "127.0.0.1", "::1"));
         machineName().ifPresent(hosts::add);
         config.node().flatMap(NodeConfig::host).ifPresent(hosts::add);
@@ -125,7 +125,7 @@ final class OwnCertificates {
         config.listen().stream()
                 .filter(name -> name.matches("[A-Za-z0-9.-]*[A-Za-z][A-Za-z0-9.-]*"))
                 .forEach(hosts::add);
-        for (InetSocketAddress socket : listening.sockets()) {
+        for (InetSocketAddress socket : sockets) {
             if (socket.getAddress().isAnyLocalAddress()) {
                 NetworkInterface.networkInterfaces()
                         .flatMap(NetworkInterface::inetAddresses)

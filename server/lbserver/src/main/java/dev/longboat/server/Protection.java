@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /// What protects a store on the network: its users, and TLS if there is any. It follows changes of
 /// the certificates. Safe for concurrent use.
 final class Protection implements AutoCloseable {
-    private static final System.Logger LOGGER = System.getLogger(Protection.class.getName());
+    private static final System.Logger LOGGER = System.getLogger("dev.longboat.server.Protection");
     private static final int LOOK_SECONDS = 2;
     private static final int RENEW_HOURS = 12;
 
@@ -155,7 +155,7 @@ final class Protection implements AutoCloseable {
 
     private static OwnCertificates own(ServerConfig config, Listening listening) throws ConfigException {
         try {
-            return OwnCertificates.open(config.data(), OwnCertificates.hosts(config, listening));
+            return OwnCertificates.open(config.data(), OwnCertificates.hosts(config, listening.sockets()));
         } catch (IOException | IllegalArgumentException e) {
             throw fault("secure: " + FileErrors.describe(e));
         }

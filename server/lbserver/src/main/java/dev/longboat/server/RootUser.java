@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 final class RootUser {
     static final String NAME = "root";
 
-    private static final System.Logger LOGGER = System.getLogger(RootUser.class.getName());
+    private static final System.Logger LOGGER = System.getLogger("dev.longboat.server.RootUser");
 
     /// Letters and digits that nobody takes for each other.
     private static final String LETTERS = "abcdefghijkmnpqrstuvwxyz23456789";

@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 /// exchanged for a copy, the services close and open again on the same ports. Safe for concurrent
 /// use.
 final class RunningNode implements Running {
-    private static final System.Logger LOGGER = System.getLogger(RunningNode.class.getName());
+    private static final System.Logger LOGGER = System.getLogger("dev.longboat.server.RunningNode");
     private static final long LOOK_MILLIS = 200;
 
     /// How often services try to open again, because a connection may hold their port for a moment.

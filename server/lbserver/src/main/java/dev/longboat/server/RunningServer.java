@@ -23,52 +23,37 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /// A running server. It owns the readers, the network side and, unless that belongs to a node, the
 /// store. It ends them in order. Safe for concurrent use.
 final class RunningServer implements Running {
-    private static final System.Logger LOGGER = System.getLogger(RunningServer.class.getName());
+    private static final System.Logger LOGGER = System.getLogger("dev.longboat.server.RunningServer");
     private static final int READS_WAITING_MAX = 10_000;
     private static final Duration LOOK = Duration.ofSeconds(1);
 
     private final Backing backing;
     private final Protection protection;
     private final Optional<RunningSite> site;
-    private final Listening listening;
-    private final CallThreads threads;
-    private final Draining draining;
-    private final GrpcServer services;
-    private final Optional<WebSide> web;
-    private final Optional<TextServer> text;
-    private final Optional<EtcdServer> etcd;
+    private final Calls calls;
+    private final Listeners listeners;
     private final Optional<RunningBackups> backups;
-    private final ServerMetrics metrics;
-    private final Duration drain;
+
     private final AtomicBoolean closed = new AtomicBoolean();
+
+    /// What the calls of all ports share. Immutable.
+    ///
+    /// @param drain how long a stop waits for them
+    private record Calls(CallThreads threads, Draining draining, ServerMetrics metrics, Duration drain) {}
 
     private RunningServer(
             Backing backing,
             Protection protection,
             Optional<RunningSite> site,
-            Listening listening,
-            CallThreads threads,
-            Draining draining,
-            GrpcServer services,
-            Optional<WebSide> web,
-            Optional<TextServer> text,
-            Optional<EtcdServer> etcd,
-            Optional<RunningBackups> backups,
-            ServerMetrics metrics,
-            Duration drain) {
+            Calls calls,
+            Listeners listeners,
+            Optional<RunningBackups> backups) {
         this.backing = backing;
         this.protection = protection;
         this.site = site;
-        this.listening = listening;
-        this.threads = threads;
-        this.draining = draining;
-        this.services = services;
-        this.web = web;
-        this.text = text;
-        this.etcd = etcd;
+        this.calls = calls;
+        this.listeners = listeners;
         this.backups = backups;
-        this.metrics = metrics;
-        this.drain = drain;
     }
 
     /// Opens the store and serves it.
@@ -176,9 +161,7 @@ final class RunningServer implements Running {
                         : new SingleServer(listening.names().getFirst(), version, store::revision),
                 site.isPresent() ? site.get() : RunningSite.withoutSite(store));
         watchPatience(config, resources);
-        Optional<TextServer> text = Optional.empty();
-        Optional<GrpcServer> services = Optional.empty();
-        Optional<EtcdServer> etcd = Optional.empty();
+        Listeners listeners = new Listeners();
         Optional<RunningBackups> backups = RunningBackups.start(config, backing, resources.statistics());
         CallTimer calls = new CallTimer(Clock.system());
         ServerMetrics metrics = new ServerMetrics(resources, store, calls);
@@ -187,32 +170,21 @@ final class RunningServer implements Running {
             List<ServerInterceptor> around =
                     config.httpPort().isPresent() || config.etcd().isPresent() ? List.of(calls) : List.of();
             GrpcServer.Prepared prepared = network.join();
-            text = TextServer.start(config, listening, resources, prepared.slots(), tls);
-            GrpcServer ready = prepared.start(config, resources, around, tls);
-            services = Optional.of(ready);
-            etcd = new EtcdServer.Prepared(config, resources, backing, tls, metrics, around).start(listening, prepared);
-            Optional<WebSide> web =
-                    new WebSide.Prepared(config, resources, store, tls, metrics).start(startup.webPort(), prepared);
-            return new RunningServer(
-                    backing,
-                    protection,
-                    site,
-                    listening,
-                    threads,
-                    draining,
-                    ready,
-                    web,
-                    text,
-                    etcd,
-                    backups,
-                    metrics,
-                    Duration.ofSeconds(config.drainSeconds()));
+            TextServer.start(config, listening, resources, prepared.slots(), tls)
+                    .ifPresent(text -> listeners.add(Port.TEXT, text));
+            listeners.add(Port.GRPC, prepared.start(config, resources, around, tls));
+            new EtcdServer.Prepared(config, resources, backing, tls, metrics, around)
+                    .start(listening, prepared)
+                    .ifPresent(etcd -> listeners.add(Port.ETCD, etcd));
+            new WebSide.Prepared(config, resources, store, tls, metrics)
+                    .start(startup.webPort(), prepared)
+                    .ifPresent(web -> listeners.add(Port.HTTP, web));
+            Calls shared = new Calls(threads, draining, metrics, Duration.ofSeconds(config.drainSeconds()));
+            return new RunningServer(backing, protection, site, shared, listeners, backups);
         } catch (IOException | RuntimeException e) {
             backups.ifPresent(RunningBackups::close);
-            etcd.ifPresent(EtcdServer::refuseNew);
-            services.ifPresent(GrpcServer::end);
+            listeners.close();
             metrics.close();
-            text.ifPresent(TextServer::end);
             threads.end();
             site.ifPresent(RunningSite::close);
             protection.giveUp();
@@ -300,22 +272,26 @@ final class RunningServer implements Running {
     }
 
     Listening listening() {
-        return listening;
+        return listeners.at(Port.GRPC).orElseThrow().listening();
+    }
+
+    Listeners listeners() {
+        return listeners;
     }
 
     /// Returns the side that serves HTTP; empty when there is none.
-    Optional<WebSide> web() {
-        return web;
+    Optional<Listener> web() {
+        return listeners.at(Port.HTTP);
     }
 
     /// Returns the server of the text protocol; empty when there is none.
-    Optional<TextServer> text() {
-        return text;
+    Optional<Listener> text() {
+        return listeners.at(Port.TEXT);
     }
 
     /// Returns the server of the etcd API; empty when there is none.
     Optional<EtcdServer> etcd() {
-        return etcd;
+        return listeners.at(Port.ETCD).map(EtcdServer.class::cast);
     }
 
     @Override
@@ -326,7 +302,7 @@ final class RunningServer implements Running {
     @Override
     public void abandon() {
         refuseNew();
-        waitForCalls(Duration.ofSeconds(1));
+        listeners.drain(Duration.ofSeconds(1));
     }
 
     /// Stops the server in order (V3): it refuses new calls, waits for those in flight, then syncs
@@ -337,16 +313,15 @@ final class RunningServer implements Running {
             return;
         }
         refuseNew();
-        if (!waitForCalls(drain)) {
+        if (!listeners.drain(calls.drain())) {
             LOGGER.log(
                     System.Logger.Level.WARNING,
                     "calls were still in flight after {0} s and were ended",
-                    drain.toSeconds());
+                    calls.drain().toSeconds());
         }
-        threads.end();
-        web.ifPresent(WebSide::close);
-        metrics.close();
-        services.end();
+        calls.threads().end();
+        listeners.close();
+        calls.metrics().close();
         site.ifPresent(RunningSite::close);
         protection.close();
         backing.release();
@@ -354,31 +329,7 @@ final class RunningServer implements Running {
 
     private void refuseNew() {
         backups.ifPresent(RunningBackups::close);
-        web.ifPresent(WebSide::stopping);
-        services.refuseNew();
-        etcd.ifPresent(EtcdServer::refuseNew);
-        text.ifPresent(TextServer::refuseNew);
-        draining.begin();
-    }
-
-    /// Waits for the calls of all services together, then ends those that are left. HTTP comes
-    /// last, because it tells until then that the server is not ready.
-    ///
-    /// @return whether all calls had ended in time
-    private boolean waitForCalls(Duration most) {
-        long deadline = System.nanoTime() + most.toNanos();
-        try {
-            boolean drained = services.drain(most);
-            drained &= etcd.isEmpty() || etcd.get().drain(left(deadline));
-            drained &= text.isEmpty() || text.get().drain(left(deadline));
-            return (web.isEmpty() || web.get().drain(left(deadline))) && drained;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
-    }
-
-    private static Duration left(long deadline) {
-        return Duration.ofNanos(deadline - System.nanoTime());
+        listeners.refuseNew();
+        calls.draining().begin();
     }
 }

@@ -32,7 +32,7 @@ import java.util.function.Predicate;
 /// This server as a site, as its APIs report it. Safe for concurrent use. Lifetime: must be
 /// closed before the store.
 final class RunningSite implements Sites, AutoCloseable {
-    private static final System.Logger LOGGER = System.getLogger(RunningSite.class.getName());
+    private static final System.Logger LOGGER = System.getLogger("dev.longboat.server.RunningSite");
     private static final int CONFLICTS_COUNTED = 1000;
     private static final Duration RETRY = Duration.ofMillis(100);
 

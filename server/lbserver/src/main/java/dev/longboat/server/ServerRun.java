@@ -29,6 +29,7 @@ import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.net.BindException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -68,7 +69,7 @@ final class ServerRun {
         } catch (StoreException e) {
             return told(e);
         } catch (IOException e) {
-            tell("cannot listen on " + String.join(", ", config.listen()) + ", port " + ports() + ": " + rootMessage(e)
+            tell("cannot listen on " + String.join(", ", config.listen()) + ", " + ports() + ": " + rootMessage(e)
                     + ". Is another server running? --port picks another port, 0 a free one; so do --http-port,"
                     + " --etcd-port and --text-port");
             return ExitCode.CANNOT_LISTEN;
@@ -259,14 +260,12 @@ final class ServerRun {
     }
 
     private String ports() {
-        String ports = config.ports().stream().map(String::valueOf).collect(Collectors.joining(", "));
-        int http = config.httpPort().orElse(ServerConfig.USUAL_HTTP_PORT); // The usual one refuses no start.
-        return ports
-                + config.etcd().map(etcd -> ", etcd port " + etcd.port()).orElse("")
-                + (config.textPort().isPresent()
-                        ? ", text port " + config.textPort().getAsInt()
-                        : "")
-                + (http == ServerConfig.USUAL_HTTP_PORT ? "" : ", HTTP port " + http);
+        return Arrays.stream(Port.values())
+                .filter(port -> !port.numbers(config).isEmpty())
+                .map(port -> port.numbers(config).stream()
+                        .map(String::valueOf)
+                        .collect(Collectors.joining(", ", port.label() + " ", "")))
+                .collect(Collectors.joining(", "));
     }
 
     private void tell(String fault) {

@@ -5,8 +5,6 @@ import dev.longboat.api.TrimSettings;
 import dev.longboat.disk.DataDirectory;
 import dev.longboat.peers.Address;
 import dev.longboat.proto.v1.NodeState;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,7 +80,7 @@ final class StartScreen {
                         "  text on     " + String.join(" and ", text.listening().names())));
         server.web()
                 .ifPresent(web -> lines.add("  console     " + (config.isEncrypted() ? "https://" : "http://")
-                        + shown(host(web.listening()), config.publicNames()) + ":"
+                        + shown(web.listening().host(), config.publicNames()) + ":"
                         + web.listening().port() + "/"));
         if (!listening.isLoopback()
                 && !config.isEncrypted()
@@ -139,7 +137,7 @@ final class StartScreen {
         return config.node()
                 .flatMap(NodeConfig::clientAddress)
                 .map(Address::toString)
-                .orElseGet(() -> shown(host(listening), config.publicNames()) + ":" + listening.port());
+                .orElseGet(() -> shown(listening.host(), config.publicNames()) + ":" + listening.port());
     }
 
     /// Returns the name to show for a host. Nobody outside a container knows its id, so a public
@@ -167,23 +165,6 @@ final class StartScreen {
         return config.isEncrypted()
                 ? "Try, in another terminal, with LONGBOAT_CA naming your CA's certificate:"
                 : "Try, in another terminal:";
-    }
-
-    /// Returns the name or address by which other machines call this one.
-    static String host(Listening listening) {
-        InetAddress address = listening.sockets().stream()
-                .map(InetSocketAddress::getAddress)
-                .filter(it -> !it.isLoopbackAddress())
-                .findFirst()
-                .orElse(InetAddress.getLoopbackAddress());
-        if (address.isLoopbackAddress()) {
-            return "localhost";
-        }
-        if (address.isAnyLocalAddress()) {
-            return OwnCertificates.machineName().orElse("localhost");
-        }
-        String text = address.getHostAddress().split("%", 2)[0];
-        return text.contains(":") ? "[" + text + "]" : text;
     }
 
     private static String mib(long bytes) {

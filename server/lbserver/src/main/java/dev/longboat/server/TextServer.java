@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /// The network side of the text protocol: its ports and its event loops. Safe for concurrent use.
-final class TextServer {
+final class TextServer implements Listener {
     private static final int LOOPS = 2;
     private static final int BACKLOG = 128;
     private static final Duration LOOK = Duration.ofMillis(10);
@@ -70,7 +70,7 @@ final class TextServer {
         for (InetSocketAddress socket : listening.sockets()) {
             ChannelFuture bound = bootstrap.bind(socket).awaitUninterruptibly();
             if (!bound.isSuccess()) {
-                server.end();
+                server.close();
                 throw new IOException("the text port cannot be listened on", bound.cause());
             }
             server.listeners.add(bound.channel());
@@ -79,12 +79,14 @@ final class TextServer {
     }
 
     /// Returns the addresses on which the text protocol is served.
-    Listening listening() {
+    @Override
+    public Listening listening() {
         return listening;
     }
 
     /// Takes no new connection, and tells every client that the server is stopping.
-    void refuseNew() {
+    @Override
+    public void refuseNew() {
         listeners.forEach(listener -> listener.close().awaitUninterruptibly());
         service.stop();
     }
@@ -92,18 +94,20 @@ final class TextServer {
     /// Waits for the answers in flight, then ends the connections that are left.
     ///
     /// @return whether all connections had ended in time
-    boolean drain(Duration most) throws InterruptedException {
+    @Override
+    public boolean drain(Duration most) throws InterruptedException {
         long deadline = System.nanoTime() + most.toNanos();
         while (service.connections() > 0 && System.nanoTime() < deadline) {
             TimeUnit.MILLISECONDS.sleep(LOOK.toMillis());
         }
         boolean drained = service.connections() == 0;
-        end();
+        close();
         return drained;
     }
 
     /// Ends every connection at once.
-    void end() {
+    @Override
+    public void close() {
         loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
     }
 }

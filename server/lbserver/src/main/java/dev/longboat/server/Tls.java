@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /// The TLS of all ports: 1.3 and 1.2, with the newest certificate. Safe for concurrent use, except
 /// that one thread alone calls [#look].
 final class Tls {
-    private static final System.Logger LOGGER = System.getLogger(Tls.class.getName());
+    private static final System.Logger LOGGER = System.getLogger("dev.longboat.server.Tls");
     private static final String[] VERSIONS = {"TLSv1.3", "TLSv1.2"};
 
     /// How long a client may continue an earlier session without showing its certificate again.

@@ -19,7 +19,7 @@ import java.util.Optional;
 /// gets defaults with which it does not grow for ever. Another store keeps what it has, so that no
 /// client wipes its history unasked. Confined to one thread at a time.
 final class TrimSetup {
-    private static final System.Logger LOGGER = System.getLogger(TrimSetup.class.getName());
+    private static final System.Logger LOGGER = System.getLogger("dev.longboat.server.TrimSetup");
     private static final Duration NEW_HISTORY = Duration.ofHours(24);
 
     private final ServerConfig config;

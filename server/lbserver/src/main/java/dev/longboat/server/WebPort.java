@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 /// The port of HTTP, on the addresses of the services. It is chosen before the store is opened, and
 /// held until the server ends, so health checks are answered all the time. Safe for concurrent use.
 final class WebPort implements AutoCloseable {
-    private static final System.Logger LOGGER = System.getLogger(WebPort.class.getName());
+    private static final System.Logger LOGGER = System.getLogger("dev.longboat.server.WebPort");
     private static final int USUAL_PORT = 8080;
 
     /// How many ports are tried from the usual one on.

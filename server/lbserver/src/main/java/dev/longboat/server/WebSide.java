@@ -30,8 +30,8 @@ import java.util.concurrent.TimeUnit;
 
 /// Serves the console, metrics and health by HTTP, on the addresses of the services but on another
 /// port. Safe for concurrent use.
-final class WebSide implements AutoCloseable {
-    private static final System.Logger LOGGER = System.getLogger(WebSide.class.getName());
+final class WebSide implements Listener {
+    private static final System.Logger LOGGER = System.getLogger("dev.longboat.server.WebSide");
 
     private final Prepared parts;
     private final WebPort port;
@@ -173,7 +173,7 @@ final class WebSide implements AutoCloseable {
                     new WebEntrance(shared.slots(), tls.isPresent(), new SparseLog()),
                     resources.budget(),
                     tls.isPresent() ? Optional.of(tls.get().forHttp()) : Optional.empty(),
-                    tls.isPresent() ? Set.of() : Set.copyOf(OwnCertificates.hosts(config, listening)),
+                    tls.isPresent() ? Set.of() : Set.copyOf(OwnCertificates.hosts(config, listening.sockets())),
                     Set.copyOf(config.publicNames()));
         }
     }
@@ -195,13 +195,15 @@ final class WebSide implements AutoCloseable {
     }
 
     /// Returns the addresses on which HTTP is served.
-    Listening listening() {
+    @Override
+    public Listening listening() {
         return listening;
     }
 
     /// Reports from now on that the server is stopping and not ready, and ends all streams of
     /// events.
-    void stopping() {
+    @Override
+    public void refuseNew() {
         warmingUp.interrupt();
         health.stopping();
         service.endEvents();
@@ -210,7 +212,8 @@ final class WebSide implements AutoCloseable {
     /// Takes no new request, and waits for those under way.
     ///
     /// @return whether all of them had ended in time
-    boolean drain(Duration most) throws InterruptedException {
+    @Override
+    public boolean drain(Duration most) throws InterruptedException {
         threads.requests().shutdown();
         return threads.requests().awaitTermination(Math.max(0, most.toMillis()), TimeUnit.MILLISECONDS);
     }

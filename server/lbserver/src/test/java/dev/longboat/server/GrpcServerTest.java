@@ -137,7 +137,7 @@ final class GrpcServerTest {
         channels.forEach(ManagedChannel::shutdownNow);
         server.refuseNew();
         assertThat(server.drain(HangTimeout.DURATION)).isTrue();
-        server.end();
+        server.close();
         threads.end();
         store.close();
     }

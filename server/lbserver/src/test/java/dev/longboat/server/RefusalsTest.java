@@ -114,7 +114,7 @@ final class RefusalsTest {
         channel.shutdownNow();
         server.refuseNew();
         server.drain(Duration.ofSeconds(10));
-        server.end();
+        server.close();
         threads.end();
         access.close();
         store.close();

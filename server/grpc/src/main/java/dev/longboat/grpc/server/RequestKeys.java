@@ -16,9 +16,9 @@ final class RequestKeys {
         return switch (message) {
             case ByteString named -> named;
             case GetRequest get -> get.getKey();
-            case SessionItem.Request.Get(GetRequest get) -> get.getKey();
+
             case Transaction transaction -> firstSet(transaction);
-            case SessionItem.Request.Transact(var transaction) -> firstSet(transaction);
+
             case RangeRequest range -> range.getPrefix();
             case WatchRequest watch -> watch.hasKey() ? watch.getKey() : watch.getPrefix();
             case HistoryRequest history -> history.getKey();

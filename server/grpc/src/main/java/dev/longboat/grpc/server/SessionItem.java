@@ -1,5 +1,6 @@
 package dev.longboat.grpc.server;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.DiscardUnknownFieldsParser;
 import com.google.protobuf.ExtensionRegistryLite;
@@ -47,6 +48,15 @@ record SessionItem(long id, Request request) {
                 case Missing _ -> SessionResponse.ERROR_FIELD_NUMBER;
             };
         }
+    }
+
+    /// Returns the key for the list of slow calls; empty if there is none.
+    ByteString key() {
+        return switch (request) {
+            case Request.Get(var get) -> RequestKeys.of(get);
+            case Request.Transact(var transaction) -> RequestKeys.of(transaction);
+            case Request.Set _, Request.Delete _, Request.Stat _, Request.Missing _ -> ByteString.EMPTY;
+        };
     }
 
     static SessionItem decode(CodedInputStream in) throws IOException {

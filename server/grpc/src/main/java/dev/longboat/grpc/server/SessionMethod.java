@@ -348,7 +348,7 @@ final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Re
 
             void start() {
                 course.begin(1);
-                course.about(RequestKeys.of(item.request()));
+                course.about(item.key());
                 if (!budget.tryTake(requestBytes)) {
                     budget.take(requestBytes);
                     fail(budget.refusal().notApplied());
