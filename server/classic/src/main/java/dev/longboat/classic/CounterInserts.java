@@ -14,7 +14,7 @@ import dev.longboat.calls.Failures;
 import dev.longboat.calls.Reply;
 import dev.longboat.engine.Caller;
 import dev.longboat.grpc.RefusedException;
-import dev.longboat.grpc.server.SharedBytes;
+import dev.longboat.grpc.method.SharedBytes;
 import dev.longboat.proto.kvs.ChaveValor;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;

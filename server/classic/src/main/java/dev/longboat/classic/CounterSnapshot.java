@@ -7,7 +7,7 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.Order;
 import dev.longboat.api.View;
 import dev.longboat.calls.Reply;
-import dev.longboat.grpc.server.ReplySource;
+import dev.longboat.grpc.method.ReplySource;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -3,7 +3,7 @@ package dev.longboat.classic;
 import dev.longboat.calls.Reply;
 import dev.longboat.grpc.Failure;
 import dev.longboat.grpc.RefusedException;
-import dev.longboat.grpc.server.FailureReply;
+import dev.longboat.grpc.method.FailureReply;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

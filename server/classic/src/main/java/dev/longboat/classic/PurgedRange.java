@@ -11,7 +11,7 @@ import dev.longboat.api.Order;
 import dev.longboat.calls.ConnectionBudget;
 import dev.longboat.calls.Reply;
 import dev.longboat.grpc.RefusedException;
-import dev.longboat.grpc.server.ReplySource;
+import dev.longboat.grpc.method.ReplySource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

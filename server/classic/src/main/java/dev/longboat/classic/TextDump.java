@@ -7,7 +7,7 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.Order;
 import dev.longboat.calls.ConnectionBudget;
-import dev.longboat.grpc.server.ValueBytes;
+import dev.longboat.grpc.method.ValueBytes;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;

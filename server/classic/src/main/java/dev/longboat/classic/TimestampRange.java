@@ -8,7 +8,7 @@ import dev.longboat.api.KeyValue;
 import dev.longboat.api.Order;
 import dev.longboat.api.View;
 import dev.longboat.calls.Reply;
-import dev.longboat.grpc.server.ReplySource;
+import dev.longboat.grpc.method.ReplySource;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;

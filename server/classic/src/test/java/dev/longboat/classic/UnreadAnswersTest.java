@@ -9,7 +9,7 @@ import dev.longboat.access.GuardedStore;
 import dev.longboat.api.Key;
 import dev.longboat.api.View;
 import dev.longboat.calls.ByteBudget;
-import dev.longboat.grpc.server.ReplySource;
+import dev.longboat.grpc.method.ReplySource;
 import dev.longboat.proto.keyvalue.GetRequest;
 import dev.longboat.proto.keyvalue.KeyValueGrpc;
 import dev.longboat.proto.project.KeyRange;

@@ -10,7 +10,7 @@ import dev.longboat.api.Value;
 import dev.longboat.etcdproto.Compare;
 import dev.longboat.grpc.Failure;
 import dev.longboat.grpc.RefusedException;
-import dev.longboat.grpc.server.SharedBytes;
+import dev.longboat.grpc.method.SharedBytes;
 import dev.longboat.proto.v1.ErrorReason;
 import java.io.IOException;
 import java.io.InputStream;

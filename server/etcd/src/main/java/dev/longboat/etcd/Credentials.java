@@ -1,7 +1,7 @@
 package dev.longboat.etcd;
 
 import dev.longboat.etcdproto.AuthGrpc;
-import dev.longboat.grpc.server.GrpcSetup;
+import dev.longboat.grpc.method.GrpcSetup;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 

@@ -3,8 +3,8 @@ package dev.longboat.etcd;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import dev.longboat.calls.CallResources;
-import dev.longboat.grpc.server.ReceivedMarshaller;
-import dev.longboat.grpc.server.UnaryMethod;
+import dev.longboat.grpc.method.ReceivedMarshaller;
+import dev.longboat.grpc.method.UnaryMethod;
 
 /// What every service of the etcd API is made from. Safe for concurrent use.
 public record EtcdContext(CallResources resources, EtcdOptions options, Headers headers) {

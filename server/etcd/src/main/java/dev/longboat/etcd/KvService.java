@@ -10,8 +10,8 @@ import dev.longboat.etcdproto.KVGrpc;
 import dev.longboat.etcdproto.PutRequest;
 import dev.longboat.etcdproto.RangeRequest;
 import dev.longboat.etcdproto.TxnRequest;
-import dev.longboat.grpc.server.ServiceAssembly;
-import dev.longboat.grpc.server.StreamedMethod;
+import dev.longboat.grpc.method.ServiceAssembly;
+import dev.longboat.grpc.method.StreamedMethod;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 

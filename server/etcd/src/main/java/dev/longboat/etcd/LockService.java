@@ -12,7 +12,7 @@ import dev.longboat.etcdproto.LockGrpc;
 import dev.longboat.etcdproto.LockRequest;
 import dev.longboat.etcdproto.LockResponse;
 import dev.longboat.etcdproto.UnlockRequest;
-import dev.longboat.grpc.server.ServiceAssembly;
+import dev.longboat.grpc.method.ServiceAssembly;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 import java.util.Optional;

@@ -12,7 +12,7 @@ import dev.longboat.calls.Limits;
 import dev.longboat.calls.Reply;
 import dev.longboat.engine.Watch;
 import dev.longboat.etcdproto.LeaderResponse;
-import dev.longboat.grpc.server.ReplySource;
+import dev.longboat.grpc.method.ReplySource;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

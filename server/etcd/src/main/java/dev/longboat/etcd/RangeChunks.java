@@ -9,7 +9,7 @@ import dev.longboat.calls.Limits;
 import dev.longboat.calls.Reply;
 import dev.longboat.etcdproto.RangeResponse;
 import dev.longboat.etcdproto.RangeStreamResponse;
-import dev.longboat.grpc.server.ReplySource;
+import dev.longboat.grpc.method.ReplySource;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -17,7 +17,7 @@ import dev.longboat.calls.SlowCalls;
 import dev.longboat.etcdproto.RangeRequest;
 import dev.longboat.etcdproto.RangeResponse;
 import dev.longboat.grpc.RefusedException;
-import dev.longboat.grpc.server.ReplySource;
+import dev.longboat.grpc.method.ReplySource;
 import io.grpc.Status;
 import java.util.Optional;
 

@@ -6,7 +6,7 @@ import dev.longboat.backup.ArchiveSource;
 import dev.longboat.calls.Reply;
 import dev.longboat.disk.Clock;
 import dev.longboat.etcdproto.SnapshotResponse;
-import dev.longboat.grpc.server.ReplySource;
+import dev.longboat.grpc.method.ReplySource;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -12,7 +12,7 @@ import dev.longboat.etcdproto.DeleteRangeRequest;
 import dev.longboat.etcdproto.PutRequest;
 import dev.longboat.etcdproto.RequestOp;
 import dev.longboat.etcdproto.TxnRequest;
-import dev.longboat.grpc.server.SharedBytes;
+import dev.longboat.grpc.method.SharedBytes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,8 +2,8 @@ package dev.longboat.etcd;
 
 import dev.longboat.etcdproto.WatchGrpc;
 import dev.longboat.etcdproto.WatchRequest;
-import dev.longboat.grpc.server.DuplexMethod;
-import dev.longboat.grpc.server.ServiceAssembly;
+import dev.longboat.grpc.method.DuplexMethod;
+import dev.longboat.grpc.method.ServiceAssembly;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 

@@ -14,7 +14,7 @@ import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.engine.StorePorts;
 import dev.longboat.etcdproto.KVGrpc;
-import dev.longboat.grpc.server.GrpcSetup;
+import dev.longboat.grpc.method.GrpcSetup;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import io.etcd.jetcd.Client;

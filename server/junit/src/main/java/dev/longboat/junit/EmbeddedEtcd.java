@@ -17,7 +17,7 @@ import dev.longboat.etcd.EtcdServices;
 import dev.longboat.etcd.LocalMember;
 import dev.longboat.etcd.gateway.Gateway;
 import dev.longboat.etcd.gateway.Pages;
-import dev.longboat.grpc.server.GrpcSetup;
+import dev.longboat.grpc.method.GrpcSetup;
 import dev.longboat.transport.ConnectionGate;
 import dev.longboat.transport.ConnectionSlots;
 import dev.longboat.transport.SocketTransport;

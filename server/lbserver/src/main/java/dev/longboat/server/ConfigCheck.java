@@ -1,6 +1,13 @@
 package dev.longboat.server;
 
 import dev.longboat.disk.DataDirectory;
+import dev.longboat.server.config.ConfigException;
+import dev.longboat.server.config.ServerConfig;
+import dev.longboat.server.config.Setting;
+import dev.longboat.server.config.SiteConfig;
+import dev.longboat.server.listen.Listening;
+import dev.longboat.server.node.Protection;
+import dev.longboat.server.node.SecretFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,14 @@
 package dev.longboat.server;
 
+import dev.longboat.server.config.ConfigException;
+import dev.longboat.server.config.ConfigListing;
+import dev.longboat.server.config.ConfigReading;
+import dev.longboat.server.config.Given;
+import dev.longboat.server.config.Machine;
+import dev.longboat.server.config.ServerCommand;
+import dev.longboat.server.config.ServerConfig;
+import dev.longboat.server.config.Setting;
+import dev.longboat.server.config.Settings;
 import dev.longboat.text.TypedPath;
 import java.io.PrintStream;
 import java.nio.file.Path;

@@ -2,6 +2,11 @@ package dev.longboat.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longboat.server.config.ConfigException;
+import dev.longboat.server.config.ConfigReading;
+import dev.longboat.server.config.Machine;
+import dev.longboat.server.config.ServerConfig;
+import dev.longboat.server.config.Settings;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -1,5 +1,8 @@
 package dev.longboat.server;
 
+import dev.longboat.server.config.ConfigFile;
+import dev.longboat.server.config.Given;
+import dev.longboat.server.config.Setting;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

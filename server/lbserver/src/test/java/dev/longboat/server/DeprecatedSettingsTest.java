@@ -3,6 +3,11 @@ package dev.longboat.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longboat.server.config.ConfigException;
+import dev.longboat.server.config.ConfigListing;
+import dev.longboat.server.config.ConfigReading;
+import dev.longboat.server.config.Machine;
+import dev.longboat.server.config.ServerConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -10,6 +10,8 @@ import dev.longboat.certs.Authority;
 import dev.longboat.certs.KeyedCertificate;
 import dev.longboat.etcdproto.KVGrpc;
 import dev.longboat.etcdproto.RangeRequest;
+import dev.longboat.server.config.Setting;
+import dev.longboat.server.node.RunningServer;
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.handler.ssl.JdkSslContext;

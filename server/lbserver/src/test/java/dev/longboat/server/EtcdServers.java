@@ -1,5 +1,15 @@
 package dev.longboat.server;
 
+import dev.longboat.server.config.ConfigException;
+import dev.longboat.server.config.ConfigReading;
+import dev.longboat.server.config.Given;
+import dev.longboat.server.config.Machine;
+import dev.longboat.server.config.ServerConfig;
+import dev.longboat.server.config.Setting;
+import dev.longboat.server.config.Settings;
+import dev.longboat.server.node.Running;
+import dev.longboat.server.node.RunningNode;
+import dev.longboat.server.node.RunningServer;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import java.io.IOException;

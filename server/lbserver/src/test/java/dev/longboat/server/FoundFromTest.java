@@ -7,6 +7,8 @@ import dev.longboat.backup.internal.KeepPolicy;
 import dev.longboat.peers.SeedSource;
 import dev.longboat.s3.BackupLocation;
 import dev.longboat.s3.S3Options;
+import dev.longboat.server.backup.Founding;
+import dev.longboat.server.config.BackupConfig;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -12,6 +12,7 @@ import dev.longboat.proto.v1.LongboatGrpc;
 import dev.longboat.raft.Cluster;
 import dev.longboat.raft.Node;
 import dev.longboat.raft.NodeId;
+import dev.longboat.server.config.ConfigException;
 import dev.longboat.testkit.SimRandomness;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.longboat.api.StoreException;
 import dev.longboat.client.LongboatClient;
+import dev.longboat.server.config.Setting;
+import dev.longboat.server.node.RunningServer;
 import dev.longboat.testkit.Installed;
 import java.io.IOException;
 import java.io.InputStream;

@@ -3,6 +3,8 @@ package dev.longboat.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.client.LongboatClient;
+import dev.longboat.server.config.Machine;
+import dev.longboat.server.tls.OwnCertificates;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -49,6 +49,7 @@ import dev.longboat.proto.v1.WatchRequest;
 import dev.longboat.raft.Cluster;
 import dev.longboat.raft.Node;
 import dev.longboat.raft.NodeId;
+import dev.longboat.server.config.ConfigException;
 import dev.longboat.testkit.HangTimeout;
 import dev.longboat.testkit.SimRandomness;
 import io.grpc.health.v1.HealthCheckRequest;

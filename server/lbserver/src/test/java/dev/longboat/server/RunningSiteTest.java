@@ -11,6 +11,7 @@ import dev.longboat.engine.SiteStore;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.engine.StorePorts;
+import dev.longboat.server.node.RunningSite;
 import dev.longboat.testkit.CrashChoice;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;

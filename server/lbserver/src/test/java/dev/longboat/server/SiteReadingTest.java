@@ -3,6 +3,10 @@ package dev.longboat.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.mesh.Share;
+import dev.longboat.server.config.Given;
+import dev.longboat.server.config.Setting;
+import dev.longboat.server.config.SiteConfig;
+import dev.longboat.server.config.SiteReading;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;

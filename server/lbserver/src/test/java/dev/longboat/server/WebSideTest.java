@@ -5,6 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.longboat.console.ConsoleSites;
+import dev.longboat.server.config.ConfigReading;
+import dev.longboat.server.config.Given;
+import dev.longboat.server.config.Machine;
+import dev.longboat.server.config.Setting;
+import dev.longboat.server.config.Settings;
+import dev.longboat.server.listen.WarmUp;
+import dev.longboat.server.node.RunningServer;
 import dev.longboat.testkit.HangTimeout;
 import java.io.IOException;
 import java.net.InetAddress;

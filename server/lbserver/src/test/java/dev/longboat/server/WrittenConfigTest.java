@@ -7,6 +7,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.api.Retention;
 import dev.longboat.mesh.BrokerOptions;
+import dev.longboat.server.config.ConfigException;
+import dev.longboat.server.config.ConfigListing;
+import dev.longboat.server.config.ConfigReading;
+import dev.longboat.server.config.Machine;
+import dev.longboat.server.config.ServerConfig;
+import dev.longboat.server.config.Settings;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -84,7 +84,7 @@ final class ModulesTest {
     @Test
     void class_belongsToTheModuleThatCompiledIt() {
         assertThat(Imports.module(MAIN.get("dev.longboat.grpc.Membership"))).isEqualTo("calls");
-        assertThat(Imports.module(MAIN.get("dev.longboat.grpc.server.UnaryMethod")))
+        assertThat(Imports.module(MAIN.get("dev.longboat.grpc.method.UnaryMethod")))
                 .isEqualTo("grpc");
     }
 

@@ -3,7 +3,7 @@ package dev.longboat.etcd.gateway;
 import com.google.protobuf.Descriptors.Descriptor;
 import dev.longboat.calls.ConnectionBudget;
 import dev.longboat.calls.Failures;
-import dev.longboat.grpc.server.GrpcSetup;
+import dev.longboat.grpc.method.GrpcSetup;
 import io.grpc.Attributes;
 import io.grpc.KnownLength;
 import io.grpc.Metadata;

@@ -2,7 +2,7 @@ package dev.longboat.etcd.gateway;
 
 import dev.longboat.calls.ConnectionBudget;
 import dev.longboat.calls.StreamControl;
-import dev.longboat.grpc.server.GrpcSetup;
+import dev.longboat.grpc.method.GrpcSetup;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.Status;

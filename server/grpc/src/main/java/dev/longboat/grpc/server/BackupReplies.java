@@ -6,6 +6,7 @@ import dev.longboat.backup.BackupPart;
 import dev.longboat.backup.BackupSource;
 import dev.longboat.backup.HeldFile;
 import dev.longboat.calls.Reply;
+import dev.longboat.grpc.method.ReplySource;
 import dev.longboat.proto.v1.BackupBegin;
 import dev.longboat.proto.v1.BackupChunk;
 import dev.longboat.proto.v1.BackupEnd;

@@ -19,6 +19,7 @@ import dev.longboat.calls.PageBudget;
 import dev.longboat.calls.Reply;
 import dev.longboat.calls.Responder;
 import dev.longboat.calls.Writing;
+import dev.longboat.grpc.method.Views;
 import dev.longboat.proto.v1.EraseRequest;
 import dev.longboat.proto.v1.EraseResponse;
 import dev.longboat.proto.v1.FindRevisionRequest;

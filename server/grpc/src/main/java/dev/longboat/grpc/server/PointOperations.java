@@ -19,6 +19,7 @@ import dev.longboat.calls.Reading;
 import dev.longboat.calls.Reply;
 import dev.longboat.calls.Responder;
 import dev.longboat.calls.Writing;
+import dev.longboat.grpc.method.Views;
 import dev.longboat.proto.v1.DeleteRequest;
 import dev.longboat.proto.v1.DeleteResponse;
 import dev.longboat.proto.v1.GetRequest;

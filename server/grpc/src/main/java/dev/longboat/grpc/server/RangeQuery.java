@@ -7,6 +7,7 @@ import dev.longboat.calls.Limits;
 import dev.longboat.calls.Numbers;
 import dev.longboat.grpc.Failure;
 import dev.longboat.grpc.RefusedException;
+import dev.longboat.grpc.method.Views;
 import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.proto.v1.RangeRequest;
 
@@ -15,7 +16,7 @@ import dev.longboat.proto.v1.RangeRequest;
 /// @param byPrefix whether the request names a prefix; such requests are counted separately
 /// @param limit the most pairs to answer, 0 for all
 /// @param inlineBytesMax the longest value that the answer contains; longer ones are left out
-record RangeQuery(
+public record RangeQuery(
         KeyRange keys,
         boolean byPrefix,
         View view,
@@ -25,7 +26,7 @@ record RangeQuery(
         boolean countOnly,
         long inlineBytesMax) {
 
-    static RangeQuery of(RangeRequest request) {
+    public static RangeQuery of(RangeRequest request) {
         KeyRange keys = switch (request.getSelectorCase()) {
             case PREFIX -> Keys.prefix(request.getPrefix());
             case RANGE -> Keys.range(request.getRange());

@@ -11,6 +11,8 @@ import dev.longboat.api.PartialCount;
 import dev.longboat.api.RevisionException;
 import dev.longboat.calls.Limits;
 import dev.longboat.calls.Reply;
+import dev.longboat.grpc.method.ReplySource;
+import dev.longboat.grpc.method.ValueBytes;
 import dev.longboat.proto.v1.RangeChunk;
 import dev.longboat.proto.v1.RangeEnd;
 import java.util.ArrayList;
@@ -20,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Makes the answer to a range, all at one revision, in chunks of about 256 KiB. A value that does
 /// not fit into the rest of a chunk continues in the next ones. Confined to one thread at a time.
-final class RangeSource implements ReplySource {
+public final class RangeSource implements ReplySource {
     /// The bytes that a pair may need besides its key and value.
     private static final int PAIR_OVERHEAD_BYTES = 128;
 
@@ -46,7 +48,7 @@ final class RangeSource implements ReplySource {
 
     /// @param signal to be called when the source can continue
     /// @param whenWhole runs when the last message of the answer has been made
-    RangeSource(GuardedStore store, RangeQuery query, Runnable signal, Runnable whenWhole) {
+    public RangeSource(GuardedStore store, RangeQuery query, Runnable signal, Runnable whenWhole) {
         this.store = store;
         this.query = query;
         this.uncounted = query.keys();

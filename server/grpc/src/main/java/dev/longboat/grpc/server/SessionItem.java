@@ -7,6 +7,7 @@ import com.google.protobuf.ExtensionRegistryLite;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import com.google.protobuf.WireFormat;
+import dev.longboat.grpc.method.RequestKeys;
 import dev.longboat.proto.v1.DeleteRequest;
 import dev.longboat.proto.v1.GetRequest;
 import dev.longboat.proto.v1.SessionRequest;
@@ -86,7 +87,7 @@ record SessionItem(long id, Request request) {
     }
 
     /// Returns the number of a field; 0 if it has the wrong type. Protobuf takes such a field for
-    /// an unknown one, and so [DecodedSize] has not looked into it.
+    /// an unknown one, and so `DecodedSize` has not looked into it.
     private static int field(int tag) {
         int field = WireFormat.getTagFieldNumber(tag);
         int type = field == SessionRequest.ID_FIELD_NUMBER

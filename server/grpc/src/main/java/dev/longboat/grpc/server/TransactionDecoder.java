@@ -12,6 +12,7 @@ import dev.longboat.calls.Limits;
 import dev.longboat.calls.Numbers;
 import dev.longboat.grpc.Failure;
 import dev.longboat.grpc.RefusedException;
+import dev.longboat.grpc.method.SharedBytes;
 import dev.longboat.proto.v1.DeleteRangeRequest;
 import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.proto.v1.RangeRequest;
@@ -21,7 +22,7 @@ import java.util.function.LongSupplier;
 
 /// Translates a transaction from the wire into one of the engine, and checks what the engine does
 /// not know about. Confined to the call that it decodes.
-final class TransactionDecoder {
+public final class TransactionDecoder {
     private final LongSupplier leaseIds;
     private final int stepsMax;
     private int steps;
@@ -37,7 +38,7 @@ final class TransactionDecoder {
     /// @param leaseIds draws ids that no lease has
     /// @throws RefusedException when the transaction is too large or too deep, or has an invalid
     ///     step
-    static Transaction decode(dev.longboat.proto.v1.Transaction transaction, LongSupplier leaseIds) {
+    public static Transaction decode(dev.longboat.proto.v1.Transaction transaction, LongSupplier leaseIds) {
         int stepsMax = isBulk(transaction) ? Limits.BULK_PUTS_MAX : Limits.TRANSACTION_STEPS_MAX;
         return new TransactionDecoder(leaseIds, stepsMax).transaction(transaction, 1);
     }

@@ -9,6 +9,9 @@ import dev.longboat.calls.CallStatistics;
 import dev.longboat.calls.Keys;
 import dev.longboat.calls.Limits;
 import dev.longboat.calls.Reply;
+import dev.longboat.grpc.method.ReplySource;
+import dev.longboat.grpc.method.ValueBytes;
+import dev.longboat.grpc.method.Views;
 import dev.longboat.proto.v1.GetRequest;
 import dev.longboat.proto.v1.GetStreamHead;
 import dev.longboat.proto.v1.GetStreamResponse;
@@ -16,7 +19,7 @@ import java.util.Optional;
 
 /// Sends one value of any size: first a head, then its bytes in chunks. Confined to one thread at a
 /// time.
-final class ValueSource implements ReplySource {
+public final class ValueSource implements ReplySource {
     private final GuardedStore store;
     private final CallStatistics statistics;
     private final Key key;
@@ -28,7 +31,7 @@ final class ValueSource implements ReplySource {
     /// The bytes of the value. Absent until the head is made, and when there is no value to send.
     private Optional<ValueBytes> bytes = Optional.empty();
 
-    ValueSource(GuardedStore store, CallStatistics statistics, GetRequest request) {
+    public ValueSource(GuardedStore store, CallStatistics statistics, GetRequest request) {
         this.store = store;
         this.statistics = statistics;
         this.key = Keys.of(request.getKey());

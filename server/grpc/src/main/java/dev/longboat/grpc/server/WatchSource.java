@@ -18,6 +18,7 @@ import dev.longboat.calls.Reply;
 import dev.longboat.engine.Watch;
 import dev.longboat.grpc.Failure;
 import dev.longboat.grpc.RefusedException;
+import dev.longboat.grpc.method.ReplySource;
 import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.proto.v1.KeyVersion;
 import dev.longboat.proto.v1.WatchEvent;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /// Sends what a watch reports: each batch from the store, in messages of about 64 KiB. Between
 /// revisions it waits for the store's signal and holds nothing. Confined to one thread at a time,
 /// except that signals may come from any thread.
-final class WatchSource implements ReplySource {
+public final class WatchSource implements ReplySource {
     private static final long PROGRESS_MS = 10_000;
     private static final long PROGRESS_MS_MIN = 100;
     private static final long PROGRESS_MS_MAX = 3_600_000;
@@ -57,7 +58,7 @@ final class WatchSource implements ReplySource {
     /// Whether the last message ended within a revision. One without events would seem to end it.
     private boolean partial;
 
-    WatchSource(
+    public WatchSource(
             CallResources resources,
             GuardedStore store,
             ConnectionBudget budget,

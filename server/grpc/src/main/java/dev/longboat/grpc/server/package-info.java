@@ -1,11 +1,8 @@
-/// The native API: `longboat.v1` over gRPC, and what all gRPC services share.
+/// The native API: `longboat.v1` over gRPC.
 ///
 /// **Nouns.** [LongboatService] is the main service; [AdminService], [AccessService],
 /// [ClusterService] and [SitesService] stand beside it. Each gets the `CallResources` of the module
-/// `calls`, and runs on a server that [GrpcSetup] has prepared. A [ReceivedMarshaller] reads each
-/// [Received] message, and a [ReplyMarshaller] writes each reply. A [UnaryMethod], a
-/// [StreamedMethod], a [DuplexMethod] or a [BatchedMethod] connects the two, and owns the life of a
-/// call. [RequestCompression] inflates requests.
+/// `calls`, and is made of the methods of `dev.longboat.grpc.method`.
 ///
 /// `Membership`, `Failure` and `RefusedException` have this package's name, but are in `calls`.
 ///
@@ -34,7 +31,7 @@
 /// - G9. Each call works with the store as its caller may use it. A call that lasts ends soon after
 ///   its caller has lost the rights with which it began, or its node has ceased to admit callers.
 /// - G10. Only Get, GetStream and Range leave the barrier out, and only if the caller allows that
-///   by the [FreshnessHeader] and the node is fresh enough.
+///   by the `FreshnessHeader` and the node is fresh enough.
 @NullMarked
 package dev.longboat.grpc.server;
 

@@ -21,6 +21,7 @@ import dev.longboat.calls.Responder;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.grpc.Failure;
 import dev.longboat.grpc.RefusedException;
+import dev.longboat.grpc.method.ReplySource;
 import dev.longboat.proto.v1.DeleteRequest;
 import dev.longboat.proto.v1.EraseRequest;
 import dev.longboat.proto.v1.FindRevisionRequest;

@@ -8,6 +8,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import dev.longboat.api.Lease;
+import dev.longboat.grpc.method.Received;
+import dev.longboat.grpc.method.UnaryMethod;
 import dev.longboat.proto.v1.Condition;
 import dev.longboat.proto.v1.GetLeaseRequest;
 import dev.longboat.proto.v1.GetLeaseResponse;

@@ -23,6 +23,7 @@ import dev.longboat.disk.Clock;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.engine.StorePorts;
+import dev.longboat.grpc.method.GrpcSetup;
 import dev.longboat.proto.v1.GetRequest;
 import dev.longboat.proto.v1.GetResponse;
 import dev.longboat.proto.v1.LongboatGrpc;
@@ -53,17 +54,17 @@ import java.util.function.UnaryOperator;
 
 /// A real store behind the native service, on a free port of the loopback, with a channel to it.
 /// Confined to the test's thread.
-final class OpenService implements AutoCloseable {
+public final class OpenService implements AutoCloseable {
     private static final StoreOptions OPTIONS = StoreOptions.defaults().withMemoryBytes(32 << 20);
 
-    final Store store;
-    final Access access;
-    final CallResources resources;
+    public final Store store;
+    public final Access access;
+    public final CallResources resources;
     final ManagedChannel channel;
 
     /// The threads that read from the disk. A test can keep them busy.
-    final ExecutorService readers = Executors.newFixedThreadPool(2);
-    final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1);
+    public final ExecutorService readers = Executors.newFixedThreadPool(2);
+    public final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1);
     private final Server server;
 
     private OpenService(Store store, long bytesMax) {
@@ -128,7 +129,7 @@ final class OpenService implements AutoCloseable {
         return new StallTimeout(resources.budget(), Duration.ofSeconds(2), Duration.ofSeconds(1));
     }
 
-    static OpenService at(Path directory) {
+    public static OpenService at(Path directory) {
         return withBudget(directory, 320 << 20);
     }
 
@@ -145,32 +146,32 @@ final class OpenService implements AutoCloseable {
         return new OpenService(Store.open(directory, OPTIONS), 320 << 20, sites);
     }
 
-    static OpenService withBudget(Path directory, long bytesMax) {
+    public static OpenService withBudget(Path directory, long bytesMax) {
         return new OpenService(Store.open(directory, OPTIONS), bytesMax);
     }
 
     /// Opens a new store on a simulated disk, which can be made to hang.
-    static OpenService withBudget(SimDisk disk, long bytesMax) {
+    public static OpenService withBudget(SimDisk disk, long bytesMax) {
         return new OpenService(
                 Store.open(new StorePorts(disk, Clock.system(), new SimRandomness(7), true), OPTIONS), bytesMax);
     }
 
-    LongboatGrpc.LongboatBlockingStub stub() {
+    public LongboatGrpc.LongboatBlockingStub stub() {
         return LongboatGrpc.newBlockingStub(channel);
     }
 
-    SetResponse set(String key, byte[] value) {
+    public SetResponse set(String key, byte[] value) {
         return stub().set(SetRequest.newBuilder()
                 .setKey(bytes(key))
                 .setValue(ByteString.copyFrom(value))
                 .build());
     }
 
-    SetResponse set(String key, String value) {
+    public SetResponse set(String key, String value) {
         return set(key, value.getBytes(UTF_8));
     }
 
-    GetResponse get(String key) {
+    public GetResponse get(String key) {
         return stub().get(GetRequest.newBuilder().setKey(bytes(key)).build());
     }
 
@@ -183,12 +184,12 @@ final class OpenService implements AutoCloseable {
         }
     }
 
-    static ByteString bytes(String text) {
+    public static ByteString bytes(String text) {
         return ByteString.copyFromUtf8(text);
     }
 
     /// Returns bytes that differ from place to place.
-    static byte[] pattern(int length, int seed) {
+    public static byte[] pattern(int length, int seed) {
         byte[] pattern = new byte[length];
         for (int i = 0; i < length; i++) {
             pattern[i] = (byte) (i * 31 + i / 251 + seed);

@@ -8,6 +8,7 @@ import dev.longboat.api.Key;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
+import dev.longboat.grpc.method.Admission;
 import dev.longboat.proto.v1.AccessGrpc;
 import dev.longboat.proto.v1.CreateTokenRequest;
 import dev.longboat.proto.v1.FoldersRequest;

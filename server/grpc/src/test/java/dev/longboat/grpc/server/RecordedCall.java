@@ -3,6 +3,8 @@ package dev.longboat.grpc.server;
 import dev.longboat.calls.ConnectionBudget;
 import dev.longboat.calls.Reply;
 import dev.longboat.calls.StreamControl;
+import dev.longboat.grpc.method.CallMeter;
+import dev.longboat.grpc.method.Received;
 import io.grpc.Attributes;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -14,25 +16,25 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /// A call without a transport, which records what it is told to send. Safe for concurrent use, once
 /// the test has set it up.
-final class RecordedCall<Q> extends ServerCall<Received<Q>, Reply> {
-    final List<String> events = new CopyOnWriteArrayList<>();
+public final class RecordedCall<Q> extends ServerCall<Received<Q>, Reply> {
+    public final List<String> events = new CopyOnWriteArrayList<>();
 
     /// Runs while a message is being sent.
-    Runnable whileSending = () -> {};
+    public Runnable whileSending = () -> {};
 
     /// Whether the transport accepts more.
-    volatile boolean ready = true;
+    public volatile boolean ready = true;
 
     /// How many requests were asked for.
     int requested;
 
     private final Attributes attributes;
 
-    RecordedCall(ConnectionBudget budget) {
+    public RecordedCall(ConnectionBudget budget) {
         this(budget, StreamControl.NONE);
     }
 
-    RecordedCall(ConnectionBudget budget, StreamControl streams) {
+    public RecordedCall(ConnectionBudget budget, StreamControl streams) {
         this.attributes = CallMeter.connected(Attributes.EMPTY, budget, streams);
     }
 

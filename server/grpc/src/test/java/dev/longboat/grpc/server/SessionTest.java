@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import com.google.protobuf.ByteString;
 import dev.longboat.calls.ConnectionBudget;
 import dev.longboat.calls.StreamControl;
+import dev.longboat.grpc.method.Received;
 import dev.longboat.proto.v1.DeleteRequest;
 import dev.longboat.proto.v1.GetRequest;
 import dev.longboat.proto.v1.LongboatGrpc;

@@ -9,6 +9,7 @@ import dev.longboat.calls.CallStatistics;
 import dev.longboat.calls.Pulse;
 import dev.longboat.calls.SlowCalls;
 import dev.longboat.calls.StreamControl;
+import dev.longboat.grpc.method.GrpcSetup;
 import dev.longboat.proto.v1.GetRequest;
 import dev.longboat.proto.v1.LongboatGrpc;
 import dev.longboat.proto.v1.ReadView;

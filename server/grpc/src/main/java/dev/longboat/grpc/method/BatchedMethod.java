@@ -1,0 +1,424 @@
+package dev.longboat.grpc.method;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.longboat.access.GuardedStore;
+import dev.longboat.calls.ActiveCall;
+import dev.longboat.calls.CallResources;
+import dev.longboat.calls.ConnectionBudget;
+import dev.longboat.calls.Failures;
+import dev.longboat.calls.Reply;
+import dev.longboat.calls.SlowCalls;
+import dev.longboat.grpc.Failure;
+import dev.longboat.proto.v1.ErrorReason;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.Status;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// A method with a stream of requests and a stream of answers. Requests are carried out in batches,
+/// one after another, so that the answers keep their order. Safe for concurrent use.
+///
+/// @param <Q> the request
+public final class BatchedMethod<Q> implements ServerCallHandler<Received<Q>, Reply> {
+    /// The bytes of requests that fill a batch.
+    private static final int BATCH_BYTES_MAX = 1 << 20;
+
+    /// The most bytes of requests that a call may gather.
+    private static final int WHOLE_BYTES_MAX = 64 << 20;
+
+    /// How long a caller must be silent before [BatchPolicy.Start#AFTER_A_PAUSE] begins a batch.
+    private static final int PAUSE_MS = 100;
+
+    private final CallResources resources;
+    private final BatchPolicy batchPolicy;
+    private final Batches<Q> batches;
+    private final FailureReply failures;
+    private final Executor afterAPause =
+            CompletableFuture.delayedExecutor(PAUSE_MS, TimeUnit.MILLISECONDS, Runnable::run);
+
+    /// @param failures chooses a last message to send instead of an error
+    public BatchedMethod(CallResources resources, BatchPolicy batchPolicy, Batches<Q> batches, FailureReply failures) {
+        this.resources = resources;
+        this.batchPolicy = batchPolicy;
+        this.batches = batches;
+        this.failures = failures;
+    }
+
+    /// Carries out the batches of a method.
+    ///
+    /// @param <Q> the request
+    @FunctionalInterface
+    public interface Batches<Q> {
+        /// Begins to carry out a batch, and must not wait. The next batch begins when the answers
+        /// of this one have been sent.
+        ///
+        /// @param store the store as the caller may use it
+        /// @param budget that of the connection, for which writes are committed
+        /// @return completes on any thread with the source of the answers
+        CompletableFuture<ReplySource> begin(List<Q> batch, GuardedStore store, ConnectionBudget budget);
+    }
+
+    @Override
+    public ServerCall.Listener<Received<Q>> startCall(ServerCall<Received<Q>, Reply> call, Metadata headers) {
+        return Admission.begin(resources, call, headers, admission -> {
+            BatchedCall listener = new BatchedCall(call, admission);
+            CallMeter.begun(call, listener);
+            resources.draining().add(listener.whenDraining);
+            call.request(1);
+            return listener;
+        });
+    }
+
+    /// One call. Requests are read one at a time, and only while the batch that is being gathered
+    /// has room. So no more requests are read from a caller that does not read its answers. The
+    /// listener's methods run on the call's event loop, and batches end on any thread. Guarded by
+    /// itself.
+    private final class BatchedCall extends ServerCall.Listener<Received<Q>> implements ActiveCall {
+        private final ServerCall<Received<Q>, Reply> call;
+        private final Admission admission;
+        private final ConnectionBudget budget;
+        private final ReplyPump pump;
+        private final Runnable whenDraining = this::advance;
+
+        @GuardedBy("this")
+        private List<Q> gathered = new ArrayList<>();
+
+        /// The bytes of the gathered requests, taken from the connection's budget.
+        @GuardedBy("this")
+        private int gatheredBytes;
+
+        /// The bytes of the batch under way, which are given back when it has been answered.
+        @GuardedBy("this")
+        private int batchBytes;
+
+        /// The number of requests that have arrived.
+        @GuardedBy("this")
+        private long arrived = 0;
+
+        /// Whether a batch is under way.
+        @GuardedBy("this")
+        private boolean busy;
+
+        /// The store with which the batch under way began, and from which its answers are read.
+        @GuardedBy("this")
+        private @Nullable GuardedStore batchStore;
+
+        /// Where the time of the batch under way goes.
+        @GuardedBy("this")
+        private SlowCalls.@Nullable Course course;
+
+        /// Whether a request was asked for and has not arrived yet.
+        @GuardedBy("this")
+        private boolean asked = true;
+
+        /// Whether a check is scheduled that sees, after a pause, if more requests have arrived.
+        @GuardedBy("this")
+        private boolean watched;
+
+        /// Whether no request arrived during the last pause.
+        @GuardedBy("this")
+        private boolean quiet;
+
+        @GuardedBy("this")
+        private boolean halfClosed;
+
+        @GuardedBy("this")
+        private boolean ended;
+
+        /// Why the call ends when the batch under way has been answered.
+        @GuardedBy("this")
+        private @Nullable Failure failure;
+
+        BatchedCall(ServerCall<Received<Q>, Reply> call, Admission admission) {
+            this.call = call;
+            this.admission = admission;
+            this.budget = CallMeter.connectionBudget(call);
+            this.pump = new ReplyPump(call, resources, this::batchDone, this::batchFailed);
+        }
+
+        @Override
+        public void onMessage(Received<Q> received) {
+            switch (received) {
+                case Received.Message<Q>(Q message, int bytes) -> take(message, bytes + batchPolicy.itemBytes());
+                case Received.Unreadable<Q>(Failure unreadable) -> fail(unreadable);
+            }
+            advance();
+        }
+
+        private synchronized void take(Q message, int bytes) {
+            asked = false;
+            if (ended || failure != null) {
+                return;
+            }
+            if (gatheredBytes + bytes > WHOLE_BYTES_MAX) {
+                fail(Failure.overloaded("bytes of requests in one call", WHOLE_BYTES_MAX));
+            } else if (!budget.tryTake(bytes)) {
+                fail(budget.refusal());
+            } else {
+                gathered.add(message);
+                gatheredBytes += bytes;
+                arrived++;
+                quiet = false;
+            }
+        }
+
+        @Override
+        public void onHalfClose() {
+            synchronized (this) {
+                halfClosed = true;
+            }
+            advance();
+        }
+
+        @Override
+        public void onReady() {
+            pump.signal();
+        }
+
+        @Override
+        public void onCancel() {
+            onComplete();
+        }
+
+        @Override
+        public void onComplete() {
+            synchronized (this) {
+                end();
+            }
+            pump.end();
+        }
+
+        @GuardedBy("this")
+        private void end() {
+            ended = true;
+            resources.draining().remove(whenDraining);
+            budget.give(gatheredBytes);
+            gatheredBytes = 0;
+            gathered = new ArrayList<>();
+        }
+
+        /// Does what can be done next: begins a batch, asks for a request, ends the call.
+        private void advance() {
+            List<Q> batch = List.of();
+            boolean ask = false;
+            boolean watch = false;
+            boolean close = false;
+            synchronized (this) {
+                if (ended) {
+                    return;
+                }
+                if (!busy && failure == null && isDue()) {
+                    batch = gathered;
+                    batchBytes = gatheredBytes;
+                    gathered = new ArrayList<>();
+                    gatheredBytes = 0;
+                    busy = true;
+                    quiet = false;
+                } else if (!busy && gathered.isEmpty() && resources.draining().begun() && !halfClosed) {
+                    failWith(Failure.of(ErrorReason.SERVER_STOPPING, "the server is stopping"));
+                }
+                if (!busy && (failure != null || (halfClosed && gathered.isEmpty()))) {
+                    close = true;
+                    end();
+                } else if (!asked && !halfClosed && failure == null && !isFull()) {
+                    asked = true;
+                    ask = true;
+                }
+                if (!close
+                        && !watched
+                        && !quiet
+                        && batchPolicy.start() == BatchPolicy.Start.AFTER_A_PAUSE
+                        && !gathered.isEmpty()) {
+                    watched = true;
+                    watch = true;
+                }
+            }
+            if (!batch.isEmpty()) {
+                begin(batch);
+            }
+            if (ask) {
+                CallMeter.askForMore(call, 1);
+            }
+            if (watch) {
+                watch();
+            }
+            if (close) {
+                close();
+            }
+        }
+
+        @GuardedBy("this")
+        private boolean isDue() {
+            return !gathered.isEmpty()
+                    && (halfClosed || isFull() || quiet || batchPolicy.start() == BatchPolicy.Start.AT_ONCE);
+        }
+
+        @GuardedBy("this")
+        private boolean isFull() {
+            return gathered.size() >= batchPolicy.itemsMax()
+                    || (batchPolicy.start() != BatchPolicy.Start.AT_THE_END && gatheredBytes >= BATCH_BYTES_MAX);
+        }
+
+        private void watch() {
+            long before;
+            synchronized (this) {
+                before = arrived;
+            }
+            afterAPause.execute(() -> {
+                synchronized (this) {
+                    watched = false;
+                    quiet = arrived == before;
+                }
+                advance();
+            });
+        }
+
+        private void begin(List<Q> batch) {
+            SlowCalls.Course begun = resources.slowCalls().course();
+            begun.begin(batch.size());
+            GuardedStore store = admission.store();
+            synchronized (this) {
+                course = begun;
+                batchStore = store;
+            }
+            try {
+                var _ = batches.begin(batch, store, budget).whenComplete((source, thrown) -> {
+                    if (thrown != null) {
+                        batchFailed(Failures.ofWrite(thrown));
+                    } else {
+                        if (source.reportsDoneWork()) {
+                            begun.told(SlowCalls.Outcome.WRITTEN);
+                        } else {
+                            begun.taken();
+                        }
+                        pump.start(source).ifPresent(this::batchFailed);
+                    }
+                });
+            } catch (RuntimeException e) {
+                batchFailed(Failures.ofWrite(e));
+            }
+        }
+
+        /// Ends the call with the failure of a batch, even if it has another reason to end: only
+        /// this one says whether the batch may have been applied.
+        private void batchFailed(Failure why) {
+            synchronized (this) {
+                failure = null;
+                failWith(why);
+            }
+            batchDone();
+        }
+
+        private void batchDone() {
+            SlowCalls.Course ended;
+            boolean failed;
+            synchronized (this) {
+                busy = false;
+                batchStore = null;
+                budget.give(batchBytes);
+                batchBytes = 0;
+                ended = course;
+                course = null;
+                failed = failure != null;
+            }
+            if (ended != null) {
+                measured(ended, failed);
+            }
+            advance();
+        }
+
+        private void measured(SlowCalls.Course ended, boolean failed) {
+            ended.told(failed ? SlowCalls.Outcome.FAILED : SlowCalls.Outcome.READ);
+            if (ended.end()) {
+                ended.list("batch", admission.store().principal().name());
+            }
+        }
+
+        private synchronized void fail(Failure why) {
+            failWith(why);
+        }
+
+        /// Returns a position that only the caller can change if gathered requests wait for more,
+        /// or if answers wait to be read.
+        @Override
+        public synchronized long position() {
+            if (ended) {
+                return LEAVING;
+            }
+            return busy ? pump.position() : gathered.isEmpty() || halfClosed ? AT_REST : arrived;
+        }
+
+        @Override
+        public Optional<Failure> reasonToEnd() {
+            GuardedStore begun;
+            synchronized (this) {
+                begun = batchStore;
+            }
+            return begun == null ? admission.renew() : admission.renewWhole(begun);
+        }
+
+        @Override
+        public boolean isInTheWay() {
+            return pump.isInTheWay();
+        }
+
+        @Override
+        public void giveWay(Failure why) {
+            pump.cutOff(why);
+        }
+
+        /// Ends the call. If a batch is being carried out, the caller gets its answers first,
+        /// unless it does not read them.
+        @Override
+        public void cutOff(Failure why) {
+            boolean answering;
+            synchronized (this) {
+                answering = busy && pump.position() != AT_REST;
+                if (!answering) {
+                    budget.give(gatheredBytes);
+                    gatheredBytes = 0;
+                    gathered = new ArrayList<>();
+                    failWith(busy ? why : why.notApplied());
+                }
+            }
+            if (answering) {
+                pump.cutOff(why);
+            } else {
+                advance();
+            }
+        }
+
+        @GuardedBy("this")
+        private void failWith(Failure why) {
+            asked = false;
+            failure = failure == null ? why : failure;
+        }
+
+        /// Closes the call. No batch is under way, and no other thread sends.
+        private void close() {
+            Failure why;
+            synchronized (this) {
+                why = failure;
+            }
+            if (why == null) {
+                call.close(Status.OK, new Metadata());
+                return;
+            }
+            resources.statistics().errors().increment();
+            Optional<Reply> instead = failures.inPlaceOf(why);
+            instead.ifPresent(pump::send);
+            if (instead.isPresent()) {
+                call.close(Status.OK, new Metadata());
+            } else {
+                call.close(why.status(), why.trailers());
+            }
+        }
+    }
+}

@@ -1,0 +1,127 @@
+package dev.longboat.grpc.method;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.DiscardUnknownFieldsParser;
+import com.google.protobuf.Empty;
+import com.google.protobuf.ExtensionRegistryLite;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import com.google.protobuf.Parser;
+import dev.longboat.grpc.Failure;
+import dev.longboat.grpc.RefusedException;
+import dev.longboat.proto.v1.ErrorReason;
+import io.grpc.KnownLength;
+import io.grpc.MethodDescriptor;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Objects;
+import java.util.function.Function;
+
+/// Reads requests. Long byte fields are copied directly from the transport's buffers into their own
+/// arrays. Immutable.
+///
+/// @param <T> the request
+public final class ReceivedMarshaller<T> implements MethodDescriptor.Marshaller<Received<T>> {
+    private static final int BUFFER_BYTES_MAX = 4096;
+
+    private final Decoder<T> decoder;
+    private final int bytesMax;
+    private final DecodedSize size;
+
+    /// @param bytesMax the longest message that is read
+    public ReceivedMarshaller(Decoder<T> decoder, int bytesMax) {
+        this(decoder, bytesMax, new DecodedSize(Empty.getDefaultInstance()));
+    }
+
+    private ReceivedMarshaller(Decoder<T> decoder, int bytesMax, DecodedSize size) {
+        this.decoder = decoder;
+        this.bytesMax = bytesMax;
+        this.size = size;
+    }
+
+    /// Returns this marshaller for a generated method, which tells what fields its requests have.
+    public ReceivedMarshaller<T> of(MethodDescriptor<?, ?> generated) {
+        return new ReceivedMarshaller<>(decoder, bytesMax, new DecodedSize(prototype(generated)));
+    }
+
+    /// Returns an empty request of a generated method.
+    static Message prototype(MethodDescriptor<?, ?> generated) {
+        return (Message) Objects.requireNonNull(
+                ((MethodDescriptor.PrototypeMarshaller<?>) generated.getRequestMarshaller()).getMessagePrototype());
+    }
+
+    /// Reads messages of one type.
+    ///
+    /// @param <T> the message
+    @FunctionalInterface
+    public interface Decoder<T> {
+        /// Reads one message to the end of the input.
+        ///
+        /// @throws InvalidProtocolBufferException when the input is not such a message
+        T decode(CodedInputStream in) throws IOException;
+
+        /// Returns a decoder of generated messages. It passes over fields that it does not know,
+        /// because they can take a hundred times their length of the heap.
+        static <M extends Message> Decoder<M> of(Parser<M> parser) {
+            Parser<M> discarding = DiscardUnknownFieldsParser.wrap(parser);
+            return in -> discarding.parseFrom(in, ExtensionRegistryLite.getEmptyRegistry());
+        }
+
+        /// Returns a decoder that reads a generated message and translates it.
+        static <M extends Message, T> Decoder<T> of(Parser<M> parser, Function<M, T> translation) {
+            Decoder<M> message = of(parser);
+            return in -> translation.apply(message.decode(in));
+        }
+    }
+
+    @Override
+    public Received<T> parse(InputStream stream) {
+        try {
+            if (stream instanceof KnownLength && stream.markSupported()) {
+                int bytes = stream.available();
+                return bytes > bytesMax ? tooLong(bytes) : decoded(stream, bytes);
+            }
+            ByteString all = RequestCompression.inflate(stream, bytesMax);
+            return all.size() > bytesMax ? tooLong(all.size()) : decoded(all.newInput(), all.size());
+        } catch (RefusedException e) {
+            return unreadable(e.failure());
+        } catch (StatusRuntimeException _) {
+            // gRPC stops unpacking a compressed message at the server's own limit.
+            return tooLong(bytesMax + 1);
+        } catch (IOException e) {
+            return unreadable(
+                    Failure.of(ErrorReason.MESSAGE_MALFORMED, "the message cannot be read: " + e.getMessage()));
+        }
+    }
+
+    private Received<T> decoded(InputStream stream, int bytes) throws IOException {
+        int extraBytes = size.extraBytes(stream, bytes);
+        CodedInputStream in = CodedInputStream.newInstance(stream, Math.clamp(bytes, 16, BUFFER_BYTES_MAX));
+        T message = decoder.decode(in);
+        in.checkLastTagWas(0);
+        return new Received.Message<>(message, bytes + extraBytes);
+    }
+
+    private Received<T> tooLong(int bytes) {
+        return unreadable(Failure.of(
+                ErrorReason.VALUE_TOO_LARGE,
+                "the message has " + bytes + " bytes, at most " + bytesMax
+                        + " are allowed; longer values go by a stream",
+                "bytes",
+                bytes,
+                "bytes_max",
+                bytesMax));
+    }
+
+    /// Returns the result for a request that cannot be read, and therefore changed nothing.
+    private static <T> Received<T> unreadable(Failure failure) {
+        return new Received.Unreadable<>(failure.notApplied());
+    }
+
+    @Override
+    public InputStream stream(Received<T> request) {
+        throw new UnsupportedOperationException("a server does not send requests");
+    }
+}

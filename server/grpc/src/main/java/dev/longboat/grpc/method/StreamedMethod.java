@@ -1,0 +1,368 @@
+package dev.longboat.grpc.method;
+
+import dev.longboat.access.GuardedStore;
+import dev.longboat.api.Freshness;
+import dev.longboat.api.View;
+import dev.longboat.calls.ActiveCall;
+import dev.longboat.calls.CallResources;
+import dev.longboat.calls.ConnectionBudget;
+import dev.longboat.calls.Failures;
+import dev.longboat.calls.Reply;
+import dev.longboat.calls.SlowCalls;
+import dev.longboat.grpc.Failure;
+import dev.longboat.proto.v1.ErrorReason;
+import dev.longboat.proto.v1.ReadView;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.Status;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// A method with one request and a stream of answers, sent as fast as the caller takes them and not
+/// faster (G3). Safe for concurrent use.
+///
+/// @param <Q> the request
+public final class StreamedMethod<Q> implements ServerCallHandler<Received<Q>, Reply> {
+    /// How many times a request counts. Its call keeps it, and a source makes the two ends of a
+    /// range from one prefix of any length.
+    private static final int REQUEST_COPIES = 3;
+
+    /// Makes the source of the answers to a request.
+    ///
+    /// @param <Q> the request
+    @FunctionalInterface
+    public interface Opener<Q> {
+        /// Checks the request and opens the source of its answers.
+        ///
+        /// @param store the store as the caller may use it
+        /// @param budget that of the caller's connection
+        /// @param signal to be called when a source that waited has something to send; never blocks
+        ReplySource open(Q request, GuardedStore store, ConnectionBudget budget, Runnable signal);
+    }
+
+    private final CallResources resources;
+    private final Opener<Q> opener;
+    private final FailureReply failures;
+
+    /// Returns what a request must pass before its source is opened.
+    private final BiFunction<Q, Admission, CompletableFuture<?>> barrier;
+
+    /// @param opener checks a request and makes the source of its answers; must not wait for the
+    ///     disk
+    public StreamedMethod(CallResources resources, BiFunction<Q, GuardedStore, ReplySource> opener) {
+        this(resources, (request, store, _, _) -> opener.apply(request, store), FailureReply.NONE);
+    }
+
+    /// @param opener checks a request and makes the source of its answers, which may wait and
+    ///     signal
+    public StreamedMethod(CallResources resources, Opener<Q> opener) {
+        this(resources, opener, FailureReply.NONE);
+    }
+
+    /// @param opener checks a request and makes the source of its answers; must not wait for the
+    ///     disk
+    /// @param failures chooses a last message to send instead of an error
+    public StreamedMethod(CallResources resources, Opener<Q> opener, FailureReply failures) {
+        this(resources, opener, failures, (_, admission) -> admission.store().barrier());
+    }
+
+    private StreamedMethod(
+            CallResources resources,
+            Opener<Q> opener,
+            FailureReply failures,
+            BiFunction<Q, Admission, CompletableFuture<?>> barrier) {
+        this.resources = resources;
+        this.opener = opener;
+        this.failures = failures;
+        this.barrier = barrier;
+    }
+
+    /// Returns a method that reads keys in a view, and is only as fresh as its caller wants (G10).
+    ///
+    /// @param <Q> the request
+    public static <Q> StreamedMethod<Q> ofView(CallResources resources, Function<Q, ReadView> view, Opener<Q> opener) {
+        return new StreamedMethod<>(
+                resources,
+                opener,
+                FailureReply.NONE,
+                (request, admission) ->
+                        admission.store().barrier(Views.of(view.apply(request)), admission.freshness()));
+    }
+
+    /// Returns a method whose requests say themselves how fresh their reads must be.
+    ///
+    /// @param <Q> the request
+    public static <Q> StreamedMethod<Q> ofFreshness(
+            CallResources resources, Function<Q, Freshness> freshness, Opener<Q> opener) {
+        return new StreamedMethod<>(
+                resources,
+                opener,
+                FailureReply.NONE,
+                (request, admission) -> admission.store().barrier(View.NEWEST, freshness.apply(request)));
+    }
+
+    @Override
+    public ServerCall.Listener<Received<Q>> startCall(ServerCall<Received<Q>, Reply> call, Metadata headers) {
+        return Admission.begin(resources, call, headers, admission -> {
+            StreamedCall listener = new StreamedCall(call, admission);
+            CallMeter.begun(call, listener);
+            call.request(2);
+            return listener;
+        });
+    }
+
+    /// One call. The listener's methods run on its event loop, and the pump runs on the reader
+    /// pool. Safe for concurrent use.
+    private final class StreamedCall extends ServerCall.Listener<Received<Q>> implements ActiveCall {
+        private final ServerCall<Received<Q>, Reply> call;
+        private final Admission admission;
+        private final ConnectionBudget budget;
+        private final ReplyPump pump;
+        private volatile boolean ended;
+        private @Nullable Received<Q> request;
+
+        /// The bytes that the request takes from the connection's budget while the call or its
+        /// source is open.
+        private long requestBytes;
+
+        /// Is complete unless a source is open or about to be. That keeps what it has made of the
+        /// request until a reader closes it, which may be long after the call has ended.
+        private CompletableFuture<Boolean> sourceGone = CompletableFuture.completedFuture(true);
+
+        /// Whether the request has arrived completely, or was cut off before. Whoever sets it
+        /// decides how the call goes on, so that only one thread closes it.
+        private final AtomicBoolean begun = new AtomicBoolean();
+
+        /// Whether everything has been sent.
+        private volatile boolean closed;
+
+        StreamedCall(ServerCall<Received<Q>, Reply> call, Admission admission) {
+            this.call = call;
+            this.admission = admission;
+            this.budget = CallMeter.connectionBudget(call);
+            this.pump = new ReplyPump(call, resources, this::finish, this::fail);
+        }
+
+        @Override
+        public void onMessage(Received<Q> message) {
+            request = request == null
+                    ? held(message)
+                    : new Received.Unreadable<>(
+                            Failure.of(ErrorReason.STREAM_OUT_OF_ORDER, "a second request in a call that takes one"));
+        }
+
+        private Received<Q> held(Received<Q> message) {
+            if (message instanceof Received.Message<Q>(Q _, int bytes)) {
+                if (!budget.tryTake((long) REQUEST_COPIES * bytes)) {
+                    return new Received.Unreadable<>(budget.refusal());
+                }
+                requestBytes = (long) REQUEST_COPIES * bytes;
+            }
+            return message;
+        }
+
+        @Override
+        public void onHalfClose() {
+            if (begun.getAndSet(true) || ended) {
+                return;
+            }
+            try {
+                switch (request) {
+                    case Received.Message<Q>(Q message, int _) -> {
+                        SlowCalls.Course course = resources.slowCalls().course();
+                        course.begin(1);
+                        course.about(RequestKeys.of(message));
+                        open(message, course);
+                    }
+                    case Received.Unreadable<Q>(Failure failure) -> fail(failure);
+                    case null -> fail(Failure.of(ErrorReason.STREAM_OUT_OF_ORDER, "a call without a request"));
+                }
+            } catch (RuntimeException e) {
+                fail(Failures.ofRead(e));
+            }
+        }
+
+        /// Opens the source and starts it, as soon as this node has everything that the request
+        /// must see.
+        private void open(Q message, SlowCalls.Course course) {
+            GuardedStore store = admission.store();
+            CompletableFuture<?> passed = barrier.apply(message, admission);
+            CompletableFuture<Boolean> gone = new CompletableFuture<>();
+            sourceGone = gone;
+            var _ = passed.thenApply(_ -> store.locally(() -> opener.open(message, store, budget, pump::signal)))
+                    .thenAccept(source -> start(new MeasuredSource(source, store, course, gone)))
+                    .whenComplete((_, thrown) -> {
+                        if (thrown != null) {
+                            gone.complete(true);
+                            fail(Failures.ofRead(thrown));
+                        }
+                    });
+        }
+
+        private void start(ReplySource opened) {
+            if (!resources.readers().hasRoom(budget)) {
+                opened.close();
+                budget.refused();
+                fail(resources.readers().refusal());
+            } else {
+                pump.start(opened).ifPresent(this::fail);
+            }
+        }
+
+        @Override
+        public void onReady() {
+            pump.signal();
+        }
+
+        @Override
+        public void onCancel() {
+            onComplete();
+        }
+
+        @Override
+        public void onComplete() {
+            ended = true;
+            pump.end();
+            long bytes = requestBytes;
+            var _ = sourceGone.thenRun(() -> budget.give(bytes));
+            requestBytes = 0;
+            request = null;
+        }
+
+        @Override
+        public long position() {
+            return closed ? LEAVING : begun.get() ? pump.position() : 0;
+        }
+
+        @Override
+        public Optional<Failure> reasonToEnd() {
+            return admission.renewWhole();
+        }
+
+        @Override
+        public boolean isInTheWay() {
+            return pump.isInTheWay();
+        }
+
+        @Override
+        public void cutOff(Failure why) {
+            if (begun.getAndSet(true)) {
+                pump.cutOff(why);
+            } else if (!ended) {
+                fail(why);
+            }
+        }
+
+        private void finish() {
+            closed = true;
+            if (!ended) {
+                call.close(Status.OK, new Metadata());
+            }
+        }
+
+        private void fail(Failure failure) {
+            closed = true;
+            resources.statistics().errors().increment();
+            Optional<Reply> instead = failures.inPlaceOf(failure);
+            instead.ifPresent(pump::send);
+            if (instead.isPresent()) {
+                call.close(Status.OK, new Metadata());
+            } else {
+                call.close(failure.status(), failure.trailers());
+            }
+        }
+
+        /// Passes on what another source has, and measures the time until its first message is
+        /// there. Confined to one thread at a time.
+        private final class MeasuredSource implements ReplySource {
+            private final ReplySource source;
+            private final GuardedStore store;
+            private final SlowCalls.Course course;
+            private final CompletableFuture<Boolean> gone;
+            private boolean asked;
+            private boolean answered;
+
+            MeasuredSource(
+                    ReplySource source, GuardedStore store, SlowCalls.Course course, CompletableFuture<Boolean> gone) {
+                this.gone = gone;
+                this.source = source;
+                this.store = store;
+                this.course = course;
+            }
+
+            @Override
+            public Optional<Reply> next() {
+                if (!asked) {
+                    asked = true;
+                    course.taken();
+                }
+                // A source that also writes must see what others have done to its keys meanwhile.
+                Optional<Reply> next = source.reportsDoneWork() ? source.next() : store.locally(source::next);
+                if (!answered && next.isPresent()) {
+                    answered = true;
+                    course.told(SlowCalls.Outcome.READ);
+                    if (course.end()) {
+                        course.list(call, admission.store().principal().name());
+                    }
+                }
+                return next;
+            }
+
+            @Override
+            public boolean isWaiting() {
+                return source.isWaiting();
+            }
+
+            @Override
+            public int reservedBytes() {
+                return source.reservedBytes();
+            }
+
+            @Override
+            public int heldBytes() {
+                return source.heldBytes();
+            }
+
+            @Override
+            public void release() {
+                source.release();
+            }
+
+            @Override
+            public long keptBytes() {
+                return source.keptBytes();
+            }
+
+            @Override
+            public void noteRoom(long bytes) {
+                source.noteRoom(bytes);
+            }
+
+            @Override
+            public boolean reportsDoneWork() {
+                return source.reportsDoneWork();
+            }
+
+            @Override
+            public boolean beginsWithLengthyWork() {
+                return source.beginsWithLengthyWork();
+            }
+
+            @Override
+            public boolean isInTheWay() {
+                return source.isInTheWay();
+            }
+
+            @Override
+            public void close() {
+                gone.complete(true);
+                source.close();
+            }
+        }
+    }
+}

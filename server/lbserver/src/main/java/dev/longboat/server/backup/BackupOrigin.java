@@ -1,0 +1,113 @@
+package dev.longboat.server.backup;
+
+import dev.longboat.disk.DataDirectory;
+import dev.longboat.disk.LinuxDisk;
+import dev.longboat.engine.Features;
+import dev.longboat.engine.Store;
+import dev.longboat.peers.Member;
+import dev.longboat.proto.v1.NodeState;
+import dev.longboat.raft.NodeStatus;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The server whose store is backed up. The defaults are those of one that is alone. Confined to
+/// the thread of the [BackupSchedule], but for [#store].
+public interface BackupOrigin {
+    Store store();
+
+    /// Returns the name of its line, which all nodes of a cluster share.
+    String series() throws IOException;
+
+    /// Returns what its backups call their writer.
+    default String name() {
+        return "server";
+    }
+
+    default boolean isLeading() {
+        return true;
+    }
+
+    /// Whether another node answers now.
+    default boolean reaches(String node) {
+        return false;
+    }
+
+    /// Whether all nodes have announced that they read indexes of format 2.
+    default boolean allKnowLines() {
+        return true;
+    }
+
+    /// Returns the record of its runs; empty for a node, whose backups other nodes continue.
+    default Optional<RunsFile> runs() throws IOException {
+        return Optional.empty();
+    }
+
+    /// A single server. A restore gives its store another node number.
+    public final class OfServer implements BackupOrigin {
+        private final Store store;
+        private final Path data;
+        private Optional<RunsFile> runs = Optional.empty();
+        private String series = "";
+
+        public OfServer(Store store, Path data) {
+            this.store = store;
+            this.data = data;
+        }
+
+        @Override
+        public Store store() {
+            return store;
+        }
+
+        @Override
+        public String series() throws IOException {
+            if (series.isEmpty()) {
+                long node = DataDirectory.identityOn(LinuxDisk.at(data))
+                        .orElseThrow()
+                        .node();
+                series = "server-" + HexFormat.of().toHexDigits(node)
+                        + runs().orElseThrow().lineSuffix();
+            }
+            return series;
+        }
+
+        @Override
+        public Optional<RunsFile> runs() throws IOException {
+            if (runs.isEmpty()) {
+                runs = Optional.of(new RunsFile(data));
+            }
+            return runs;
+        }
+    }
+
+    /// A node. A cluster that is founded from a backup has another id.
+    record OfNode(Store store, Member member, String name) implements BackupOrigin {
+        @Override
+        public String series() {
+            return "cluster-" + member.node().join().clusterId();
+        }
+
+        @Override
+        public boolean isLeading() {
+            return member.node().join().status().role() == NodeStatus.Role.LEADING;
+        }
+
+        @Override
+        public boolean reaches(String node) {
+            return nodes().anyMatch(other -> other.getName().equals(node) && other.getRole() != NodeState.Role.UNKNOWN);
+        }
+
+        @Override
+        public boolean allKnowLines() {
+            return nodes().filter(other -> other.getVoter() || other.getRole() != NodeState.Role.UNKNOWN)
+                    .allMatch(other -> new Features(other.getFeatures()).containsAll(Features.BACKUP_LINES));
+        }
+
+        private Stream<NodeState> nodes() {
+            return member.status().join().getNodesList().stream();
+        }
+    }
+}

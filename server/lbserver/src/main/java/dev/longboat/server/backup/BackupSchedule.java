@@ -1,0 +1,348 @@
+package dev.longboat.server.backup;
+
+import dev.longboat.api.NotLeadingException;
+import dev.longboat.backup.Image;
+import dev.longboat.backup.internal.BackupIndex;
+import dev.longboat.backup.internal.BackupListing;
+import dev.longboat.backup.internal.ImageUpload;
+import dev.longboat.backup.internal.IndexCodec;
+import dev.longboat.backup.internal.IndexHeader;
+import dev.longboat.backup.internal.KeepPolicy;
+import dev.longboat.backup.internal.Lines;
+import dev.longboat.backup.internal.Piece;
+import dev.longboat.calls.BackupStatus;
+import dev.longboat.disk.Clock;
+import dev.longboat.disk.DamagedFileException;
+import dev.longboat.disk.FileErrors;
+import dev.longboat.engine.StoreImages;
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/// Takes the backups of `--backup-to` when they are due and the store has changed. The repository
+/// alone says when the last one was taken, so that a restart or another sender keeps the rhythm,
+/// and every node knows the age. Confined to one thread, but for [#upkeep], [#guard] and [#stop].
+public final class BackupSchedule {
+    /// How long a server at most goes without a look at its store, and how old a listing may be
+    /// while a backup is due.
+    private static final long LOOK_MILLIS = 5000;
+
+    /// The pause after a first failure. It doubles with each further one.
+    private static final long RETRY_MILLIS_MIN = 1000;
+
+    private static final long RETRY_MILLIS_MAX = 60_000;
+
+    /// An election that is over within this time is no failure.
+    private static final long ELECTION_MILLIS = 15_000;
+
+    private final BackupOrigin origin;
+    private final long everyMillis;
+    private final Clock clock;
+    private final BackupLog log;
+    private final BackupConnection place;
+    private final StoreImages images;
+    private final RevocableImage source;
+    private final Lineage lineage;
+    private final SenderChoice choice;
+    private final BackupUpkeep upkeep;
+    private final BackupListing listing = new BackupListing();
+    private final Map<String, String> fingerprints = new HashMap<>();
+
+    /// The index that was published or read last.
+    private Optional<BackupIndex> lastIndex = Optional.empty();
+
+    /// The number of the backup that the last attempt has published; 0 if it has failed.
+    private long published;
+
+    /// When the newest backup was last found to have all changes, by the wall clock.
+    private long confirmedMillis;
+
+    // These three are times of the monotonic clock.
+    private long nextLookMillis;
+    private long listedMillis;
+    private long ledMillis;
+
+    private long retryMillis = RETRY_MILLIS_MIN;
+    private boolean wasLeading;
+
+    /// Says that another writer has published a backup meanwhile.
+    private static final class OvertakenException extends IOException {
+        private static final long serialVersionUID = 1L;
+    }
+
+    /// @param listener is told each new status, the first one at once
+    public BackupSchedule(
+            BackupOrigin origin,
+            BackupConnection.Opener opener,
+            Duration every,
+            KeepPolicy keep,
+            Clock clock,
+            Consumer<BackupStatus> listener) {
+        this.origin = origin;
+        this.everyMillis = every.toMillis();
+        this.clock = clock;
+        this.log = new BackupLog(clock, listener);
+        this.place = new BackupConnection(opener, clock);
+        this.images = new StoreImages(origin.store());
+        this.source = new RevocableImage(origin.store(), images);
+        this.lineage = new Lineage(origin, images, place, log);
+        this.choice = new SenderChoice(origin, place, clock);
+        this.upkeep = new BackupUpkeep(origin.store(), new BackupConnection(opener, clock), keep, clock, log);
+        this.nextLookMillis = nowMillis();
+        this.ledMillis = nextLookMillis;
+    }
+
+    private long nowMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos());
+    }
+
+    /// Does what is due. This may wait for the bucket.
+    public void step() {
+        boolean isLeading = origin.isLeading();
+        boolean isElected = isLeading && !wasLeading;
+        wasLeading = isLeading;
+        if (isElected || nowMillis() >= nextLookMillis) {
+            long pauseMillis = attempt();
+            nextLookMillis = nowMillis() + pauseMillis;
+        }
+    }
+
+    /// @return the milliseconds until the next look
+    private long attempt() {
+        try {
+            list();
+            long beganMillis = clock.wallMillis();
+            origin.store().barrier().join();
+            Optional<String> objection = lineage.objection(listing.lines(), beganMillis);
+            if (objection.isPresent()) {
+                upkeep.pause();
+                log.protectedUntil(OptionalLong.empty());
+                return failed(Level.ERROR, "no backup is taken: " + objection.get());
+            }
+            long pauseMillis = look(beganMillis);
+            ledMillis = nowMillis();
+            retryMillis = RETRY_MILLIS_MIN;
+            log.works();
+            return Math.min(pauseMillis, LOOK_MILLIS);
+        } catch (OvertakenException _) {
+            place.close();
+            return origin.store().isReplica()
+                    ? 0
+                    : failed(Level.WARNING, "somebody else has published a backup meanwhile");
+        } catch (IOException | RuntimeException e) {
+            Throwable cause = e instanceof CompletionException && e.getCause() != null ? e.getCause() : e;
+            if (cause instanceof NotLeadingException) {
+                return withoutLeader();
+            }
+            return failed(Level.WARNING, "the backup has failed: " + FileErrors.describe(cause));
+        }
+    }
+
+    /// The next backup must follow an election at once, so there is no growing pause.
+    private long withoutLeader() {
+        choice.forgetWait();
+        if (nowMillis() - ledMillis >= ELECTION_MILLIS) {
+            ledMillis = nowMillis();
+            log.failure(Level.WARNING, "the backup has failed: this node has no leader, or lags behind it");
+        }
+        return 0;
+    }
+
+    private long failed(Level level, String message) {
+        log.failure(level, message);
+        place.close();
+        choice.forgetWait();
+        long pauseMillis = retryMillis;
+        retryMillis = Math.min(2 * retryMillis, Math.clamp(everyMillis, LOOK_MILLIS, RETRY_MILLIS_MAX));
+        return pauseMillis;
+    }
+
+    /// Lists the place once a minute, and more often while a backup is due.
+    private void list() throws IOException {
+        Optional<IndexHeader> last = listing.lines().newestOf(lineage.series());
+        if (place.renew()) {
+            listing.refresh(place);
+            if (last.isPresent() && listing.isEmpty()) {
+                log.failure(Level.ERROR, "all backups in " + place + " are gone: deleted, or no longer mounted");
+            }
+            listedMillis = nowMillis();
+        } else if (nowMillis() - listedMillis >= LOOK_MILLIS
+                && (last.isEmpty() || (millisUntilNext(last.get()) == 0 && hasChanged(last.get())))) {
+            var _ = listing.advance(place);
+            listedMillis = nowMillis();
+        }
+        if (last.isEmpty()) {
+            reportAge(); // It is then known even while there is no leader.
+        }
+    }
+
+    /// @param beganMillis the store has all that was acknowledged before this time
+    private long look(long beganMillis) throws IOException {
+        Lines lines = listing.lines();
+        Optional<IndexHeader> last = lines.newestOf(lineage.series());
+        boolean isOwn = last.filter(choice::continues).isPresent();
+        Optional<BackupIndex> own = isOwn ? indexOf(last.orElseThrow()) : Optional.empty();
+        boolean isUrgent = last.isEmpty() || (isOwn && (lineage.reportRival(lines, last.get()) || isSpoilt(own)));
+        boolean hasChanged = isUrgent || hasChanged(last.orElseThrow());
+        if (!hasChanged && last.orElseThrow().isSound()) {
+            confirmedMillis = beganMillis;
+        }
+        reportAge();
+        own.ifPresentOrElse(index -> upkeep.tend(lines.of(index.header().series()), index), upkeep::pause);
+        if (last.filter(it -> lineage.isRetired(lines, it)).isPresent()) {
+            return everyMillis;
+        }
+        long millisLeft = isUrgent ? 0 : millisUntilNext(last.orElseThrow());
+        if (millisLeft > 0) {
+            return millisLeft;
+        }
+        boolean isWanted = hasChanged
+                || own.filter(index -> images.hasDroppedFileOf(index.catalogue()))
+                        .isPresent();
+        return isWanted && choice.sends(last, listing.nextNumber()) ? millisUntilNext(take(lines, last)) : everyMillis;
+    }
+
+    /// Whether a restore would fail, because the newest index or a piece of this one is damaged.
+    private boolean isSpoilt(Optional<BackupIndex> own) {
+        return own.isEmpty()
+                || listing.damaged().higherKey(own.get().number()) != null
+                || own.get().storedPieces().anyMatch(upkeep::isLost);
+    }
+
+    private boolean hasChanged(IndexHeader last) {
+        return last.provenance().map(from -> images.hasEntryAfter(from.entry())).orElse(true);
+    }
+
+    private void reportAge() throws IOException {
+        log.protectedUntil(listing.lines().of(lineage.series()).reversed().stream()
+                .filter(IndexHeader::isSound)
+                .mapToLong(good -> Math.max(good.takenMillis(), confirmedMillis))
+                .findFirst());
+    }
+
+    /// A backup from far in the future, by a clock that was wrong, holds up no other.
+    private long millisUntilNext(IndexHeader last) {
+        long ageMillis = clock.wallMillis() - last.takenMillis();
+        return ageMillis < -everyMillis ? 0 : Math.max(0, everyMillis - ageMillis);
+    }
+
+    /// Returns the index of a backup; empty if it is damaged.
+    private Optional<BackupIndex> indexOf(IndexHeader header) throws IOException {
+        if (lastIndex.filter(index -> index.header().equals(header)).isEmpty()) {
+            try {
+                lastIndex = Optional.of(new IndexCodec(place).read(header.number()));
+            } catch (DamagedFileException _) {
+                lastIndex = Optional.empty(); // The upkeep reports it.
+            }
+        }
+        return lastIndex;
+    }
+
+    private IndexHeader take(Lines lines, Optional<IndexHeader> last) throws IOException {
+        long number = listing.nextNumber();
+        boolean isSteady = published > 0
+                && published == number - 1
+                && last.filter(it -> it.number() == published).isPresent();
+        published = 0;
+        Optional<IndexHeader> shared = last.or(() ->
+                lines.headers().stream().filter(it -> it.number() == number - 1).findAny());
+        Optional<BackupIndex> before = shared.isPresent() ? indexOf(shared.get()) : Optional.empty();
+        Map<String, Long> present = isSteady ? Map.of() : place.list(Piece.FOLDER);
+        Predicate<Piece> isLost = piece -> upkeep.isLost(piece) || !(isSteady || piece.isIn(present));
+        long takenMillis = clock.wallMillis();
+        BackupIndex index;
+        try (Image image = source.take(isSteady && !isSpoilt(before))) {
+            index = new ImageUpload(
+                            place,
+                            image,
+                            number,
+                            new ImageUpload.Known(before, isLost, present, fingerprints),
+                            this::checkNotOvertaken)
+                    .send(lineage.series(), takenMillis, provenance(lines, last, number));
+        }
+        checkNotOvertaken();
+        if (!BackupListing.publish(place, index)) {
+            throw new OvertakenException();
+        }
+        notePublished(index);
+        return index.header();
+    }
+
+    private Optional<IndexHeader.Provenance> provenance(Lines lines, Optional<IndexHeader> last, long number)
+            throws IOException {
+        if (last.flatMap(IndexHeader::provenance).isEmpty() && !origin.allKnowLines()) {
+            return Optional.empty();
+        }
+        Optional<RunsFile> runs = origin.runs();
+        return Optional.of(new IndexHeader.Provenance(
+                last.map(lines::first).orElse(number),
+                last.isPresent() ? lines.follows(last.get()) : lineage.follows(lines, number),
+                origin.name(),
+                runs.isPresent() ? runs.get().current() : 0,
+                images.lastEntry(),
+                images.lastCommitMillis()));
+    }
+
+    /// Ends a long backup early if it can no longer be published.
+    private void checkNotOvertaken() throws IOException {
+        if (nowMillis() - listedMillis >= LOOK_MILLIS) {
+            if (listing.advance(place)) {
+                throw new OvertakenException();
+            }
+            listedMillis = nowMillis();
+        }
+    }
+
+    private void notePublished(BackupIndex index) throws IOException {
+        IndexHeader header = index.header();
+        published = header.number();
+        listedMillis = nowMillis();
+        lastIndex = Optional.of(index);
+        listing.add(header);
+        lineage.published(header);
+        upkeep.tend(listing.lines().of(header.series()), index);
+        if (header.isSound()) {
+            confirmedMillis = header.takenMillis();
+            reportAge();
+            log.published(header, place);
+        } else {
+            log.failure(
+                    Level.ERROR,
+                    "the backup in " + place + " has the damage of the store: "
+                            + index.catalogue().damaged());
+        }
+    }
+
+    /// Returns the work that must not hold up a backup, and so belongs on another thread.
+    public BackupUpkeep upkeep() {
+        return upkeep;
+    }
+
+    /// Reports a stalled request, and gives up a backup if the store needs the space of its files.
+    public void guard() {
+        place.reportStall(log);
+        upkeep.reportStall();
+        source.revokeIfInTheWay();
+    }
+
+    /// Lets go of the store, without waiting for the bucket.
+    public void stop() {
+        log.stop();
+        place.stop();
+        upkeep.stop();
+        source.stop();
+    }
+
+    /// Closes the place, after the last step.
+    void disconnect() {
+        place.close();
+    }
+}

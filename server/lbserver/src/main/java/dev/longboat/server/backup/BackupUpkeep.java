@@ -1,0 +1,145 @@
+package dev.longboat.server.backup;
+
+import dev.longboat.backup.internal.BackupIndex;
+import dev.longboat.backup.internal.IndexHeader;
+import dev.longboat.backup.internal.KeepPolicy;
+import dev.longboat.backup.internal.Piece;
+import dev.longboat.backup.internal.PieceSweep;
+import dev.longboat.disk.Clock;
+import dev.longboat.disk.FileErrors;
+import dev.longboat.engine.Store;
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Prunes the line that this node sends, and has its pieces checked. Confined to one thread for
+/// [#step] and [#disconnect]; any thread may call the other methods.
+public final class BackupUpkeep {
+    private static final long SWEEP_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    /// How long a piece outlives its last backup, for readers that cannot write a pin.
+    private static final long GRACE_NANOS = TimeUnit.MINUTES.toNanos(10);
+
+    private final BackupConnection place;
+    private final KeepPolicy keep;
+    private final Clock clock;
+    private final BackupLog log;
+    private final BackupScrub scrub;
+    private final PieceSweep sweep = new PieceSweep();
+
+    /// The backups that have been deleted, and that the schedule still lists.
+    private final Set<IndexHeader> deleted = new HashSet<>();
+
+    /// Since when each object has been garbage.
+    private final Map<String, Long> garbageNanos = new HashMap<>();
+
+    private final Set<Long> reportedIndexes = new HashSet<>();
+    private volatile @Nullable Tended tended;
+    private long nextSweepNanos;
+    private boolean hasFailed;
+
+    private record Tended(List<IndexHeader> line, BackupIndex newest) {}
+
+    public BackupUpkeep(Store store, BackupConnection place, KeepPolicy keep, Clock clock, BackupLog log) {
+        this.place = place;
+        this.keep = keep;
+        this.clock = clock;
+        this.log = log;
+        this.scrub = new BackupScrub(store, place, new Random(clock.wallMillis()), log);
+        this.nextSweepNanos = clock.monotonicNanos();
+    }
+
+    /// Names the line to look after. The store must have all changes of its newest backup.
+    void tend(List<IndexHeader> line, BackupIndex newest) {
+        tended = new Tended(line, newest);
+    }
+
+    void pause() {
+        tended = null;
+    }
+
+    /// Whether a piece is damaged or missing, and could not be mended.
+    boolean isLost(Piece piece) {
+        return scrub.isLost(piece);
+    }
+
+    /// Does what is due. This may wait for the bucket.
+    public void step() {
+        Tended now = tended;
+        boolean isSweepDue = clock.monotonicNanos() - nextSweepNanos >= 0;
+        if (now == null || (hasFailed && !isSweepDue)) {
+            return;
+        }
+        try {
+            var _ = place.renew();
+            if (isSweepDue) { // It comes first, so that keys which may not delete still check.
+                nextSweepNanos = clock.monotonicNanos() + SWEEP_NANOS;
+                sweep(now.newest());
+            }
+            prune(now.line());
+            hasFailed = false;
+        } catch (IOException | RuntimeException e) {
+            hasFailed = true;
+            nextSweepNanos = clock.monotonicNanos() + SWEEP_NANOS;
+            log.failure(Level.WARNING, "backups cannot be pruned or checked for now: " + FileErrors.describe(e));
+        }
+    }
+
+    private void prune(List<IndexHeader> line) throws IOException {
+        deleted.retainAll(new HashSet<>(line));
+        List<IndexHeader> left =
+                line.stream().filter(backup -> !deleted.contains(backup)).toList();
+        for (IndexHeader expired : keep.expired(left, clock.wallMillis())) {
+            place.delete(BackupIndex.placeOf(expired.number()));
+            deleted.add(expired);
+        }
+    }
+
+    private void sweep(BackupIndex newest) throws IOException {
+        scrub.checkIndex(newest);
+        PieceSweep.Result found = sweep.run(place, newest.number(), clock.wallMillis());
+        found.damaged().forEach((number, damage) -> {
+            if (reportedIndexes.add(number)) {
+                log.failure(
+                        Level.ERROR,
+                        "backup " + number + " is damaged, and no older piece is freed until you delete " + place + "/"
+                                + BackupIndex.placeOf(number) + ": " + damage.getMessage());
+            }
+        });
+        scrub.checkPieces(sweep.piecesOf(newest.header().series()), found.present(), newest);
+        garbageNanos
+                .keySet()
+                .retainAll(found.present().keySet().stream()
+                        .map(name -> Piece.FOLDER + "/" + name)
+                        .collect(Collectors.toSet()));
+        long now = clock.monotonicNanos();
+        for (String piece : found.garbage()) {
+            if (now - garbageNanos.computeIfAbsent(piece, _ -> now) >= GRACE_NANOS) {
+                place.delete(piece);
+            }
+        }
+    }
+
+    void reportStall() {
+        place.reportStall(log);
+    }
+
+    /// Lets go of the store, without waiting for the bucket.
+    void stop() {
+        place.stop();
+        scrub.stop();
+    }
+
+    /// Closes the place, after the last step.
+    void disconnect() {
+        place.close();
+    }
+}

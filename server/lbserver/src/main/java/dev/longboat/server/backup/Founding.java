@@ -1,0 +1,141 @@
+package dev.longboat.server.backup;
+
+import dev.longboat.api.BackupException;
+import dev.longboat.api.StoreException;
+import dev.longboat.backup.BackupCatalogue;
+import dev.longboat.backup.ObjectStore;
+import dev.longboat.backup.internal.BackupIndex;
+import dev.longboat.backup.internal.BackupListing;
+import dev.longboat.backup.internal.Lines;
+import dev.longboat.backup.internal.Piece;
+import dev.longboat.disk.Disk;
+import dev.longboat.disk.FileErrors;
+import dev.longboat.peers.FoundingRule;
+import dev.longboat.peers.SeedSource;
+import dev.longboat.s3.BackupLocation;
+import dev.longboat.s3.BucketException;
+import dev.longboat.server.config.BackupConfig;
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Decides what an empty server or cluster begins with, from `--found-from` and from the backups in
+/// `--backup-to`. It never begins with less than those have, unless the operator has chosen so.
+/// Confined to one thread at a time.
+public final class Founding implements FoundingRule {
+    private final BackupConfig config;
+    private final BackupListing listing = new BackupListing();
+    private BackupLocation.@Nullable OpenBackup backup;
+    private boolean isEmptyLogged;
+
+    public Founding(BackupConfig config) {
+        this.config = config;
+    }
+
+    @Override
+    public boolean hasSource() {
+        return config.foundFrom().isPresent();
+    }
+
+    @Override
+    public Decision decide(OptionalLong sourceRevision) {
+        if (config.to().isEmpty()) {
+            return hasSource() ? new FromSource() : new Empty();
+        }
+        BackupLocation place = config.to().get();
+        Optional<BackupLocation> within = config.foundFrom().filter(place::isBeside);
+        Optional<Path> missing =
+                place.path().map(path -> path.toAbsolutePath().getParent()).filter(Files::notExists);
+        if (within.isPresent() && missing.isPresent()) {
+            return new Wait("it cannot tell whether " + place + " has backups: mount or make " + missing.get());
+        }
+        try (ObjectStore objects = place.openToWrite(config.s3())) {
+            listing.refresh(objects);
+            if (listing.isEmpty()
+                    && objects.listAfter(Piece.FOLDER, BackupIndex.digits(2)).keySet().stream()
+                            .anyMatch(Piece.NAME.asMatchPredicate())) {
+                return new Wait(
+                        place
+                                + " has the pieces of several backups, but no index. Bring its folder backups back, or name another --backup-to");
+            }
+        } catch (IOException | StoreException e) {
+            return new Wait("it cannot tell whether " + place + " has backups: " + FileErrors.describe(e));
+        }
+
+        if (listing.isEmpty()) {
+            if (!isEmptyLogged) {
+                isEmptyLogged = true;
+                BackupLog.LOGGER.log(Level.INFO, place + " has no backup yet");
+            }
+            return !hasSource() || within.filter(it -> it.number().isEmpty()).isPresent()
+                    ? new Empty()
+                    : new FromSource();
+        }
+        String advice =
+                ". To restore, start it with --found-from " + place + ". To begin anew, name another --backup-to";
+        if (!hasSource()) {
+            return new Wait("it is empty, but " + place + " has backups" + advice);
+        }
+        Lines lines = listing.lines();
+        if (sourceRevision.isEmpty()
+                || within.filter(it -> it.number().orElse(0) > lines.replacedUpTo())
+                        .isPresent()) {
+            return new FromSource(); // A backup that is named counts until its line is replaced.
+        }
+        return lines.current().stream()
+                .filter(end -> end.revision() > sourceRevision.getAsLong())
+                .findFirst()
+                .<Decision>map(end -> new Wait(
+                        within.filter(it -> it.number().isEmpty()).isPresent()
+                                ? "the line " + end.series() + " in " + place
+                                        + " is still being written. Stop its writer, and start this server again"
+                                : name() + " ends at revision " + sourceRevision.getAsLong() + ", but " + place
+                                        + " has the newer " + end.describe() + advice))
+                .orElseGet(FromSource::new);
+    }
+
+    @Override
+    public String name() {
+        return config.foundFrom().orElseThrow().toString();
+    }
+
+    @Override
+    public Disk open(Consumer<String> progress) throws IOException {
+        BackupLocation location = config.foundFrom().orElseThrow();
+        if (!location.isRepository()) {
+            Disk disk = SeedSource.at(location.path().orElseThrow()).open(progress);
+            if (location.isEncrypted() && disk.exists(BackupCatalogue.NAME)) {
+                throw new BackupException(location
+                        + " is not encrypted, and so is refused with --backup-key-file: use lbclient restore first");
+            }
+            return disk;
+        }
+        BackupLocation.OpenBackup opened = location.openBackup(config.s3(), Optional.empty());
+        backup = opened;
+        progress.accept("it takes " + opened.disk());
+        return opened.disk();
+    }
+
+    @Override
+    public StoreException explain(StoreException failure) {
+        return backup == null ? failure : backup.reader().advised(failure);
+    }
+
+    @Override
+    public boolean isTemporary(Exception failure) {
+        Throwable cause = failure instanceof StoreException ? failure.getCause() : failure;
+        return cause instanceof BucketException bucket && bucket.isTemporary();
+    }
+
+    @Override
+    public void close() {
+        try (BackupLocation.OpenBackup _ = backup) {
+            backup = null;
+        }
+    }
+}

@@ -1,0 +1,188 @@
+package dev.longboat.server.backup;
+
+import dev.longboat.backup.ObjectStore;
+import dev.longboat.backup.internal.IndexHeader;
+import dev.longboat.backup.internal.Lines;
+import dev.longboat.engine.StoreImages;
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+
+/// Decides to which line of a place a store adds its backups, and what that line replaces. The
+/// store must have passed a barrier since the place was listed. Confined to one thread.
+///
+/// A store that lacks changes of its line's last backup was rolled back, or a clone of its disk has
+/// written there. Nothing tells which, so it begins a *fork*: a line that replaces no other.
+final class Lineage {
+    private static final String FORK = "-fork";
+
+    /// An original counts as living for this long after its last backup.
+    private static final Duration LIVING = Duration.ofHours(1);
+
+    /// An index of format 1 has no commit time. That is at most this long after the backup began,
+    /// by the same clock or by that of another machine.
+    private static final long OWN_CLOCK_MILLIS = 2000;
+
+    private static final long OTHER_CLOCK_MILLIS = 60_000;
+
+    private final BackupOrigin origin;
+    private final StoreImages images;
+    private final ObjectStore place;
+    private final BackupLog log;
+
+    /// The backups that the store lacks. That verdict outlasts the trimming of its evidence.
+    private final Set<IndexHeader> lacked = new HashSet<>();
+
+    private final Set<String> reportedRivals = new HashSet<>();
+    private Optional<IndexHeader> lastContained = Optional.empty();
+    private Optional<String> chosen = Optional.empty();
+
+    /// Whether this run has seen its line before anything replaced it.
+    private boolean wasCurrent;
+
+    Lineage(BackupOrigin origin, StoreImages images, ObjectStore place, BackupLog log) {
+        this.origin = origin;
+        this.images = images;
+        this.place = place;
+        this.log = log;
+    }
+
+    /// Returns the name of the store's line.
+    String series() throws IOException {
+        return chosen.isPresent() ? chosen.get() : origin.series();
+    }
+
+    /// Chooses the line, and returns why this store must not write now; empty if it may.
+    Optional<String> objection(Lines lines, long nowMillis) throws IOException {
+        UUID id = origin.store().id();
+        if (!lines.headers().isEmpty() && !lines.headers().getLast().store().equals(id)) {
+            return Optional.of(place + " holds backups of store "
+                    + lines.headers().getLast().store() + ", not of " + id + ": restore them, or name another place");
+        }
+        chosen = Optional.of(choose(lines));
+        if (series().contains(FORK)) {
+            return Optional.empty();
+        }
+        Optional<IndexHeader> own = lines.newestOf(series());
+        Optional<IndexHeader> original = own.isPresent() ? Optional.empty() : original(lines);
+        if (original.isPresent() && !has(original.get())) {
+            return Optional.of(conflict(original.get(), "has changes that this copy of its store lacks"));
+        }
+        long first = own.map(lines::first).orElse(Long.MAX_VALUE);
+        return lines.ends().stream()
+                .filter(end -> lines.first(end) < first && end.number() > first)
+                .filter(end -> nowMillis - end.takenMillis() < LIVING.toMillis())
+                .findFirst()
+                .map(end -> conflict(end, "shows that the original of this store has gone on within the last hour"));
+    }
+
+    /// Keeps to the line of this run, or else takes the youngest one that the store continues.
+    private String choose(Lines lines) throws IOException {
+        String trunk = origin.series();
+        List<IndexHeader> ends = lines.ends().stream()
+                .filter(end -> end.series().equals(trunk) || end.series().startsWith(trunk + FORK))
+                .sorted(Comparator.comparing((IndexHeader end) -> chosen.equals(Optional.of(end.series())))
+                        .thenComparingLong(lines::first))
+                .toList();
+        for (IndexHeader end : ends.reversed()) {
+            if (has(end) && has(lines.tip(end))) {
+                return end.series();
+            }
+        }
+        return ends.isEmpty() ? trunk : trunk + FORK + lines.headers().getLast().number();
+    }
+
+    private String conflict(IndexHeader other, String fault) {
+        return "in " + place + ", " + other.describe() + " " + fault
+                + ". Stop the store that is not wanted there, or give it another --backup-to."
+                + " Then delete its line; lbclient backups " + place + " lists them";
+    }
+
+    /// Returns the newest backup of the directory of which this one is a plain copy.
+    private Optional<IndexHeader> original(Lines lines) throws IOException {
+        String stem = origin.series().replaceFirst("^(server-[0-9a-f]+)-.*", "$1");
+        return lines.ends().reversed().stream()
+                .filter(end -> end.series().startsWith(stem))
+                .findFirst()
+                .map(lines::tip);
+    }
+
+    private boolean has(IndexHeader backup) throws IOException {
+        if (lastContained.equals(Optional.of(backup))) {
+            return true;
+        }
+        Optional<RunsFile> runs = origin.runs();
+        long run = backup.provenance().map(IndexHeader.Provenance::run).orElse(0L);
+        long commitMillis = backup.provenance()
+                .map(IndexHeader.Provenance::commitMillis)
+                .orElse(backup.takenMillis()
+                        + (runs.isEmpty() || backup.isManual() ? OTHER_CLOCK_MILLIS : OWN_CLOCK_MILLIS));
+        if (lacked.contains(backup)
+                || !images.hadReached(backup.revision(), commitMillis)
+                || (runs.isPresent() && !runs.get().has(run, backup.revision()))) {
+            lacked.removeIf(other -> other.series().equals(backup.series()));
+            lacked.add(backup);
+            return false;
+        }
+        lastContained = Optional.of(backup);
+        return true;
+    }
+
+    /// Notes a backup that was taken from this store.
+    void published(IndexHeader backup) {
+        lastContained = Optional.of(backup);
+        wasCurrent = true;
+    }
+
+    /// Reports a younger line that has been written since the last backup of this one.
+    ///
+    /// @return whether that has replaced this line while this server ran. The next backup then
+    ///     shows the copy that its original lives
+    boolean reportRival(Lines lines, IndexHeader own) {
+        IndexHeader newest = lines.ends().getLast();
+        if (lines.first(newest) > lines.first(own) && reportedRivals.add(newest.series())) {
+            log.failure(Level.ERROR, conflict(newest, "is of a copy or a successor of this store"));
+        }
+        boolean isReplaced = own.number() <= lines.replacedUpTo();
+        wasCurrent |= !isReplaced;
+        return isReplaced && wasCurrent;
+    }
+
+    /// Whether the line was replaced before this run, and the store has no new revision. So a lost
+    /// machine that merely boots again does not disturb its successor.
+    boolean isRetired(Lines lines, IndexHeader last) {
+        return !wasCurrent
+                && last.number() <= lines.replacedUpTo()
+                && origin.store().revision() == last.revision();
+    }
+
+    /// Returns the number up to which a new line replaces others. It replaces none that went on
+    /// after this store was made.
+    long follows(Lines lines, long first) throws IOException {
+        Optional<IndexHeader> original = original(lines);
+        for (IndexHeader end : lines.current()) {
+            if (series().contains(FORK) || !replaces(end, original)) {
+                log.failure(
+                        Level.ERROR,
+                        "this store begins the line " + series() + ", and a restore now needs a choice: "
+                                + conflict(
+                                        end, "may have changes that it lacks, as after a rollback or beside a copy"));
+                return lines.replacedUpTo();
+            }
+        }
+        return first - 1;
+    }
+
+    private boolean replaces(IndexHeader end, Optional<IndexHeader> original) throws IOException {
+        if (original.isPresent()) {
+            return original.get().equals(end);
+        }
+        return images.replaces(end.revision(), end.takenMillis()) || (end.isManual() && has(end));
+    }
+}

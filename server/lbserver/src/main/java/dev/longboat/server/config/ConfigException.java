@@ -1,0 +1,20 @@
+package dev.longboat.server.config;
+
+import java.util.List;
+
+/// Says that a configuration is wrong. It lists every fault as a sentence that names its place.
+/// Immutable.
+public final class ConfigException extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    private final transient List<String> faults;
+
+    public ConfigException(List<String> faults) {
+        super(String.join("\n", faults));
+        this.faults = List.copyOf(faults);
+    }
+
+    public List<String> faults() {
+        return faults;
+    }
+}

@@ -1,0 +1,143 @@
+package dev.longboat.server.config;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Help;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/// The command line of `lbserver`, made from the settings. Immutable.
+public final class ServerCommand {
+    public static final String CONFIG_OPTION = "--config";
+    public static final String REPAIR_OPTION = "--repair";
+    public static final String TO_OPTION = "--to";
+
+    private ServerCommand() {}
+
+    /// Returns the command that starts a server, without subcommands.
+    public static CommandSpec start() {
+        CommandSpec server = command("lbserver", "A durable key-value store that remembers.");
+        server.addOption(OptionSpec.builder("--version")
+                .versionHelp(true)
+                .description("print the version")
+                .build());
+        return server;
+    }
+
+    /// Returns the command that starts a server, with all subcommands.
+    public static CommandSpec spec() {
+        CommandSpec server = start();
+        CommandSpec config = command("config", "Looks at the configuration without starting anything.");
+        config.addSubcommand("check", command("check", "Says whether the configuration is fine, or every fault."));
+        config.addSubcommand("print", command("print", "Prints what every setting is, and where it comes from."));
+        server.addSubcommand("config", config);
+        server.addSubcommand(
+                "dump", command("dump", "Describes the files of a data directory; start no server on it meanwhile."));
+        server.addSubcommand(
+                "verify", command("verify", "Reads everything in a data directory against its checksums."));
+        CommandSpec doctor = command("doctor", "Explains what is wrong with a data directory, and what can be done.");
+        doctor.addOption(OptionSpec.builder(REPAIR_OPTION)
+                .arity("0")
+                .type(boolean.class)
+                .description("remove what belongs to nothing, cut off a torn tail; never what was durable")
+                .build());
+        server.addSubcommand("doctor", doctor);
+        CommandSpec recover = command(
+                "recover", "Makes a single store from the directory of one stopped node, which stays as it is.");
+        recover.addOption(OptionSpec.builder(TO_OPTION)
+                .paramLabel("NEW_DIR")
+                .arity("1")
+                .type(String.class)
+                .description("where the store is made: a new or empty directory")
+                .build());
+        server.addSubcommand("recover", recover);
+        server.usageMessage()
+                .customSynopsis(
+                        "lbserver [OPTION]...",
+                        "lbserver config check|print [OPTION]...",
+                        "lbserver dump|verify [--data DIR]",
+                        "lbserver doctor [--data DIR] [--repair]",
+                        "lbserver recover --data NODE_DIR --to NEW_DIR")
+                .footer(
+                        "",
+                        "Each setting may also be a variable (LB_PORT, LB_LOG_FORMAT, …) or a line of the",
+                        "configuration file (port: 50051). The command line counts before the environment,",
+                        "the environment before the file. More in docs/server.md.");
+        return server;
+    }
+
+    private static CommandSpec command(String name, String description) {
+        CommandSpec command = CommandSpec.create().name(name);
+        command.parser().collectErrors(true); // So that they are told with the other faults.
+        command.usageMessage().description(description).width(100).sortOptions(false);
+        command.addOption(OptionSpec.builder(CONFIG_OPTION)
+                .paramLabel("FILE")
+                .arity("1")
+                .type(String.class)
+                .description("configuration file, YAML; variable " + Environment.CONFIG_VARIABLE)
+                .build());
+        for (Setting setting : Setting.values()) {
+            command.addOption(option(setting));
+        }
+        command.addOption(OptionSpec.builder("--help", "-h")
+                .usageHelp(true)
+                .description("print this help")
+                .build());
+        return command;
+    }
+
+    private static OptionSpec option(Setting setting) {
+        OptionSpec.Builder option = OptionSpec.builder(setting.option()).hidden(setting.isDeprecated());
+        if (setting.parameter().isEmpty()) {
+            return option.arity("0")
+                    .type(boolean.class)
+                    .description(setting.description())
+                    .build();
+        }
+        if (setting.isList()) {
+            option.type(List.class).auxiliaryTypes(String.class);
+        } else {
+            option.type(String.class);
+        }
+        return option.paramLabel(setting.parameter())
+                .arity("1")
+                .description(setting.description() + " (" + setting.fallback() + ")")
+                .build();
+    }
+
+    public static String help(CommandSpec command) {
+        return new CommandLine(command).getUsageMessage(Help.Ansi.OFF);
+    }
+
+    /// Describes everything that is wrong with a command line.
+    public static List<String> faults(ParseResult parsed) {
+        List<String> faults = new ArrayList<>();
+        for (ParseResult level = parsed; ; level = level.subcommand()) {
+            level.errors().forEach(error -> faults.addAll(faults(error)));
+            if (!level.hasSubcommand()) {
+                return faults;
+            }
+        }
+    }
+
+    private static List<String> faults(Exception e) {
+        if (!(e instanceof UnmatchedArgumentException unmatched)) {
+            return List.of(String.valueOf(e.getMessage()));
+        }
+        CommandSpec command = unmatched.getCommandLine().getCommandSpec();
+        List<String> known = Stream.concat(
+                        command.optionsMap().keySet().stream(), command.subcommands().keySet().stream())
+                .toList();
+        return unmatched.getUnmatched().stream()
+                .filter(word -> word.startsWith("-")
+                        || word.equals(unmatched.getUnmatched().getFirst()))
+                .map(word -> word.split("=", 2)[0])
+                .map(word -> "there is no " + (word.startsWith("-") ? "option " : "command ") + word
+                        + Nearest.hint(word, known))
+                .toList();
+    }
+}

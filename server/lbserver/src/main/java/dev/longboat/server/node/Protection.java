@@ -1,0 +1,229 @@
+package dev.longboat.server.node;
+
+import dev.longboat.access.Access;
+import dev.longboat.disk.Clock;
+import dev.longboat.disk.FileErrors;
+import dev.longboat.server.config.ConfigException;
+import dev.longboat.server.config.ServerConfig;
+import dev.longboat.server.config.Setting;
+import dev.longboat.server.config.TlsFiles;
+import dev.longboat.server.listen.Backing;
+import dev.longboat.server.listen.Listening;
+import dev.longboat.server.tls.OwnCertificates;
+import dev.longboat.server.tls.Tls;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What protects a store on the network: its users, and TLS if there is any. It follows changes of
+/// the certificates. Safe for concurrent use.
+public final class Protection implements AutoCloseable {
+    private static final System.Logger LOGGER = System.getLogger("dev.longboat.server.Protection");
+    private static final int LOOK_SECONDS = 2;
+    private static final int RENEW_HOURS = 12;
+
+    private final Access access;
+    private final Optional<Tls> tls;
+    private final Optional<OwnCertificates> own;
+    private final Optional<String> password;
+    private final Optional<ScheduledExecutorService> looking;
+
+    private Protection(
+            Access access,
+            Optional<Tls> tls,
+            Optional<OwnCertificates> own,
+            Optional<String> password,
+            Optional<ScheduledExecutorService> looking) {
+        this.access = access;
+        this.tls = tls;
+        this.own = own;
+        this.password = password;
+        this.looking = looking;
+    }
+
+    /// Makes sure that the operator's own files can be used, before anything is started.
+    ///
+    /// @throws ConfigException when they cannot
+    public static void check(ServerConfig config) throws ConfigException {
+        if (config.tls().isPresent()) {
+            given(config.tls().get());
+        }
+    }
+
+    private static Tls given(TlsFiles files) throws ConfigException {
+        try {
+            return Tls.open(files);
+        } catch (IOException e) {
+            throw fault("tls: " + FileErrors.describe(e));
+        }
+    }
+
+    private static ConfigException fault(String sentence) {
+        return new ConfigException(List.of(sentence));
+    }
+
+    /// Reads who may do what, and the certificates. With `--secure`, it makes what is missing: an
+    /// authority, a certificate, and the first user. A node that is not alone leaves the users as
+    /// they are, because it may not have heard of them yet.
+    ///
+    /// @param former the closed protection of the store that a copy has replaced. Its certificates
+    ///     are kept, because files that cannot be used must not end a node that runs
+    /// @throws ConfigException when a certificate cannot be used, or when other machines could
+    ///     reach a store that has no users
+    static Protection open(
+            ServerConfig config, Listening listening, Backing backing, RootUser rootUser, Optional<Protection> former)
+            throws ConfigException {
+        Access access = Access.open(backing.store(), Clock.system());
+        try {
+            if ((config.isEncrypted() || rootUser.isWanted()) && backing.holdsOnlyCopy()) {
+                backing.await(access.whenCurrent()); // Only then is it known whether there are users.
+            }
+            Protection protection = open(config, listening, access, backing.holdsOnlyCopy(), rootUser, former);
+            if (backing.member().isEmpty()) {
+                protection.noteSettings(config);
+            }
+            if (access.isSuspended()) {
+                LOGGER.log(
+                        System.Logger.Level.WARNING,
+                        "this store has users, but they are not enforced: everybody may do everything until"
+                                + " `etcdctl auth enable`, or `lbclient user set root --roles root --new-password`");
+            }
+            return protection;
+        } catch (ConfigException | RuntimeException e) {
+            access.close();
+            throw e;
+        }
+    }
+
+    private static Protection open(
+            ServerConfig config,
+            Listening listening,
+            Access access,
+            boolean holdsOnlyCopy,
+            RootUser rootUser,
+            Optional<Protection> former)
+            throws ConfigException {
+        boolean lacksUsers = holdsOnlyCopy && !access.isOn();
+        if (!config.isEncrypted()) {
+            var _ = rootUser.protect(access, lacksUsers); // Without TLS, a password is always given.
+            return new Protection(access, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+        }
+        Optional<OwnCertificates> own;
+        Tls tls;
+        if (former.isPresent()) {
+            own = former.get().own;
+            tls = former.get().tls.orElseThrow();
+        } else {
+            own = config.secure() ? Optional.of(own(config, listening)) : Optional.empty();
+            tls = given(own.map(OwnCertificates::files).or(config::tls).orElseThrow());
+        }
+        if (RootUser.isExposed(config, listening) && lacksUsers && !rootUser.isWanted()) {
+            throw lackOfUsers(listening, access.isSuspended() ? "no enforced users" : "no users");
+        }
+        Optional<String> password = rootUser.protect(access, lacksUsers);
+        if (RootUser.isExposed(config, listening)) {
+            access.requireUsers();
+        }
+        return new Protection(access, Optional.of(tls), own, password, Optional.of(follow(tls, own)));
+    }
+
+    /// Returns the refusal to serve other machines without users.
+    static ConfigException lackOfUsers(Listening listening, String lack) {
+        return fault("listen: other machines can reach " + String.join(" and ", listening.names()) + ", and there are "
+                + lack + ": everybody could read and write everything. Give --root-password-file, or start once with"
+                + " --secure instead of the settings of --tls; both make the user root. Or listen on localhost and make"
+                + " it there (lbclient user add root --roles root). --insecure allows it as it is");
+    }
+
+    /// Notes those settings of a start that the store keeps.
+    void noteSettings(ServerConfig config) {
+        String given = settingsGiven(config);
+        if (!given.isEmpty()) {
+            access.noteSettings("the server was started with " + given);
+        }
+    }
+
+    /// Returns those settings of a start that the store keeps, as options; empty if there are none.
+    static String settingsGiven(ServerConfig config) {
+        return Stream.of(
+                        Setting.RETENTION,
+                        Setting.DELETED_KEYS,
+                        Setting.ETCD_HISTORY,
+                        Setting.COMPRESSION,
+                        Setting.LEASES)
+                .flatMap(setting -> Stream.ofNullable(config.given().get(setting))
+                        .map(value -> setting.option() + " " + value.text()))
+                .collect(Collectors.joining(" "));
+    }
+
+    private static OwnCertificates own(ServerConfig config, Listening listening) throws ConfigException {
+        try {
+            return OwnCertificates.open(config.data(), OwnCertificates.hosts(config, listening.sockets()));
+        } catch (IOException | IllegalArgumentException e) {
+            throw fault("secure: " + FileErrors.describe(e));
+        }
+    }
+
+    private static ScheduledExecutorService follow(Tls tls, Optional<OwnCertificates> own) {
+        ScheduledExecutorService looking = Executors.newSingleThreadScheduledExecutor(
+                Thread.ofPlatform().daemon().name("lb-certs").factory());
+        var _ = looking.scheduleWithFixedDelay(tls::look, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
+        own.ifPresent(certificates -> {
+            var _ = looking.scheduleWithFixedDelay(() -> renew(certificates), RENEW_HOURS, RENEW_HOURS, TimeUnit.HOURS);
+        });
+        return looking;
+    }
+
+    private static void renew(OwnCertificates certificates) {
+        try {
+            certificates.renew();
+        } catch (IOException | RuntimeException e) {
+            LOGGER.log(
+                    System.Logger.Level.WARNING,
+                    "the server's certificate cannot be renewed: {0}",
+                    FileErrors.describe(e));
+        }
+    }
+
+    public Access access() {
+        return access;
+    }
+
+    /// Returns the TLS of all ports; empty when they speak in clear text.
+    public Optional<Tls> tls() {
+        return tls;
+    }
+
+    /// Returns the fingerprint of the server's own authority, if it has one.
+    public Optional<String> fingerprint() {
+        return own.map(OwnCertificates::fingerprint);
+    }
+
+    /// Returns the password of the user `root` if this start has made it up.
+    public Optional<String> password() {
+        return password;
+    }
+
+    /// Closes everything after a start that has failed. If it has made the first user, that user is
+    /// removed again, because nobody has seen the password.
+    void giveUp() {
+        try {
+            if (password.isPresent()) {
+                access.takeBackFirstUser(RootUser.NAME);
+            }
+        } finally {
+            close();
+        }
+    }
+
+    @Override
+    public void close() {
+        looking.ifPresent(ScheduledExecutorService::shutdownNow);
+        access.close();
+    }
+}

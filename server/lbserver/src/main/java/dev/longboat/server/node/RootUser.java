@@ -1,0 +1,126 @@
+package dev.longboat.server.node;
+
+import dev.longboat.access.Access;
+import dev.longboat.access.DeniedException;
+import dev.longboat.access.Principal;
+import dev.longboat.access.UnreadChangeException;
+import dev.longboat.api.NotLeadingException;
+import dev.longboat.api.ResourceExhaustedException;
+import dev.longboat.api.StoreClosedException;
+import dev.longboat.server.config.NodeConfig;
+import dev.longboat.server.config.ServerConfig;
+import dev.longboat.server.listen.Listening;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/// Creates the user `root` in a store without users, at most once in a run. The password is that of
+/// `--root-password-file`, or else a random one, which is shown once. Safe for concurrent use,
+/// except that one thread at a time creates the user.
+final class RootUser {
+    static final String NAME = "root";
+
+    private static final System.Logger LOGGER = System.getLogger("dev.longboat.server.RootUser");
+
+    /// Letters and digits that nobody takes for each other.
+    private static final String LETTERS = "abcdefghijkmnpqrstuvwxyz23456789";
+
+    private static final int PASSWORD_GROUPS = 5;
+    private static final int GROUP_LETTERS = 4;
+
+    private final Optional<String> given;
+    private final boolean isWanted;
+    private final CompletableFuture<String> generated = new CompletableFuture<>();
+
+    /// Whether this node is still to look at the users of its cluster.
+    private volatile boolean isPending;
+
+    /// The password of the last attempt, which may have been committed although it failed.
+    private Optional<String> attempted = Optional.empty();
+
+    /// @param given the password from the file
+    RootUser(ServerConfig config, Listening listening, Optional<String> given) {
+        boolean hasSecret = config.node().flatMap(NodeConfig::secretFile).isPresent();
+        this.given = given;
+        this.isWanted = given.isPresent() || config.secure() || (hasSecret && isExposed(config, listening));
+        this.isPending = config.node().isPresent()
+                && (given.isPresent()
+                        || (isWanted && hasSecret && config.node().get().isFounder()));
+    }
+
+    /// Whether other machines reach a server that must not be open to everybody.
+    static boolean isExposed(ServerConfig config, Listening listening) {
+        return !config.insecure() && !listening.isLoopback();
+    }
+
+    /// Whether the configuration asks for `root` in a store without users.
+    boolean isWanted() {
+        return isWanted;
+    }
+
+    /// Closes a store to callers without a user, if the configuration asks for `root`.
+    ///
+    /// @param lacksUsers whether the store is known to have none. `root` is then created
+    /// @return the password, if one was made up
+    Optional<String> protect(Access access, boolean lacksUsers) {
+        Optional<String> password = Optional.empty();
+        if (isWanted && lacksUsers) {
+            password = given.or(() -> Optional.of(randomPassword()));
+            put(access, password.orElseThrow());
+            isPending = false;
+        }
+        if (isWanted) {
+            access.requireUsers();
+        }
+        return password.filter(_ -> given.isEmpty());
+    }
+
+    /// Whether this node has yet to see that its cluster has users.
+    boolean isPending() {
+        return isPending;
+    }
+
+    /// Makes one attempt to give a cluster its first user. Other nodes may do the same at this
+    /// moment. The store takes a first user only while it has none, so one of them wins.
+    void createInCluster(Access access) {
+        if (!isPending || access.trouble().isPresent()) {
+            return;
+        }
+        try {
+            if (!access.isOn()) {
+                attempted = Optional.of(given.or(() -> attempted).orElseGet(RootUser::randomPassword));
+                put(access, attempted.get());
+            }
+            attempted.filter(_ -> given.isEmpty()).ifPresent(generated::complete);
+            isPending = false;
+        } catch (DeniedException _) {
+            // There is a user by now, and the next attempt sees it.
+        } catch (NotLeadingException | UnreadChangeException | ResourceExhaustedException | StoreClosedException e) {
+            LOGGER.log(System.Logger.Level.DEBUG, "the user root is created later", e);
+        }
+    }
+
+    /// Returns a future that completes if [#createInCluster] has used a random password.
+    CompletableFuture<String> generatedPassword() {
+        return generated.copy();
+    }
+
+    private void put(Access access, String password) {
+        access.putUser(Principal.EVERYBODY, NAME, Optional.of(password), Optional.of(List.of(NAME)));
+        if (given.isPresent()) {
+            LOGGER.log(System.Logger.Level.INFO, "created the user root, with the password of --root-password-file");
+        }
+    }
+
+    private static String randomPassword() {
+        SecureRandom random = new SecureRandom();
+        return IntStream.range(0, PASSWORD_GROUPS)
+                .mapToObj(_ -> random.ints(GROUP_LETTERS, 0, LETTERS.length())
+                        .mapToObj(letter -> LETTERS.substring(letter, letter + 1))
+                        .collect(Collectors.joining()))
+                .collect(Collectors.joining("-"));
+    }
+}

@@ -1,0 +1,354 @@
+package dev.longboat.server.node;
+
+import dev.longboat.calls.ByteBudget;
+import dev.longboat.calls.CallResources;
+import dev.longboat.calls.CallStatistics;
+import dev.longboat.calls.Draining;
+import dev.longboat.calls.SingleServer;
+import dev.longboat.calls.StallTimeout;
+import dev.longboat.disk.Clock;
+import dev.longboat.engine.Store;
+import dev.longboat.engine.StoreOptions;
+import dev.longboat.engine.StoreVerifier;
+import dev.longboat.server.backup.EmptyStart;
+import dev.longboat.server.backup.RunningBackups;
+import dev.longboat.server.backup.RunsFile;
+import dev.longboat.server.config.ConfigException;
+import dev.longboat.server.config.ServerConfig;
+import dev.longboat.server.config.TlsFiles;
+import dev.longboat.server.listen.Backing;
+import dev.longboat.server.listen.CallThreads;
+import dev.longboat.server.listen.EtcdServer;
+import dev.longboat.server.listen.FreePorts;
+import dev.longboat.server.listen.GrpcServer;
+import dev.longboat.server.listen.Listener;
+import dev.longboat.server.listen.Listeners;
+import dev.longboat.server.listen.Listening;
+import dev.longboat.server.listen.Port;
+import dev.longboat.server.listen.ServerMetrics;
+import dev.longboat.server.listen.TextServer;
+import dev.longboat.server.listen.WebSide;
+import dev.longboat.server.tls.Tls;
+import dev.longboat.web.CallTimer;
+import io.grpc.ServerInterceptor;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/// A running server. It owns the readers, the network side and, unless that belongs to a node, the
+/// store. It ends them in order. Safe for concurrent use.
+public final class RunningServer implements Running {
+    private static final System.Logger LOGGER = System.getLogger("dev.longboat.server.RunningServer");
+    private static final int READS_WAITING_MAX = 10_000;
+    private static final Duration LOOK = Duration.ofSeconds(1);
+
+    private final Backing backing;
+    private final Protection protection;
+    private final Optional<RunningSite> site;
+    private final Calls calls;
+    private final Listeners listeners;
+    private final Optional<RunningBackups> backups;
+
+    private final AtomicBoolean closed = new AtomicBoolean();
+
+    /// What the calls of all ports share. Immutable.
+    ///
+    /// @param drain how long a stop waits for them
+    private record Calls(CallThreads threads, Draining draining, ServerMetrics metrics, Duration drain) {}
+
+    private RunningServer(
+            Backing backing,
+            Protection protection,
+            Optional<RunningSite> site,
+            Calls calls,
+            Listeners listeners,
+            Optional<RunningBackups> backups) {
+        this.backing = backing;
+        this.protection = protection;
+        this.site = site;
+        this.calls = calls;
+        this.listeners = listeners;
+        this.backups = backups;
+    }
+
+    /// Opens the store and serves it.
+    ///
+    /// @throws dev.longboat.api.StoreException when the directory cannot be opened
+    /// @throws ConfigException when an address is unknown or not allowed, or a certificate cannot
+    ///     be used
+    /// @throws IOException when an address cannot be listened on
+    public static RunningServer start(ServerConfig config, String version) throws ConfigException, IOException {
+        return start(config, version, new CompletableFuture<>());
+    }
+
+    /// Does the same, but `stop` ends the wait of an [EmptyStart].
+    public static RunningServer start(ServerConfig config, String version, CompletableFuture<?> stop)
+            throws ConfigException, IOException {
+        Protection.check(config);
+        if (config.site().isPresent()) {
+            var _ = config.site().get().brokerOptions(); // Fails before a store has been made.
+        }
+        SecretFiles secrets = SecretFiles.read(config);
+        Listening listening = Listening.of(config);
+        Startup startup = Startup.of(config, listening, secrets);
+        try (FreePorts _ = listening.free()) {
+            EmptyStart.await(config, startup.webPort(), stop);
+            boolean isOlder = StoreVerifier.isOlderFormat(config.data());
+            if (isOlder) {
+                listening.tryPorts(config); // After the upgrade there is no way back.
+            }
+            startup.webPort()
+                    .waitsFor(() -> isOlder
+                            ? "the store has an older format, and is being upgraded"
+                            : "the store is being opened");
+            return start(config, version, listening, startup);
+        } catch (ConfigException | IOException | RuntimeException e) {
+            startup.webPort().close();
+            throw e;
+        }
+    }
+
+    /// Serves the store of a node.
+    ///
+    /// @param former the protection of the store that this one has replaced
+    static RunningServer serve(
+            ServerConfig config, String version, Backing backing, Startup startup, Optional<Protection> former)
+            throws ConfigException, IOException {
+        Listening listening = Listening.of(config);
+        GrpcServer.Prepared network = GrpcServer.prepare(config, listening);
+        try (FreePorts _ = listening.free()) {
+            return serve(
+                    config, version, listening, CompletableFuture.completedFuture(network), backing, startup, former);
+        } catch (ConfigException | IOException | RuntimeException e) {
+            network.end();
+            throw e;
+        }
+    }
+
+    private static RunningServer start(ServerConfig config, String version, Listening listening, Startup startup)
+            throws ConfigException, IOException {
+        CompletableFuture<GrpcServer.Prepared> network = CompletableFuture.supplyAsync(
+                () -> {
+                    startup.webPort().listenEarly();
+                    return GrpcServer.prepare(config, listening);
+                },
+                work -> Thread.ofPlatform().daemon().name("lb-network").start(work));
+        Store store = Store.open(config.data(), storeOptions(config));
+        RunsFile.endLastRun(config.data(), store.revision());
+        try {
+            new TrimSetup(config).begin(store);
+        } catch (ConfigException | RuntimeException e) {
+            store.close();
+            throw e;
+        }
+        return serve(
+                config, version, listening, network, new Backing(store, Optional.empty()), startup, Optional.empty());
+    }
+
+    private static RunningServer serve(
+            ServerConfig config,
+            String version,
+            Listening listening,
+            CompletableFuture<GrpcServer.Prepared> network,
+            Backing backing,
+            Startup startup,
+            Optional<Protection> former)
+            throws ConfigException, IOException {
+        Store store = backing.store();
+        store.leftOut().ifPresent(sentence -> LOGGER.log(System.Logger.Level.WARNING, sentence));
+        store.scrub().bytesPerSecond(config.scrubBytesPerSecond());
+        store.scrub().repeatAfterHours(config.scrubHours());
+        Protection protection = protect(config, listening, backing, startup.rootUser(), former);
+        Optional<RunningSite> site = startSite(config, backing, protection);
+        CallThreads threads = CallThreads.start(config.readers());
+        Draining draining = new Draining();
+        CallResources resources = new CallResources(
+                protection.access(),
+                new CallStatistics(Clock.system()),
+                threads.pool(READS_WAITING_MAX, config.spareReaders()),
+                new ByteBudget(config.callBudgetBytes()),
+                threads.timer(),
+                draining,
+                config.memoryBytes(),
+                version,
+                backing.member().isPresent()
+                        ? backing.member().get()
+                        : new SingleServer(listening.names().getFirst(), version, store::revision),
+                site.isPresent() ? site.get() : RunningSite.withoutSite(store));
+        watchPatience(config, resources);
+        Listeners listeners = new Listeners();
+        Optional<RunningBackups> backups = RunningBackups.start(config, backing, resources.statistics());
+        CallTimer calls = new CallTimer(Clock.system());
+        ServerMetrics metrics = new ServerMetrics(resources, store, calls);
+        try {
+            Optional<Tls> tls = protection.tls();
+            List<ServerInterceptor> around =
+                    config.httpPort().isPresent() || config.etcd().isPresent() ? List.of(calls) : List.of();
+            GrpcServer.Prepared prepared = network.join();
+            TextServer.start(config, listening, resources, prepared.slots(), tls)
+                    .ifPresent(text -> listeners.add(Port.TEXT, text));
+            listeners.add(Port.GRPC, prepared.start(config, resources, around, tls));
+            new EtcdServer.Prepared(config, resources, backing, tls, metrics, around)
+                    .start(listening, prepared)
+                    .ifPresent(etcd -> listeners.add(Port.ETCD, etcd));
+            new WebSide.Prepared(config, resources, store, tls, metrics)
+                    .start(startup.webPort(), prepared)
+                    .ifPresent(web -> listeners.add(Port.HTTP, web));
+            Calls shared = new Calls(threads, draining, metrics, Duration.ofSeconds(config.drainSeconds()));
+            return new RunningServer(backing, protection, site, shared, listeners, backups);
+        } catch (IOException | RuntimeException e) {
+            backups.ifPresent(RunningBackups::close);
+            listeners.close();
+            metrics.close();
+            threads.end();
+            site.ifPresent(RunningSite::close);
+            protection.giveUp();
+            backing.release();
+            throw e;
+        }
+    }
+
+    /// Finds out who may do what, and how connections are encrypted. If that fails, the store is
+    /// released.
+    private static Protection protect(
+            ServerConfig config, Listening listening, Backing backing, RootUser rootUser, Optional<Protection> former)
+            throws ConfigException {
+        try {
+            return Protection.open(config, listening, backing, rootUser, former);
+        } catch (ConfigException | RuntimeException e) {
+            backing.release();
+            throw e;
+        }
+    }
+
+    /// Starts to stay in step with other sites, if the server is one. If that fails, the store is
+    /// released.
+    private static Optional<RunningSite> startSite(ServerConfig config, Backing backing, Protection protection)
+            throws ConfigException {
+        try {
+            if (config.site().isEmpty()) {
+                var _ = RunningSite.endEpoch(backing.store());
+            }
+            boolean wantsCertificates =
+                    config.tls().filter(TlsFiles::requiresClient).isPresent();
+            return config.site().isPresent()
+                    ? Optional.of(
+                            RunningSite.start(config.site().get(), backing, protection.access(), wantsCertificates))
+                    : Optional.empty();
+        } catch (ConfigException | RuntimeException e) {
+            protection.giveUp();
+            backing.release();
+            throw e;
+        }
+    }
+
+    /// Begins to cut off callers that leave a request unfinished or an answer unread for too long.
+    private static void watchPatience(ServerConfig config, CallResources resources) {
+        StallTimeout stallTimeout =
+                new StallTimeout(resources.budget(), Duration.ofSeconds(config.patienceSeconds()), LOOK);
+        var _ = resources
+                .timer()
+                .scheduleWithFixedDelay(stallTimeout::look, LOOK.toMillis(), LOOK.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    static StoreOptions storeOptions(ServerConfig config) {
+        long ballastBytes = config.ballastBytes() == ServerConfig.BALLAST_THAT_SUITS_THE_DISK
+                ? DiskShare.ballastBytes(DiskShare.bytes(config.data(), 0))
+                : config.ballastBytes();
+        StoreOptions.Builder options = DiskShare.options(DiskShare.bytes(config.data(), config.quotaBytes()))
+                .memoryBytes(config.memoryBytes())
+                .ballastBytes(ballastBytes)
+                .quotaBytes(config.quotaBytes())
+                .closingFlushBytesMin(1) // After a stop, damage in the journal costs only its values.
+                .leasesHeldMax(config.leasesMax().isPresent() ? Integer.MAX_VALUE : config.leasesHeldMax())
+                .callbacksBlock(false); // The callbacks of the services never block.
+        config.retention().ifPresent(options::retention);
+        config.leasesMax().ifPresent(options::leasesMax);
+        config.compression().ifPresent(name -> {
+            if (name.equals(ServerConfig.NO_COMPRESSION)) {
+                options.withoutCompression();
+            } else {
+                options.compression(name);
+            }
+        });
+        return options.build();
+    }
+
+    public Store store() {
+        return backing.store();
+    }
+
+    public Protection protection() {
+        return protection;
+    }
+
+    public Optional<RunningSite> site() {
+        return site;
+    }
+
+    public Listening listening() {
+        return listeners.at(Port.GRPC).orElseThrow().listening();
+    }
+
+    Listeners listeners() {
+        return listeners;
+    }
+
+    /// Returns the side that serves HTTP; empty when there is none.
+    public Optional<Listener> web() {
+        return listeners.at(Port.HTTP);
+    }
+
+    /// Returns the server of the text protocol; empty when there is none.
+    public Optional<Listener> text() {
+        return listeners.at(Port.TEXT);
+    }
+
+    /// Returns the server of the etcd API; empty when there is none.
+    public Optional<EtcdServer> etcd() {
+        return listeners.at(Port.ETCD).map(EtcdServer.class::cast);
+    }
+
+    @Override
+    public CompletableFuture<Throwable> failure() {
+        return store().failure();
+    }
+
+    @Override
+    public void abandon() {
+        refuseNew();
+        listeners.drain(Duration.ofSeconds(1));
+    }
+
+    /// Stops the server in order (V3): it refuses new calls, waits for those in flight, then syncs
+    /// and closes the store.
+    @Override
+    public void close() {
+        if (!closed.compareAndSet(false, true)) {
+            return;
+        }
+        refuseNew();
+        if (!listeners.drain(calls.drain())) {
+            LOGGER.log(
+                    System.Logger.Level.WARNING,
+                    "calls were still in flight after {0} s and were ended",
+                    calls.drain().toSeconds());
+        }
+        calls.threads().end();
+        listeners.close();
+        calls.metrics().close();
+        site.ifPresent(RunningSite::close);
+        protection.close();
+        backing.release();
+    }
+
+    private void refuseNew() {
+        backups.ifPresent(RunningBackups::close);
+        listeners.refuseNew();
+        calls.draining().begin();
+    }
+}

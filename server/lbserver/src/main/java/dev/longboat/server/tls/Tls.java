@@ -1,0 +1,202 @@
+package dev.longboat.server.tls;
+
+import dev.longboat.access.CertifiedUser;
+import dev.longboat.certs.CertificateFileException;
+import dev.longboat.certs.Certificates;
+import dev.longboat.certs.KeyedCertificate;
+import dev.longboat.disk.FileErrors;
+import dev.longboat.server.config.TlsFiles;
+import dev.longboat.transport.SparseLog;
+import io.grpc.netty.GrpcSslContexts;
+import io.netty.handler.codec.http2.Http2SecurityUtil;
+import io.netty.handler.ssl.ApplicationProtocolConfig;
+import io.netty.handler.ssl.ApplicationProtocolNames;
+import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
+import io.netty.handler.ssl.SupportedCipherSuiteFilter;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
+
+/// The TLS of all ports: 1.3 and 1.2, with the newest certificate. Safe for concurrent use, except
+/// that one thread alone calls [#look].
+public final class Tls {
+    private static final System.Logger LOGGER = System.getLogger("dev.longboat.server.Tls");
+    private static final String[] VERSIONS = {"TLSv1.3", "TLSv1.2"};
+
+    /// How long a client may continue an earlier session without showing its certificate again.
+    private static final int SESSION_SECONDS = 600;
+
+    private final TlsFiles files;
+    private final ServerKey key;
+    private final ClientTrust trust;
+
+    /// What the files contained when they were last looked at.
+    private List<String> seen;
+
+    /// What the files contained when the certificate was last read from them.
+    private List<String> taken;
+
+    private Tls(TlsFiles files, List<String> contents) throws CertificateFileException {
+        this.files = files;
+        this.seen = contents;
+        this.taken = contents;
+        this.key = new ServerKey(own(files));
+        this.trust = new ClientTrust(authorities(files), new SparseLog());
+    }
+
+    /// Reads all files.
+    ///
+    /// @throws CertificateFileException when one cannot be used, with a sentence that says why
+    public static Tls open(TlsFiles files) throws CertificateFileException {
+        return new Tls(files, contents(files));
+    }
+
+    /// Reads the certificate of the server. One that has expired is refused. One that has not begun
+    /// is taken with a warning, because it may be the clock that is behind.
+    private static KeyedCertificate own(TlsFiles files) throws CertificateFileException {
+        KeyedCertificate own = KeyedCertificate.read(files.certificate(), files.key());
+        Instant now = Instant.now();
+        Optional<String> fault =
+                Certificates.fault(own.certificate(), "", now).map(why -> files.certificate() + ": " + why);
+        if (now.isAfter(own.certificate().getNotAfter().toInstant())) {
+            throw new CertificateFileException(fault.orElseThrow());
+        }
+        fault.ifPresent(why -> LOGGER.log(System.Logger.Level.WARNING, why));
+        return own;
+    }
+
+    private static List<X509Certificate> authorities(TlsFiles files) throws CertificateFileException {
+        return files.clientAuthority().isPresent()
+                ? Certificates.read(files.clientAuthority().get())
+                : List.of();
+    }
+
+    private static List<String> contents(TlsFiles files) {
+        return Stream.concat(Stream.of(files.certificate(), files.key()), files.clientAuthority().stream())
+                .map(Tls::content)
+                .toList();
+    }
+
+    private static String content(Path file) {
+        try {
+            return Files.readString(file, java.nio.charset.StandardCharsets.ISO_8859_1);
+        } catch (IOException e) {
+            return e.toString();
+        }
+    }
+
+    /// Looks whether the files have changed, and takes what is new for connections that begin from
+    /// now on. It waits until two looks have seen the same, because files are replaced one after
+    /// the other. What cannot be used is not taken.
+    public void look() {
+        List<String> now = contents(files);
+        boolean isSettled = now.equals(seen);
+        seen = now;
+        if (!isSettled || now.equals(taken)) {
+            return;
+        }
+        taken = now;
+        try {
+            KeyedCertificate next = own(files);
+            List<X509Certificate> authorities = authorities(files);
+            key.replace(next);
+            trust.replace(authorities);
+            LOGGER.log(
+                    System.Logger.Level.INFO,
+                    "new connections get the new certificate {0}",
+                    Certificates.fingerprint(certificate()));
+        } catch (CertificateFileException | RuntimeException e) {
+            LOGGER.log(
+                    System.Logger.Level.WARNING,
+                    "the files for TLS have changed and cannot be used, so the server keeps what it had: {0}",
+                    FileErrors.describe(e));
+        }
+    }
+
+    /// Returns the certificate that connections get which begin now.
+    public X509Certificate certificate() {
+        return key.certificate();
+    }
+
+    /// Returns what encrypts connections of gRPC.
+    public SslContext forGrpc() throws IOException {
+        return GrpcSslContexts.configure(builder(), SslProvider.JDK).build();
+    }
+
+    /// Returns what encrypts connections of the text protocol.
+    public SslContext forText() throws IOException {
+        return builder().build();
+    }
+
+    /// Returns what encrypts connections of HTTP/1.1 and HTTP/2.
+    public SslContext forHttp() throws IOException {
+        return offering(ApplicationProtocolNames.HTTP_2, ApplicationProtocolNames.HTTP_1_1);
+    }
+
+    /// Returns what encrypts connections of HTTP/1.1 alone.
+    public SslContext forHttp1() throws IOException {
+        return offering(ApplicationProtocolNames.HTTP_1_1);
+    }
+
+    private SslContext offering(String... protocols) throws IOException {
+        return builder()
+                .ciphers(Http2SecurityUtil.CIPHERS, SupportedCipherSuiteFilter.INSTANCE)
+                .applicationProtocolConfig(new ApplicationProtocolConfig(
+                        ApplicationProtocolConfig.Protocol.ALPN,
+                        ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
+                        ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
+                        protocols))
+                .build();
+    }
+
+    private SslContextBuilder builder() {
+        return SslContextBuilder.forServer(key)
+                .sslProvider(SslProvider.JDK)
+                .protocols(VERSIONS)
+                .trustManager(trust)
+                .sessionTimeout(SESSION_SECONDS)
+                .clientAuth(clientAuth());
+    }
+
+    private ClientAuth clientAuth() {
+        if (!asksClients()) {
+            return ClientAuth.NONE;
+        }
+        return files.requiresClient() ? ClientAuth.REQUIRE : ClientAuth.OPTIONAL;
+    }
+
+    private boolean asksClients() {
+        return files.clientAuthority().isPresent();
+    }
+
+    /// Returns the user that the certificate of a client names; empty if it shows none, or that of
+    /// a node.
+    public Optional<CertifiedUser> user(@Nullable SSLSession session) {
+        try {
+            if (session == null
+                    || !asksClients()
+                    || !(session.getPeerCertificates()[0] instanceof X509Certificate shown)) {
+                return Optional.empty();
+            }
+            Optional<String> user = Certificates.user(shown);
+            return user.or(() -> files.commonNameCounts() ? Certificates.commonName(shown) : Optional.empty())
+                    .map(name -> new CertifiedUser(
+                            name,
+                            Certificates.made(shown).toEpochMilli(),
+                            shown.getNotAfter().toInstant().toEpochMilli()));
+        } catch (SSLPeerUnverifiedException _) {
+            return Optional.empty();
+        }
+    }
+}
