@@ -5,7 +5,7 @@
 /// this list, and the packages of verbs have no cycle among them:
 ///
 /// - `verbs.keys`, `verbs.history`, `verbs.leases`, `verbs.access`, `verbs.admin`,
-///   `verbs.imports`: the verbs by topic. They share `verbs.options`.
+///   `verbs.imports`, `verbs.etcd`: the verbs by topic. They share `verbs.options`.
 /// - `shell`, `help`, `classic`: many commands in one run, help pages, and the classic clients.
 /// - `run`: what every verb is given, and how it fails.
 /// - `contexts`: which servers a run talks to, and as whom.

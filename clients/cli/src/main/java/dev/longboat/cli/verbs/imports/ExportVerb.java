@@ -5,6 +5,7 @@ import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
+import dev.longboat.cli.verbs.etcd.EtcdExportOptions;
 import dev.longboat.cli.verbs.options.ViewOptions;
 import dev.longboat.client.KeyRange;
 import dev.longboat.client.KeyValue;
@@ -31,6 +32,7 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  lbclient export > all.ndjson",
             "  lbclient export shop/ -o csv > shop.csv",
+            "  lbclient export --to etcd://db1:2379",
             "  lbclient export config/ --as-of yesterday | lbclient import - --prefix old/"
         })
 public final class ExportVerb implements Verb {
@@ -44,8 +46,14 @@ public final class ExportVerb implements Verb {
     @Mixin
     private ViewOptions past = new ViewOptions();
 
+    @Mixin
+    private EtcdExportOptions etcd = new EtcdExportOptions();
+
     @Override
     public ExitCode run(Call call) throws IOException {
+        if (etcd.isGiven()) {
+            return etcd.run(call, call.key(prefix), past.view(call));
+        }
         RangeQuery query = RangeQuery.of(new KeyRange.Prefix(call.key(prefix)))
                 .in(past.view(call))
                 .valueBytesMax(Pair.VALUE_BYTES_MAX);

@@ -4,6 +4,7 @@ import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
+import dev.longboat.cli.verbs.etcd.EtcdImportOptions;
 import dev.longboat.formats.Format;
 import java.io.IOException;
 import java.util.List;
@@ -33,6 +34,8 @@ import picocli.CommandLine.Parameters;
             "  lbclient import prices.csv --columns sku,price",
             "  consul kv export | lbclient import -",
             "  lbclient import etcd://root@db1:2379 --prefix /shop/",
+            "  lbclient import etcd://db1,db2,db3 --follow",
+            "  lbclient import etcd://db1,db2,db3 --finish",
             "  lbclient import etcd://db1:2379 --source-ca ca.crt --source-cert me.crt --source-key me.key"
         })
 public final class ImportVerb implements Verb {
@@ -71,14 +74,13 @@ public final class ImportVerb implements Verb {
     private boolean dryRun;
 
     @Mixin
-    private EtcdSourceOptions etcd = new EtcdSourceOptions();
+    private EtcdImportOptions etcd = new EtcdImportOptions();
 
     @Override
     public ExitCode run(Call call) throws IOException {
         try {
-            if (EtcdSourceOptions.isEtcd(source)) {
-                fromEtcd(call);
-                return ExitCode.OK;
+            if (EtcdImportOptions.isEtcd(source)) {
+                return fromEtcd(call);
             }
             return fromFile(call);
         } catch (ImportException e) {
@@ -87,20 +89,19 @@ public final class ImportVerb implements Verb {
         }
     }
 
-    private void fromEtcd(Call call) throws IOException {
+    private ExitCode fromEtcd(Call call) throws IOException {
         if (format != null || columns != null) {
             throw new UsageException("--format and --columns are for files only");
         }
-        try (EtcdSource from = etcd.connect(call, source)) {
-            call.report().facts(new EtcdImport(call, from, call.key(prefix)).run(replace, dryRun));
-        }
+        return etcd.run(call, source, call.key(prefix), replace, dryRun);
     }
 
     private ExitCode fromFile(Call call) throws IOException {
         if (source.isEmpty() || source.matches("(?s)\\w+://.*")) {
             throw new UsageException("the source must be a file, a directory, - or etcd://[USER@]HOST[:PORT]");
         } else if (replace || etcd.isGiven()) {
-            throw new UsageException("--replace, --password-file and --source-... are for etcd:// only");
+            throw new UsageException(
+                    "--replace, --follow, --finish, --password-file and --source-... are for etcd:// only");
         }
         List<String> names = columns == null ? List.of() : List.of(columns.split(",", -1));
         boolean areTwo =

@@ -1,23 +1,21 @@
-package dev.longboat.cli.verbs.imports;
+package dev.longboat.cli.verbs.etcd;
 
 import com.google.protobuf.ByteString;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.ShownText;
+import dev.longboat.cli.output.StatusLine;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
 import dev.longboat.client.Key;
 import dev.longboat.client.KeyRange;
 import dev.longboat.client.KeyValue;
-import dev.longboat.client.Lifetime;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
 import dev.longboat.client.Operation;
 import dev.longboat.client.RangeCursor;
 import dev.longboat.client.RangeQuery;
 import dev.longboat.client.Session;
-import dev.longboat.client.Value;
-import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,7 +27,6 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.stream.Gatherers;
 
 /// Copies the keys that an etcd has at one revision, so that no client sees revisions go back.
@@ -43,18 +40,16 @@ import java.util.stream.Gatherers;
 ///
 /// The names of the keys are kept in memory, and their values are not.
 final class EtcdImport {
-    /// How far the server's revision is ahead at least, in case etcd is still written to.
-    private static final long REVISIONS_AHEAD_MIN = 1_000_000_000;
-
     /// Longer values are sent by themselves, because they may not fit into one message.
     private static final int SESSION_VALUE_BYTES_MAX = 4 << 20;
 
+    private final Sides sides;
     private final Call call;
     private final EtcdSource source;
     private final LongboatClient target;
     private final Key prefix;
     private final long revision;
-    private final ImportedLeases leases;
+    private final CopiedLeases leases;
 
     /// The keys that an earlier run has copied.
     private final Set<ByteString> present = new HashSet<>();
@@ -71,13 +66,14 @@ final class EtcdImport {
     private record Listed(ByteString key, long createRevision) {}
 
     /// Asks etcd for the revision that is copied.
-    EtcdImport(Call call, EtcdSource source, Key prefix) {
-        this.call = call;
-        this.source = source;
-        this.target = call.client();
-        this.prefix = prefix;
-        this.revision = source.revision(wire(prefix));
-        this.leases = new ImportedLeases(source, target);
+    EtcdImport(Sides sides) {
+        this.sides = sides;
+        this.call = sides.call();
+        this.source = sides.etcd();
+        this.target = sides.server();
+        this.prefix = sides.prefix();
+        this.revision = sides.etcdRevision();
+        this.leases = new CopiedLeases(source, new ServerLeases(target));
     }
 
     /// Returns what was done, or would be.
@@ -90,9 +86,9 @@ final class EtcdImport {
         if (dryRun) {
             return facts.number("keys_to_replace", differing.size()).number("keys_to_copy", missing.size());
         }
-        advance();
+        sides.advanceServerPast(revision);
         long compacted = resumably(missing);
-        long newest = source.revision(wire(prefix));
+        long newest = sides.etcdRevision();
         if (newest != revision) {
             call.say(
                     "etcd was written to during the import: it is at revision %d, and the copy is of revision %d."
@@ -112,7 +108,7 @@ final class EtcdImport {
             cursor.stream().gather(Gatherers.windowFixed(EtcdSource.VALUES_MAX)).forEach(pairs -> {
                 compare(pairs);
                 if (!differing.isEmpty() && !replace) {
-                    throw new ImportException(
+                    throw new EtcdException(
                             ExitCode.REFUSED,
                             Phrase.of(
                                     "the server has keys that differ from etcd's, such as '%s'; nothing was changed."
@@ -126,10 +122,10 @@ final class EtcdImport {
     /// An equal key with a revision that etcd may have used too is written again.
     private void compare(List<KeyValue> pairs) {
         Map<ByteString, dev.longboat.etcdproto.KeyValue> originals = new HashMap<>();
-        source.read(pairs.stream().map(pair -> wire(pair.key())).toList(), revision)
+        source.read(pairs.stream().map(pair -> Sides.wire(pair.key())).toList(), revision)
                 .forEach(original -> originals.put(original.getKey(), original));
         for (KeyValue pair : pairs) {
-            dev.longboat.etcdproto.KeyValue original = originals.get(wire(pair.key()));
+            dev.longboat.etcdproto.KeyValue original = originals.get(Sides.wire(pair.key()));
             if (original == null || !isCopy(pair, original)) {
                 differing.add(pair.key());
             } else if (pair.version().revision() > revision && original.getLease() >= 0) {
@@ -148,7 +144,7 @@ final class EtcdImport {
     /// Returns the keys that must be copied, in the order of their creation.
     private List<ByteString> missingKeys() {
         List<Listed> missing = new ArrayList<>();
-        source.list(wire(prefix), revision, listed -> {
+        sides.listEtcd(revision, listed -> {
             if (!present.contains(listed.getKey())) {
                 missing.add(new Listed(listed.getKey(), listed.getCreateRevision()));
             }
@@ -157,17 +153,6 @@ final class EtcdImport {
                 .sorted(Comparator.comparingLong(Listed::createRevision))
                 .map(Listed::key)
                 .toList();
-    }
-
-    /// Moves the revision even if it is far enough, by nothing, so that a caller who may not
-    /// administer the server is refused before the first write.
-    ///
-    /// The clock puts it past a store that an earlier import has filled, too. It counts in
-    /// milliseconds, because clients in Lua, such as APISIX, round numbers to 14 digits.
-    private void advance() {
-        long least = revision + REVISIONS_AHEAD_MIN;
-        long millis = Instant.now().toEpochMilli();
-        target.advanceRevision(target.stat().revision() >= least ? least : Math.max(least, millis));
     }
 
     /// Does all that writes. If that fails, the user is told to repeat the command.
@@ -182,13 +167,13 @@ final class EtcdImport {
             return compact();
         } catch (LongboatException e) {
             throw stopped(ExitCode.of(e), Phrase.exactly(String.valueOf(e.getMessage())), missing.size());
-        } catch (ImportException e) {
+        } catch (EtcdException e) {
             throw stopped(e.code(), e.phrase(), missing.size());
         }
     }
 
-    private ImportException stopped(ExitCode code, Phrase why, long keysTotal) {
-        return new ImportException(
+    private EtcdException stopped(ExitCode code, Phrase why, long keysTotal) {
+        return new EtcdException(
                 code,
                 Phrase.of(
                         "the import has stopped after %d of %d keys, and resumes when it is repeated: %s",
@@ -202,13 +187,13 @@ final class EtcdImport {
                 unanswered.add(session.delete(key));
                 leases.keepAlive();
             }
-            unanswered.forEach(EtcdImport::await);
+            unanswered.forEach(Sides::await);
         }
     }
 
     private void copy(List<ByteString> keys) {
         try (Session session = target.session();
-                ImportProgress progress = new ImportProgress(call.here(), keys.size())) {
+                StatusLine status = new StatusLine(call.here())) {
             Queue<CompletableFuture<?>> unanswered = new ArrayDeque<>();
             for (int from = 0; from < keys.size(); from += EtcdSource.VALUES_MAX) {
                 int to = Math.min(keys.size(), from + EtcdSource.VALUES_MAX);
@@ -219,7 +204,7 @@ final class EtcdImport {
                 while (!unanswered.isEmpty() && unanswered.element().isDone()) {
                     awaitFirst(unanswered);
                 }
-                progress.copied(to);
+                status.progress(to, keys.size());
             }
             awaitAll(unanswered);
         }
@@ -227,10 +212,7 @@ final class EtcdImport {
 
     /// Returns the put that copies a key; empty when its lease has ended meanwhile.
     private Optional<Operation.Put> put(dev.longboat.etcdproto.KeyValue original) {
-        Optional<Lifetime> lifetime = leases.copy(original.getLease());
-        return lifetime.map(Operation.put(
-                Key.of(original.getKey().toByteArray()),
-                Value.wrap(original.getValue().toByteArray()))::living);
+        return leases.copy(original.getLease()).map(Sides.put(original)::living);
     }
 
     private void send(Operation.Put put, Session session, Queue<CompletableFuture<?>> unanswered) {
@@ -251,41 +233,20 @@ final class EtcdImport {
     }
 
     private void awaitFirst(Queue<CompletableFuture<?>> puts) {
-        await(puts.remove());
+        Sides.await(puts.remove());
         keysCopied++;
-    }
-
-    private static void await(CompletableFuture<?> answer) {
-        try {
-            answer.join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof LongboatException failure ? failure : e;
-        }
     }
 
     /// Such a lease belongs to no prefix, but its holder may be about to use it.
     private void copyLeasesWithoutKeys() {
         if (prefix.size() == 0) {
-            for (long lease : source.leases()) {
-                leases.copy(lease);
-                leases.keepAlive();
-            }
+            leases.copyAll(source.leases());
         }
     }
 
     private long compact() {
-        long newest = target.stat().revision();
-        try {
-            target.compact(newest);
-        } catch (LongboatException e) {
-            if (!e.reason().equals("REVISION_TRIMMED")) { // An earlier run has done it.
-                throw e;
-            }
-        }
+        long newest = sides.serverRevision();
+        sides.compactServer(newest);
         return newest;
-    }
-
-    private static ByteString wire(Key key) {
-        return ByteString.copyFrom(key.bytes());
     }
 }

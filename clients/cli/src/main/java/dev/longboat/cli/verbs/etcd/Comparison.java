@@ -1,0 +1,140 @@
+package dev.longboat.cli.verbs.etcd;
+
+import com.google.protobuf.ByteString;
+import dev.longboat.cli.output.StatusLine;
+import dev.longboat.client.Key;
+import dev.longboat.client.KeyRange;
+import dev.longboat.client.KeyValue;
+import dev.longboat.client.KeyVersion;
+import dev.longboat.client.RangeCursor;
+import dev.longboat.client.RangeQuery;
+import dev.longboat.client.View;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Compares all keys and values of an etcd with the server's, each side at one revision. The names
+/// of the keys are kept in memory, and their values are not. Confined to the main thread.
+final class Comparison {
+    private static final int SPAN_KEYS_MAX = 500;
+    private static final int SPAN_BYTES_MAX = 4 << 20;
+
+    /// A key of etcd. Immutable.
+    ///
+    /// @param created its create revision in etcd
+    /// @param lease   its lease in etcd, which is certain only if the server has the key too
+    /// @param twin    the server's version of it
+    /// @param isEqual whether both have the same value
+    record Entry(ByteString key, long created, long lease, Optional<KeyVersion> twin, boolean isEqual) {}
+
+    private final Sides sides;
+    private final long revision;
+    private final List<Entry> entries = new ArrayList<>();
+    private final List<KeyVersion> onlyAtServer = new ArrayList<>();
+
+    /// The server's pairs for the entries just before `next`, whose values are not yet compared.
+    /// Their lengths tell how many keys can be read from etcd at once.
+    private final Map<ByteString, KeyValue> span = new HashMap<>();
+
+    private long spanBytes;
+    private int next;
+
+    private Comparison(Sides sides, long revision) {
+        this.sides = sides;
+        this.revision = revision;
+    }
+
+    /// Compares etcd at a revision with the server in a view.
+    static Comparison of(Sides sides, long revision, View view) {
+        Comparison comparison = new Comparison(sides, revision);
+        comparison.run(view);
+        return comparison;
+    }
+
+    private void run(View view) {
+        sides.listEtcd(
+                revision,
+                listed -> entries.add(new Entry(
+                        listed.getKey(), listed.getCreateRevision(), listed.getLease(), Optional.empty(), false)));
+        RangeQuery query =
+                RangeQuery.of(new KeyRange.Prefix(sides.prefix())).in(view).valueBytesMax(Integer.MAX_VALUE);
+        try (RangeCursor pairs = sides.server().range(entries.isEmpty() ? query.withoutValues() : query);
+                StatusLine status = new StatusLine(sides.call().here())) {
+            pairs.stream().filter(pair -> sides.covers(pair.key())).forEach(pair -> {
+                match(pair);
+                status.progress(next, entries.size());
+            });
+            compareSpan();
+        }
+    }
+
+    private void match(KeyValue pair) {
+        ByteString key = Sides.wire(pair.key());
+        while (next < entries.size()
+                && ByteString.unsignedLexicographicalComparator()
+                                .compare(entries.get(next).key(), key)
+                        < 0) {
+            compareSpan();
+            next++;
+        }
+        if (next == entries.size() || !entries.get(next).key().equals(key)) {
+            onlyAtServer.add(pair.version());
+            return;
+        }
+        next++;
+        span.put(key, pair);
+        spanBytes += pair.value().size();
+        if (span.size() == SPAN_KEYS_MAX || spanBytes >= SPAN_BYTES_MAX) {
+            compareSpan();
+        }
+    }
+
+    private void compareSpan() {
+        if (span.isEmpty()) {
+            return;
+        }
+        int index = next - span.size();
+        for (var original : sides.etcd()
+                .readSpan(entries.get(index).key(), entries.get(next - 1).key(), revision)) {
+            KeyValue twin = span.get(original.getKey());
+            if (twin != null) {
+                boolean isEqual =
+                        twin.value().buffer().equals(original.getValue().asReadOnlyByteBuffer());
+                entries.set(
+                        index++,
+                        new Entry(
+                                original.getKey(),
+                                original.getCreateRevision(),
+                                original.getLease(),
+                                Optional.of(twin.version()),
+                                isEqual));
+            }
+        }
+        span.clear();
+        spanBytes = 0;
+    }
+
+    /// etcd's revision that was compared.
+    long revision() {
+        return revision;
+    }
+
+    /// etcd's keys, in their order.
+    List<Entry> entries() {
+        return entries;
+    }
+
+    List<KeyVersion> onlyAtServer() {
+        return onlyAtServer;
+    }
+
+    /// Returns the keys that one side lacks, or that have two values.
+    Stream<Key> differing() {
+        return Stream.concat(
+                entries.stream().filter(entry -> !entry.isEqual()).map(entry -> Sides.key(entry.key())),
+                onlyAtServer.stream().map(KeyVersion::key));
+    }
+}

@@ -1,0 +1,196 @@
+package dev.longboat.cli.verbs.etcd;
+
+import com.google.protobuf.ByteString;
+import dev.longboat.cli.language.Phrase;
+import dev.longboat.cli.output.Facts;
+import dev.longboat.cli.output.ShownText;
+import dev.longboat.cli.process.ExitCode;
+import dev.longboat.cli.verbs.etcd.Checkpoint.Stage;
+import dev.longboat.client.Key;
+import dev.longboat.client.KeyValue;
+import dev.longboat.client.LongboatException;
+import dev.longboat.client.View;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// Implements `import --finish`, after which the server can take etcd's place. Confined to the main
+/// thread.
+///
+/// 1. It takes the copy from the [Follower], which waits, and applies what that has not.
+/// 2. It compares all keys and values, and makes sure that nobody writes to etcd.
+/// 3. It grants the leases, and puts their keys again with them.
+/// 4. It compacts the server, so that whoever resumes from an older revision lists again.
+///
+/// If it fails, the follower goes on, and takes the leases off the keys again.
+final class Cutover {
+    /// For how long etcd is observed at least, to notice writers.
+    private static final Duration QUIET_MIN = Duration.ofSeconds(1);
+
+    /// After so many steps without a word from etcd's watch, the comparison does its work.
+    private static final int SILENT_STEPS_MAX = 50;
+
+    private final Sides sides;
+    private final CopiedLeases leases;
+
+    Cutover(Sides sides) {
+        this.sides = sides;
+        this.leases = new CopiedLeases(sides.etcd(), new ServerLeases(sides.server()));
+    }
+
+    /// Compares both sides as of the checkpoint, so etcd's writers and the follower can go on.
+    Facts compare() {
+        View view = View.at(sides.serverRevision());
+        KeyValue stored = stored(view);
+        Checkpoint checkpoint = Checkpoint.decode(stored).orElseThrow(() -> CopyGuard.changed(stored.key()));
+        if (checkpoint.isFinished()) {
+            return finishedBefore(checkpoint);
+        }
+        long newest = checkpoint.requireSource(sides);
+        Comparison comparison = compareAt(checkpoint, view)
+                .orElseThrow(() ->
+                        EtcdException.refused(Phrase.of("the copy cannot be compared yet; let --follow catch up")));
+        comparison.differing().findFirst().ifPresent(key -> {
+            throw EtcdException.refused(Phrase.of(
+                    "keys that differ from etcd's: %d, such as '%s'",
+                    comparison.differing().count(), ShownText.of(key)));
+        });
+        return new Facts()
+                .number("source_revision", checkpoint.revision())
+                .number("revisions_behind", newest - checkpoint.revision())
+                .number("keys_compared", comparison.entries().size());
+    }
+
+    private Optional<Comparison> compareAt(Checkpoint checkpoint, View view) {
+        try {
+            return checkpoint.stage() == Stage.FOLLOWING && checkpoint.events() == 0
+                    ? Optional.of(Comparison.of(sides, checkpoint.revision(), view))
+                    : Optional.empty();
+        } catch (EtcdException.Compacted _) {
+            return Optional.empty();
+        }
+    }
+
+    /// @param replace whether what somebody else has changed at the server is overwritten
+    Facts run(boolean replace) {
+        Optional<Checkpoint> finished = Checkpoint.decode(stored(View.NEWEST)).filter(Checkpoint::isFinished);
+        if (finished.isPresent()) {
+            return finishedBefore(finished.get());
+        }
+        long begun = sides.etcdRevision();
+        long begunNanos = System.nanoTime();
+        try (ImportLock lock = new ImportLock(sides, ImportLock.Purpose.FINISH);
+                LiveCopy copy = LiveCopy.open(sides, lock, replace)) {
+            long revision = catchUp(copy, begun);
+            Comparison comparison = Comparison.of(sides, revision, View.NEWEST);
+            Thread.sleep(QUIET_MIN.minusNanos(System.nanoTime() - begunNanos));
+            requireOnlyExpiries(comparison.entries(), begun);
+            return finish(copy, comparison);
+        } catch (LongboatException e) {
+            throw new EtcdException(
+                    ExitCode.of(e),
+                    Phrase.of("do not switch yet, but repeat --finish: %s", String.valueOf(e.getMessage())));
+        } catch (InterruptedException e) {
+            throw EtcdException.interrupted();
+        }
+    }
+
+    private KeyValue stored(View view) {
+        return sides.server()
+                .get(Checkpoint.key(sides), view)
+                .orElseThrow(() -> EtcdException.refused(
+                        Phrase.of("there is no import to finish; run --follow first, with the same --prefix")));
+    }
+
+    /// A repeated command changes nothing, and finds writers that have stayed with etcd.
+    private Facts finishedBefore(Checkpoint checkpoint) {
+        sides.listEtcd(checkpoint.requireSource(sides), listed -> {
+            if (listed.getModRevision() > checkpoint.revision()) {
+                throw EtcdException.refused(Phrase.of(
+                        "'%s' was written to etcd after the import was finished, and is not copied",
+                        ShownText.of(Sides.key(listed.getKey()))));
+            }
+        });
+        sides.call().say("the import is finished");
+        return new Facts().number("source_revision", checkpoint.revision());
+    }
+
+    /// Returns the revision of etcd to compare with.
+    private long catchUp(LiveCopy copy, long goal) {
+        if (copy.checkpoint().stage() == Stage.FOLLOWING && copy.checkpoint().revision() < goal) {
+            try (Replay replay = new Replay(sides, copy)) {
+                int silent = 0;
+                while (replay.revision() < goal && silent < SILENT_STEPS_MAX) {
+                    silent = replay.step(goal) ? 0 : silent + 1;
+                }
+            } catch (EtcdException.Compacted _) {
+                sides.call().say("etcd has compacted revisions that the copy needs; comparing all keys");
+            }
+            copy.sync();
+        }
+        return Math.max(goal, copy.checkpoint().revision());
+    }
+
+    private Facts finish(LiveCopy copy, Comparison comparison) {
+        // A lease without keys belongs to no prefix, but its holder may be about to use it.
+        leases.copyAll(
+                sides.prefix().size() == 0
+                        ? sides.etcd().leases()
+                        : comparison.entries().stream()
+                                .map(Comparison.Entry::lease)
+                                .toList());
+        new Resync(sides, copy, comparison, lease -> {
+                    leases.keepAlive();
+                    return leases.copy(lease);
+                })
+                .run();
+        requireOnlyExpiries(comparison.entries(), comparison.revision()).forEach(copy::delete);
+        long compacted = copy.sync();
+        sides.compactServer(compacted);
+        leases.keepAlive();
+        copy.moveTo(Stage.FINISHED, comparison.revision(), 0);
+        copy.sync();
+        return new Facts()
+                .number("source_revision", comparison.revision())
+                .number("keys_compared", comparison.entries().size())
+                .number("keys_corrected", comparison.differing().count())
+                .number("leases", leases.count())
+                .number("revision", compacted);
+    }
+
+    /// Fails if a client has changed etcd's keys after a revision. Leases go on ending when all
+    /// clients have stopped, so this returns the keys that have gone with theirs.
+    private List<Key> requireOnlyExpiries(List<Comparison.Entry> entries, long since) {
+        long newest = sides.etcdRevision();
+        if (newest == since) {
+            return List.of();
+        }
+        Map<ByteString, Long> gone = new HashMap<>();
+        entries.forEach(entry -> gone.put(entry.key(), entry.lease()));
+        sides.listEtcd(newest, listed -> {
+            if (listed.getModRevision() > since) {
+                throw stillWritten(listed.getKey());
+            }
+            gone.remove(listed.getKey());
+            leases.keepAlive();
+        });
+        Set<Long> asked = new HashSet<>();
+        gone.forEach((key, lease) -> {
+            if (lease == 0
+                    || (asked.add(lease) && sides.etcd().timeToLive(lease).isPresent())) {
+                throw stillWritten(key);
+            }
+        });
+        return gone.keySet().stream().map(Sides::key).toList();
+    }
+
+    private static EtcdException stillWritten(ByteString key) {
+        return EtcdException.refused(Phrase.of(
+                "etcd is still written to, for example '%s'; stop its writers, and repeat --finish",
+                ShownText.of(Sides.key(key))));
+    }
+}

@@ -1,0 +1,186 @@
+package dev.longboat.cli.verbs.etcd;
+
+import dev.longboat.cli.language.Phrase;
+import dev.longboat.cli.process.ExitCode;
+import dev.longboat.etcdproto.AuthGrpc;
+import dev.longboat.etcdproto.AuthenticateRequest;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.stub.BlockingClientCall;
+import io.grpc.stub.ClientCalls;
+import io.grpc.stub.MetadataUtils;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+
+/// Calls one member of an etcd, and the next when that does not answer. It logs in when etcd asks
+/// for that, and again when the token has expired. A request may be sent more than once. Every
+/// failure is an [EtcdException]. Safe for concurrent use.
+final class EtcdConnection implements AutoCloseable {
+    /// The deadline of a call that gives etcd next to no work, and so shows whether a member hangs.
+    static final Duration PROBE_DEADLINE = Duration.ofSeconds(10);
+
+    private static final Duration DEADLINE = Duration.ofMinutes(1);
+    private static final int RETRIES = 2;
+    private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
+
+    /// Makes a member without a leader refuse calls and end watches, instead of falling silent.
+    private static final Metadata.Key<String> HAS_LEADER =
+            Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
+
+    private final List<Member> members;
+    private final Optional<AuthenticateRequest> login;
+    private final String flag;
+    private final AtomicInteger failovers = new AtomicInteger();
+    private volatile boolean loggedIn;
+    private volatile String token = "";
+
+    record Member(String address, ManagedChannel channel) {}
+
+    /// @param members their channels are owned by this object from now on
+    /// @param flag    as in [EtcdDialer]
+    EtcdConnection(List<Member> members, Optional<AuthenticateRequest> login, String flag) {
+        this.members = members;
+        this.login = login;
+        this.flag = flag;
+    }
+
+    /// How often a member was given up. A stream from before that may be dead.
+    int failovers() {
+        return failovers.get();
+    }
+
+    String address() {
+        return members.stream().map(Member::address).collect(Collectors.joining(","));
+    }
+
+    <Q, R> R call(MethodDescriptor<Q, R> method, Q request) {
+        return call(method, request, DEADLINE);
+    }
+
+    <Q, R> R call(MethodDescriptor<Q, R> method, Q request, Duration deadline) {
+        for (int attempt = 1; ; attempt++) {
+            int turn = failovers.get();
+            try {
+                if (!loggedIn) {
+                    login.ifPresent(this::logIn);
+                }
+                return ClientCalls.blockingUnaryCall(
+                        channel(token), method, CallOptions.DEFAULT.withDeadlineAfter(deadline), request);
+            } catch (StatusRuntimeException e) {
+                if (!prepareRetry(e.getStatus(), turn) || attempt == members.size() + RETRIES) {
+                    throw failure(e.getStatus());
+                }
+            }
+        }
+    }
+
+    /// Opens a stream to the member that has answered the last call.
+    <Q, R> BlockingClientCall<Q, R> stream(MethodDescriptor<Q, R> method) {
+        return ClientCalls.blockingBidiStreamingCall(channel(token), method, CallOptions.DEFAULT);
+    }
+
+    /// Returns false if another attempt would fail in the same way.
+    private boolean prepareRetry(Status status, int turn) {
+        if (isOutage(status)) {
+            if (failovers.compareAndSet(turn, turn + 1)) {
+                // Its next call connects anew, and does not wait for gRPC's backoff.
+                members.get(turn % members.size()).channel().enterIdle();
+            }
+            return !Thread.currentThread().isInterrupted();
+        }
+        if (status.getCode() == Status.Code.UNAUTHENTICATED
+                || says(status, "revision of auth store is old")
+                || says(status, "user name is empty")) {
+            loggedIn = false;
+            return login.isPresent();
+        }
+        return false;
+    }
+
+    /// A member that stops or has no quorum may pass on an error of Go without a code.
+    private static boolean isOutage(Status status) {
+        return switch (status.getCode()) {
+            case UNAVAILABLE, DEADLINE_EXCEEDED, CANCELLED, INTERNAL -> true;
+            case UNKNOWN -> status.getCause() != null || says(status, "context ") || says(status, "stopped");
+            default -> says(status, "too many requests") || says(status, "not supported for learner");
+        };
+    }
+
+    private void logIn(AuthenticateRequest request) {
+        try {
+            token = ClientCalls.blockingUnaryCall(
+                            channel(""),
+                            AuthGrpc.getAuthenticateMethod(),
+                            CallOptions.DEFAULT.withDeadlineAfter(PROBE_DEADLINE),
+                            request)
+                    .getToken();
+        } catch (StatusRuntimeException e) {
+            if (!says(e.getStatus(), "authentication is not enabled")) {
+                throw e;
+            }
+            token = "";
+        }
+        loggedIn = true;
+    }
+
+    private Channel channel(String credentials) {
+        Metadata headers = new Metadata();
+        headers.put(HAS_LEADER, "true");
+        if (!credentials.isEmpty()) {
+            headers.put(TOKEN, credentials);
+        }
+        return ClientInterceptors.intercept(
+                members.get(failovers.get() % members.size()).channel(),
+                MetadataUtils.newAttachHeadersInterceptor(headers));
+    }
+
+    private static boolean says(Status status, String text) {
+        return String.valueOf(status.getDescription()).contains(text);
+    }
+
+    private EtcdException failure(Status status) {
+        if (says(status, "has been compacted")) {
+            return new EtcdException.Compacted(address());
+        }
+        if (says(status, "user name is empty")) {
+            return new EtcdException(
+                    ExitCode.NOT_PERMITTED, Phrase.of("etcd wants a login: etcd://USER@%s", address()));
+        }
+        if (isOutage(status)) {
+            return new EtcdException(
+                    ExitCode.UNAVAILABLE,
+                    Phrase.of(
+                            "no answer from etcd at %s; check the address, and for TLS %s-ca and %s-cert: %s",
+                            address(), flag, flag, said(status)));
+        }
+        boolean isDenied = status.getCode() == Status.Code.UNAUTHENTICATED
+                || status.getCode() == Status.Code.PERMISSION_DENIED
+                || says(status, "authentication failed");
+        return new EtcdException(
+                isDenied ? ExitCode.NOT_PERMITTED : ExitCode.REFUSED,
+                Phrase.of("etcd at %s refused: %s", address(), said(status)));
+    }
+
+    /// Returns the innermost cause, which knows best why a connection has failed.
+    static String said(Status status) {
+        String said = status.getDescription() == null ? status.getCode().name() : status.getDescription();
+        for (Throwable cause = status.getCause(); cause != null; cause = cause.getCause()) {
+            said = cause.getMessage() == null ? said : cause.getMessage();
+        }
+        return said.lines().findFirst().orElse("");
+    }
+
+    @Override
+    public void close() {
+        members.forEach(member -> member.channel().shutdownNow());
+    }
+}

@@ -1,0 +1,64 @@
+package dev.longboat.cli.verbs.etcd;
+
+import dev.longboat.cli.process.ExitCode;
+import dev.longboat.cli.process.UsageException;
+import dev.longboat.cli.run.Call;
+import dev.longboat.cli.verbs.access.PasswordOption;
+import dev.longboat.client.Key;
+import dev.longboat.client.View;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/// The part of `lbclient export` that fills a running etcd. Confined to the main thread.
+public final class EtcdExportOptions {
+    @Option(
+            names = "--to",
+            paramLabel = "URL",
+            description = "Copy keys and leases into an empty etcd instead: etcd://[USER@]HOST[:PORT]."
+                    + " Stop the server's writers first.")
+    private @Nullable String url;
+
+    @Option(names = "--target-ca", paramLabel = "FILE", description = "Use TLS, and trust this authority of etcd.")
+    private @Nullable Path authority;
+
+    @Option(names = "--target-cert", paramLabel = "FILE", description = "Use TLS, and show this certificate to etcd.")
+    private @Nullable Path certificate;
+
+    @Option(names = "--target-key", paramLabel = "FILE", description = "The private key of --target-cert.")
+    private @Nullable Path key;
+
+    @Mixin
+    private PasswordOption password = new PasswordOption();
+
+    public EtcdExportOptions() {}
+
+    public boolean isGiven() {
+        return url != null || dialer().isGiven();
+    }
+
+    private EtcdDialer dialer() {
+        return new EtcdDialer("--target", authority, certificate, key, password);
+    }
+
+    /// Exports the keys with a prefix.
+    public ExitCode run(Call call, Key prefix, View view) throws IOException {
+        if (url == null) {
+            throw new UsageException("--password-file and --target-... are for --to etcd:// only");
+        } else if (!view.equals(View.NEWEST)) {
+            throw new UsageException("--to copies only the present, because leases have no history");
+        }
+        try (EtcdConnection connection = dialer().connect(call, url)) {
+            call.report()
+                    .facts(new EtcdExport(
+                                    new Sides(call, new EtcdSource(connection), prefix), new EtcdTarget(connection))
+                            .run());
+            return ExitCode.OK;
+        } catch (EtcdException e) {
+            call.here().say(e.phrase());
+            return e.code();
+        }
+    }
+}

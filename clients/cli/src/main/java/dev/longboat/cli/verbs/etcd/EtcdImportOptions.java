@@ -1,0 +1,76 @@
+package dev.longboat.cli.verbs.etcd;
+
+import dev.longboat.cli.process.ExitCode;
+import dev.longboat.cli.process.UsageException;
+import dev.longboat.cli.run.Call;
+import dev.longboat.cli.verbs.access.PasswordOption;
+import dev.longboat.client.Key;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/// The part of `lbclient import` that copies a running etcd. Confined to the main thread.
+public final class EtcdImportOptions {
+    @Option(
+            names = "--follow",
+            description = "From etcd: keep the server a live copy, while etcd stays in use. Repeat it to resume.")
+    private boolean follow;
+
+    @Option(
+            names = "--finish",
+            description = "End --follow, once etcd's writers have stopped: compare both sides, and start the leases."
+                    + " With --dry-run, only compare.")
+    private boolean finish;
+
+    @Option(names = "--source-ca", paramLabel = "FILE", description = "Use TLS, and trust this authority of etcd.")
+    private @Nullable Path authority;
+
+    @Option(names = "--source-cert", paramLabel = "FILE", description = "Use TLS, and show this certificate to etcd.")
+    private @Nullable Path certificate;
+
+    @Option(names = "--source-key", paramLabel = "FILE", description = "The private key of --source-cert.")
+    private @Nullable Path key;
+
+    @Mixin
+    private PasswordOption password = new PasswordOption();
+
+    public EtcdImportOptions() {}
+
+    /// Whether a source is meant to be an etcd.
+    public static boolean isEtcd(String source) {
+        return source.startsWith("etcd://") || source.startsWith("etcds://");
+    }
+
+    public boolean isGiven() {
+        return follow || finish || dialer().isGiven();
+    }
+
+    private EtcdDialer dialer() {
+        return new EtcdDialer("--source", authority, certificate, key, password);
+    }
+
+    /// Imports the keys with a prefix from the etcd at a URL.
+    public ExitCode run(Call call, String url, Key prefix, boolean replace, boolean dryRun) throws IOException {
+        if (follow && (finish || dryRun)) {
+            throw new UsageException("give --finish and --dry-run without --follow");
+        }
+        try (EtcdConnection connection = dialer().connect(call, url)) {
+            EtcdSource source = new EtcdSource(connection);
+            Sides sides = new Sides(call, source, prefix);
+            if (follow) {
+                new Follower(sides).run(replace);
+            } else if (finish) {
+                Cutover cutover = new Cutover(sides);
+                call.report().facts(dryRun ? cutover.compare() : cutover.run(replace));
+            } else {
+                call.report().facts(new EtcdImport(sides).run(replace, dryRun));
+            }
+            return ExitCode.OK;
+        } catch (EtcdException e) {
+            call.here().say(e.phrase());
+            return e.code();
+        }
+    }
+}
