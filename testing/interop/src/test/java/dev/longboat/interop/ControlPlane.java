@@ -52,9 +52,10 @@ final class ControlPlane implements Closeable {
     }
 
     /// Starts the controllers. They keep their lead while a store restarts on a busy machine.
-    void startControllers() throws IOException {
+    void startControllers(String... options) throws IOException {
         processes.add(kube.with("controller-manager")
                 .with("--leader-elect-lease-duration=180s", "--leader-elect-renew-deadline=150s")
+                .with(options)
                 .start(directory.resolve("controller-manager.log")));
     }
 

@@ -70,9 +70,14 @@ final class Server implements Closeable {
         process.kill();
     }
 
+    /// Starts the server after its end, and does not wait for it.
+    void start() throws IOException {
+        process = command.start(log());
+    }
+
     /// Starts the server after its end, and waits until it is ready.
     void restart() throws IOException {
-        process = command.start(log());
+        start();
         awaitReady();
     }
 
