@@ -31,7 +31,7 @@ enum Mutant {
     FAILURE_IS_FORGOTTEN(
             StoreProof.FAULTS, Mutation.dropped("engine.internal.commit.Committer", "failed", "StoreHealth.fail")),
     ORDINAL_BEGINS_ANEW(StoreProof.MODEL, Mutation.replaced("engine.internal.txn.Evaluation", "put", "Moment.ordinal")),
-    REMOVALS_ARE_NOT_SEEN(StoreProof.MODEL, Mutation.replaced("rows.VersionReader$Walk", "next", "Removals.cover")),
+    REMOVALS_ARE_NOT_SEEN(StoreProof.MODEL, Mutation.replaced("rows.KeyWalk", "next", "Removals.cover")),
     STAMP_FOLLOWS_THE_CLOCK_BACK(
             StoreProof.MODEL, Mutation.replaced("engine.internal.txn.Evaluation", "moment", "Math.max")),
     COMMIT_TIME_FOLLOWS_THE_CLOCK_BACK(
@@ -75,8 +75,7 @@ enum Mutant {
             StoreProof.MODEL, Mutation.replaced("engine.internal.lsm.AppliedState", "apply", "Reach.trimmedTo")),
     TRIMMED_REVISIONS_ARE_READ(
             StoreProof.MODEL, Mutation.replaced("engine.internal.read.ReadPath", "checkReadable", "Reach.horizon")),
-    ONLY_THE_NEWEST_VERSION_IS_READ(
-            StoreProof.RETENTION, Mutation.replaced("rows.VersionReader$Walk", "next", "Reach.isBeyond")),
+    ONLY_THE_NEWEST_VERSION_IS_READ(StoreProof.RETENTION, Mutation.replaced("rows.KeyWalk", "next", "Reach.isBeyond")),
     ONLY_THE_NEWEST_VERSION_IS_KEPT(
             StoreProof.MODEL, Mutation.replaced("rows.HistoryFilter", "isSeen", "Reach.isBeyond")),
     HIDDEN_PAST_COMES_BACK(

@@ -1,17 +1,14 @@
 package dev.longboat.rows;
 
-import dev.longboat.api.Key;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.View;
 import dev.longboat.table.Interest;
 import dev.longboat.table.RowCursor;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.jspecify.annotations.Nullable;
 
 /// Decides which version of a key a read sees. This is the newest one up to the view's revision and
 /// within its bound, unless a delete is newer. Versions do not count if they were removed before
@@ -89,7 +86,7 @@ public final class VersionReader {
         }
         try (RowCursor cursor = set.cursor()) {
             cursor.seek(storedKey, began);
-            Walk walk = new Walk(cursor, storedKey);
+            KeyWalk walk = new KeyWalk(cursor, storedKey, reach, sight);
             return firstSeen(walk, walk.nextFrom(sight.revisionMax()));
         }
     }
@@ -113,7 +110,7 @@ public final class VersionReader {
         if (forgets()) {
             try (RowCursor cursor = set.cursor()) {
                 cursor.seek(storedKey, began);
-                Walk walk = new Walk(cursor, storedKey);
+                KeyWalk walk = new KeyWalk(cursor, storedKey, reach, sight);
                 if (firstSeen(walk, walk.next()).isEmpty()) {
                     walk.checkRemembered();
                 }
@@ -133,7 +130,7 @@ public final class VersionReader {
         Change first = newest;
         try (RowCursor cursor = set.cursor()) {
             cursor.seek(storedKey, began);
-            Walk walk = new Walk(cursor, storedKey);
+            KeyWalk walk = new KeyWalk(cursor, storedKey, reach, sight);
             Optional<Change> next = walk.next();
             while (next.isPresent() && !sight.sees(next.get().at())) {
                 first = reach.leavesOut(next.get()) ? first : next.get();
@@ -177,7 +174,7 @@ public final class VersionReader {
         if (isSilent()) {
             return seen(cursor, storedKey);
         }
-        Walk walk = new Walk(cursor, storedKey);
+        KeyWalk walk = new KeyWalk(cursor, storedKey, reach, sight);
         Optional<Change.Put> found = firstSeen(walk, walk.next());
         if (found.isEmpty()) {
             walk.checkRemembered();
@@ -188,7 +185,7 @@ public final class VersionReader {
     /// Returns the newest version of the key at the cursor that can be seen, even if the key was
     /// deleted since. The cursor must stand as for [#decide].
     public Optional<Change.Put> newestVersion(RowCursor cursor, byte[] storedKey) throws IOException {
-        Walk walk = new Walk(cursor, storedKey);
+        KeyWalk walk = new KeyWalk(cursor, storedKey, reach, sight);
         Optional<Change> next = walk.next();
         while (next.isPresent() && live(next.get()).isEmpty()) {
             next = walk.next();
@@ -199,7 +196,7 @@ public final class VersionReader {
     /// Returns the version that the read sees like [#decide], but nothing when it cannot know
     /// whether the key existed.
     public Optional<Change.Put> seen(RowCursor cursor, byte[] storedKey) throws IOException {
-        Walk walk = new Walk(cursor, storedKey);
+        KeyWalk walk = new KeyWalk(cursor, storedKey, reach, sight);
         return firstSeen(walk, walk.nextFrom(sight.revisionMax()));
     }
 
@@ -207,7 +204,7 @@ public final class VersionReader {
     public Optional<Change> newestSeen(byte[] storedKey) throws IOException {
         try (RowCursor cursor = set.cursor()) {
             cursor.seek(storedKey, began);
-            Walk walk = new Walk(cursor, storedKey);
+            KeyWalk walk = new KeyWalk(cursor, storedKey, reach, sight);
             return firstChange(walk, walk.nextFrom(sight.revisionMax()));
         }
     }
@@ -215,11 +212,11 @@ public final class VersionReader {
     /// Returns the version that the read sees.
     ///
     /// @param first the change to begin with
-    private Optional<Change.Put> firstSeen(Walk walk, Optional<Change> first) throws IOException {
+    private Optional<Change.Put> firstSeen(KeyWalk walk, Optional<Change> first) throws IOException {
         return firstChange(walk, first).flatMap(VersionReader::live);
     }
 
-    private Optional<Change> firstChange(Walk walk, Optional<Change> first) throws IOException {
+    private Optional<Change> firstChange(KeyWalk walk, Optional<Change> first) throws IOException {
         Optional<Change> next = first;
         while (next.isPresent() && !sight.sees(next.get().at())) {
             next = walk.next();
@@ -239,7 +236,7 @@ public final class VersionReader {
     public Optional<Without> without(byte[] storedKey, long revision) throws IOException {
         try (RowCursor cursor = set.cursor()) {
             cursor.seek(storedKey, began);
-            Walk walk = new Walk(cursor, storedKey);
+            KeyWalk walk = new KeyWalk(cursor, storedKey, reach, sight);
             Optional<Change> newest = walk.next();
             Optional<Change> meant = newest;
             if (newest.isPresent() && newest.get().at().revision() > revision) {
@@ -255,7 +252,7 @@ public final class VersionReader {
             }
             Optional<Change> left = meant.equals(newest) ? walk.next() : newest;
             return Optional.of(
-                    new Without(walk.newest, newest.flatMap(VersionReader::live), left.flatMap(VersionReader::live)));
+                    new Without(walk.newest(), newest.flatMap(VersionReader::live), left.flatMap(VersionReader::live)));
         }
     }
 
@@ -266,7 +263,7 @@ public final class VersionReader {
     public OptionalLong oldestKept(byte[] storedKey, int keep) throws IOException {
         try (RowCursor cursor = set.cursor()) {
             cursor.seek(storedKey, began);
-            Walk walk = new Walk(cursor, storedKey);
+            KeyWalk walk = new KeyWalk(cursor, storedKey, reach, sight);
             long oldest = 0;
             int kept = 0;
             for (Optional<Change> next = walk.next(); next.isPresent(); next = walk.next()) {
@@ -292,7 +289,7 @@ public final class VersionReader {
         List<Change> changes = new ArrayList<>();
         try (RowCursor cursor = set.cursor()) {
             cursor.seek(storedKey, began);
-            Events events = new Events(new Walk(cursor, storedKey), 0, before);
+            Events events = new Events(new KeyWalk(cursor, storedKey, reach, sight), 0, before);
             Optional<Change> next = events.next();
             while (next.isPresent()) {
                 changes.add(next.get());
@@ -313,7 +310,7 @@ public final class VersionReader {
     public void visit(byte[] storedKey, Visitor visitor) throws IOException {
         try (RowCursor cursor = set.cursor()) {
             cursor.seek(storedKey, began);
-            Walk walk = new Walk(cursor, storedKey);
+            KeyWalk walk = new KeyWalk(cursor, storedKey, reach, sight);
             for (Optional<Change> next = walk.nextFrom(sight.revisionMax()); next.isPresent(); next = walk.next()) {
                 if (sight.sees(next.get().at()) && !next.get().at().isOfRemoval() && !visitor.visit(next.get())) {
                     return;
@@ -327,12 +324,12 @@ public final class VersionReader {
     ///
     /// @param after only changes of higher revisions are returned; 0 for all
     public Events events(RowCursor cursor, byte[] storedKey, long after) {
-        return new Events(new Walk(cursor, storedKey), after, Long.MAX_VALUE);
+        return new Events(new KeyWalk(cursor, storedKey, reach, sight), after, Long.MAX_VALUE);
     }
 
     /// The puts and deletes of one key that can be seen, newest first. Confined to one thread.
     public final class Events {
-        private final Walk walk;
+        private final KeyWalk walk;
         private final long after;
         private long before;
         private boolean begun;
@@ -340,7 +337,7 @@ public final class VersionReader {
         /// The put behind the delete that was returned last.
         private Optional<Change> ahead = Optional.empty();
 
-        private Events(Walk walk, long after, long before) {
+        private Events(KeyWalk walk, long after, long before) {
             this.walk = walk;
             this.after = after;
             this.before = before;
@@ -396,10 +393,10 @@ public final class VersionReader {
             if (after == 0 || reach.endsAt(delete)) {
                 return false;
             }
-            if (walk.newest.removalRevision() == 0) {
+            if (walk.newest().removalRevision() == 0) {
                 return delete.at().previousRevision() > 0;
             }
-            List<Change> whole = changes(walk.storedKey, delete.at().revision() + 1, 1);
+            List<Change> whole = changes(walk.storedKey(), delete.at().revision() + 1, 1);
             return !whole.isEmpty()
                     && whole.getFirst().at().revision() == delete.at().revision();
         }
@@ -410,7 +407,7 @@ public final class VersionReader {
     public OptionalLong trimmable(byte[] storedKey, long revision) throws IOException {
         try (RowCursor cursor = set.cursor()) {
             cursor.seek(storedKey, began);
-            Walk walk = new Walk(cursor, storedKey);
+            KeyWalk walk = new KeyWalk(cursor, storedKey, reach, sight);
             OptionalLong newest = OptionalLong.empty();
             for (Optional<Change> next = walk.nextFrom(revision); next.isPresent(); next = walk.next()) {
                 if (newest.isPresent() && next.get() instanceof Change.Put) {
@@ -422,175 +419,6 @@ public final class VersionReader {
             }
         }
         return OptionalLong.empty();
-    }
-
-    /// Whether the read may be looking for a version that was older than the oldest remaining
-    /// change.
-    ///
-    /// A change is missing because it was removed on purpose, or because the horizon or the
-    /// retention hides it. The reason cannot be known: behind a version that was removed on purpose
-    /// there may have been one that is hidden.
-    private boolean isForgotten(Change oldest) {
-        Moment at = oldest.at();
-        if (sight.sees(at) || at.previousRevision() == 0 || sight.ordinalMax() < 1) {
-            return false;
-        }
-        return !(oldest instanceof Change.Put put && sight.endsBefore(put));
-    }
-
-    /// Steps through the changes of one key, newest first. Skips those that were removed or are
-    /// beyond reach. Confined to one thread.
-    private final class Walk {
-        /// The number of removed rows that are stepped over before the cursor seeks the next row
-        /// that may be left.
-        private static final int STEPS_MAX = 8;
-
-        private final RowCursor cursor;
-        private final byte[] storedKey;
-        private final Removals removals = new Removals();
-
-        /// The moment of the key's newest change.
-        private Moment newest = Moment.NEVER;
-
-        private boolean ended;
-
-        /// Whether a change has been found that was not removed.
-        private boolean begun;
-
-        private int removedSteps;
-
-        /// The change in the last row that was read.
-        private @Nullable Change current;
-
-        /// The oldest change so far that merges do not leave out.
-        private @Nullable Change oldest;
-
-        Walk(RowCursor cursor, byte[] storedKey) {
-            this.cursor = cursor;
-            this.storedKey = storedKey;
-        }
-
-        Optional<Change> next() throws IOException {
-            while (!ended && step()) {
-                Change change = changeAt(cursor);
-                current = change;
-                if (newest.revision() == 0) {
-                    newest = change.at();
-                    oldest = change;
-                }
-                if (change instanceof Change.Removal removal) {
-                    removals.add(removal);
-                } else if (!removals.cover(change.at().revision())) {
-                    ended = reach.endsAt(change);
-                    if (begun && reach.isBeyond(change.at(), newest.ordinal())) {
-                        return Optional.empty();
-                    }
-                    begun = true;
-                    if (!reach.leavesOut(change)) {
-                        oldest = change;
-                    }
-                    return Optional.of(change);
-                } else if (++removedSteps >= STEPS_MAX) {
-                    removedSteps = 0;
-                    skipRemoved(change.at());
-                }
-            }
-            return Optional.empty();
-        }
-
-        /// Returns the next change that the view sees at or below `revision`. If there are many
-        /// newer ones, leaps over them, so that an old version does not cost a step for each of
-        /// them. Changes that the view does not see may still be returned before it.
-        Optional<Change> nextFrom(long revision) throws IOException {
-            Optional<Change> next = next();
-            for (int steps = 1; next.isPresent() && !ended && !isSeen(next.get().at(), revision); steps++) {
-                if (steps == STEPS_MAX) {
-                    return nextFrom(next.get(), revision);
-                }
-                next = next();
-            }
-            return next;
-        }
-
-        private boolean isSeen(Moment at, long revision) {
-            return at.revision() <= revision && sight.sees(at);
-        }
-
-        /// Like [#nextFrom(long)], when the walk is at a change that is newer than `revision`.
-        Optional<Change> nextFrom(Change newer, long revision) throws IOException {
-            leap(newer, revision);
-            return next();
-        }
-
-        /// Moves the cursor from a change to the first one that the view sees at or below
-        /// `revision`. It stops earlier at a change that ends the walk, which is at the horizon or
-        /// where the key was created. Of the rows in between only the removals matter, and each row
-        /// names the removal before it.
-        private void leap(Change from, long revision) throws IOException {
-            cursor.seekAtMost(storedKey, revision, sight.ordinalMax(), sight.stampMax());
-            if (sight.isBounded() && mayBeMisled()) {
-                cursor.seek(storedKey, Math.min(revision, from.at().revision()));
-            }
-            long created = reach.limitsVersions() && from instanceof Change.Put put ? put.createRevision() : 0;
-            long to = Math.max(isOnKey() ? cursor.revision() : 0, Math.max(created, reach.horizon()));
-            long removal = from.at().openRemoval();
-            while (removal > to) {
-                if (!isOnKey() || cursor.revision() != removal) {
-                    cursor.seek(storedKey, removal);
-                }
-                if (isOnKey() && changeAt(cursor) instanceof Change.Removal found) {
-                    removals.add(found);
-                    cursor.next();
-                }
-                removal = isOnKey() ? changeAt(cursor).at().openRemoval() : 0;
-            }
-            if ((isOnKey() ? cursor.revision() : 0) != to) {
-                cursor.seek(storedKey, Math.min(to, from.at().revision()));
-            }
-        }
-
-        /// Whether a search by ordinal or stamp may have passed its row, because it has met the
-        /// higher clocks of an earlier life of the key. It has then ended among these rows, or
-        /// behind them.
-        private boolean mayBeMisled() {
-            return (isOnKey() ? cursor.revision() : 0) < reach.droppedBelow();
-        }
-
-        /// Skips the versions that were removed together with this one, down to the next removal.
-        private void skipRemoved(Moment at) throws IOException {
-            long next = Math.max(removals.firstWith(at.revision()) - 1, at.openRemoval());
-            if (next < at.revision() - 1) {
-                cursor.seek(storedKey, next);
-            }
-        }
-
-        /// Makes sure that no version has been forgotten. Call this when the walk has found
-        /// nothing.
-        void checkRemembered() {
-            if (oldest != null && !isDropped(oldest) && isForgotten(oldest)) {
-                throw RevisionException.forgotten(
-                        Key.ofStored(storedKey),
-                        sight.revisionMax(),
-                        oldest.at().revision());
-            }
-        }
-
-        private boolean isDropped(Change left) {
-            return !(left instanceof Change.Put) && reach.drops(storedKey, left.at());
-        }
-
-        /// Moves to the next row, unless the cursor has been moved since the last one was read.
-        private boolean step() throws IOException {
-            Change last = current;
-            if (last != null && isOnKey() && cursor.revision() == last.at().revision()) {
-                cursor.next();
-            }
-            return isOnKey();
-        }
-
-        private boolean isOnKey() {
-            return cursor.valid() && Arrays.equals(cursor.key(), storedKey);
-        }
     }
 
     /// Returns the change in the row at the cursor.
