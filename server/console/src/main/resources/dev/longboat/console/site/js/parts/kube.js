@@ -22,7 +22,8 @@ export const isRestorable = (/** @type {Version} */ version) =>
 /** A note of the server, in the language of the page. */
 export function translated(/** @type {Note} */ note) {
   const words = [...note.arguments];
-  return text.kube.notes[note.reason]?.replace(/%s/g, () => words.shift()) ?? note.message;
+  const notes = /** @type {Record<string, string | undefined>} */ (text.kube.notes);
+  return notes[note.reason]?.replace(/%s/g, () => words.shift() ?? '') ?? note.message;
 }
 
 /**

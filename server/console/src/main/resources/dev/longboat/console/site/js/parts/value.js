@@ -13,7 +13,7 @@ const shownMax = MiB; // what the server puts into a document
 const savedMax = 16 * MiB; // what a browser can have as a file
 
 /** The beginning of a value, or what is there instead, for a line of a list. */
-export function preview({ key, deleted, value }) {
+export function preview({ key = '', deleted, value }) {
   if (deleted) return text.value.deleted;
   if (isObject({ key, value })) return text.kube.object;
   return value === undefined ? text.value.omitted : brief(value.replace(/\s+/g, ' '), 120);
