@@ -400,6 +400,7 @@ final class Matrix {
             snapshot(uses, "range/2", keys + "", rule, snapshot -> snapshot.range(keys.keys(), Order.DESCENDING));
             snapshot(uses, "keys/2", keys + "", rule, snapshot -> snapshot.keys(keys.keys(), Order.ASCENDING));
             snapshot(uses, "count/1", keys + "", rule, snapshot -> snapshot.count(keys.keys()));
+            snapshot(uses, "count/2", keys + "", rule, snapshot -> snapshot.count(keys.keys(), 1));
             snapshot(uses, "events/2", keys + "", rule, snapshot -> snapshot.events(keys.keys(), 0));
             SearchBudget budget = new SearchBudget(1);
             snapshot(uses, "events/3", keys + "", rule, snapshot -> snapshot.events(keys.keys(), 0, budget));

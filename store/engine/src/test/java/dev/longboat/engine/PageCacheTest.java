@@ -68,8 +68,10 @@ final class PageCacheTest {
             store.scrub().start();
             assertThat(store.scrub().status().findings()).singleElement().satisfies(finding -> {
                 assertThat(finding.file()).isEqualTo(file);
-                assertThat(finding.keys()).contains(folder.equals(TABLE) ? "some from" : "\"key\"");
+                // The store moves values out of a damaged segment, here from the page cache.
+                assertThat(finding.keys()).startsWith(folder.equals(TABLE) ? "some from" : "none");
             });
+            assertThat(read(store)).isEqualTo(VALUE);
         }
     }
 

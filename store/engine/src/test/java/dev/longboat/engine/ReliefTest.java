@@ -14,6 +14,7 @@ import dev.longboat.testkit.SimRandomness;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -116,8 +117,14 @@ final class ReliefTest {
                 put(store, "key/" + i);
                 compact(store);
             }
-            store.space().relieve().join();
+            CompletableFuture<Void> relief = store.space().relieve();
+            // A pass waits a second for readers, and only commits drive a store without threads.
+            for (int i = 0; i < 10 && !relief.isDone(); i++) {
+                clock.advance(Duration.ofSeconds(1));
+                store.put("tick", "");
+            }
 
+            assertThat(relief).isCompleted();
             assertThat(store.oldestRevision()).isEqualTo(1);
         }
     }
