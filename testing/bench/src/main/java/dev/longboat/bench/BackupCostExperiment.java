@@ -56,13 +56,13 @@ final class BackupCostExperiment implements Callable<Integer> {
     }
 
     private static LongboatClient connect(BackedUpServer server) throws IOException {
-        server.process().awaitRead();
+        server.awaitStart();
         return LongboatClient.connect(server.process().endpoint());
     }
 
     /// Counts all that the process reads and writes, on files and sockets, the put included.
     private static void rounds(BackedUpServer server, LongboatClient client) throws IOException, InterruptedException {
-        var _ = server.awaitBackup();
+        var _ = BackedUpServer.awaitBackup(List.of(server));
         List<Long> read = new ArrayList<>();
         List<Long> written = new ArrayList<>();
         for (int round = 0; round < ROUNDS; round++) {
@@ -109,9 +109,10 @@ final class BackupCostExperiment implements Callable<Integer> {
             List<Long> sorted = micros.get(side).stream().sorted().toList();
             System.out.printf(
                     Locale.ROOT,
-                    "%s backups: %,d puts a second, p50 %,d us, p99 %,d us%n",
+                    "%s backups: %,d puts a second, mean %,.0f us, p50 %,d us, p99 %,d us%n",
                     side == 0 ? "without" : "with",
                     sorted.size() / (SLICES * SLICE_SECONDS),
+                    sorted.stream().mapToLong(Long::longValue).average().orElseThrow(),
                     median(sorted),
                     sorted.get(sorted.size() * 99 / 100));
         }

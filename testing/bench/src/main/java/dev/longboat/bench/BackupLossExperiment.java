@@ -1,12 +1,11 @@
 package dev.longboat.bench;
 
-import dev.longboat.client.Key;
 import dev.longboat.client.LongboatClient;
+import dev.longboat.client.RangeQuery;
 import dev.longboat.rig.Ports;
 import dev.longboat.rig.Scratch;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,6 +44,7 @@ final class BackupLossExperiment implements Callable<Integer> {
     private final List<BackedUpServer> nodes = new ArrayList<>();
     private Path directory = Path.of("");
     private String plan = "";
+    private long filledKeys;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -59,6 +59,7 @@ final class BackupLossExperiment implements Callable<Integer> {
             startEmpty();
             try (LongboatClient client = connect()) {
                 BackedUpServer.fill(client, Bytes.parse(size));
+                filledKeys = client.count(RangeQuery.prefix(BackedUpServer.FILLED));
             }
             loseSender();
             loseAll(false);
@@ -78,7 +79,7 @@ final class BackupLossExperiment implements Callable<Integer> {
             nodes.add(launch(node));
         }
         for (BackedUpServer node : nodes) {
-            var _ = node.process().awaited(Key.of("any"), BackedUpServer.TIMEOUT);
+            node.awaitStart();
         }
     }
 
@@ -88,10 +89,12 @@ final class BackupLossExperiment implements Callable<Integer> {
     }
 
     private void loseSender() throws IOException, InterruptedException {
-        var _ = nodes.getFirst().awaitBackup();
+        var _ = BackedUpServer.awaitBackup(nodes);
         int sender = 0;
-        while (!Files.readString(nodes.get(sender).log()).contains("is backed up")) {
-            sender++;
+        for (int node = 1; node < NODES; node++) {
+            if (nodes.get(node).lastBackupLine().compareTo(nodes.get(sender).lastBackupLine()) > 0) {
+                sender = node;
+            }
         }
         try (LongboatClient client = connect();
                 PacedWriters _ = new PacedWriters(client)) {
@@ -100,14 +103,14 @@ final class BackupLossExperiment implements Callable<Integer> {
             System.out.printf(
                     Locale.ROOT,
                     "the sender dies: the next backup is there after %.0f s%n",
-                    nodes.get((sender + 1) % NODES).awaitBackup());
+                    BackedUpServer.awaitBackup(nodes));
         }
         nodes.set(sender, launch(sender));
-        var _ = nodes.get(sender).process().awaited(Key.of("any"), BackedUpServer.TIMEOUT);
+        nodes.get(sender).awaitStart();
     }
 
     private void loseAll(boolean changesLeader) throws IOException, InterruptedException {
-        var _ = nodes.getFirst().awaitBackup();
+        var _ = BackedUpServer.awaitBackup(nodes);
         Map<String, PacedWriters.Put> missing;
         long began = System.nanoTime();
         long killed;
@@ -128,6 +131,9 @@ final class BackupLossExperiment implements Callable<Integer> {
         double seconds = (System.nanoTime() - restarted) / 1e9;
         try (LongboatClient client = connect();
                 var pairs = client.prefix(PacedWriters.PREFIX)) {
+            if (client.count(RangeQuery.prefix(BackedUpServer.FILLED)) != filledKeys) {
+                throw new IOException("the cluster is back without all of its " + filledKeys + " older keys");
+            }
             pairs.stream().forEach(pair -> missing.remove(pair.key().text()));
             long oldest = missing.values().stream()
                     .mapToLong(PacedWriters.Put::acknowledgedNanos)
