@@ -84,8 +84,8 @@ final class Seeding {
         return Optional.empty();
     }
 
-    /// Says why the founder waits: because of its [FoundingRule], or because only other nodes have a
-    /// source. Their data is wanted, and an empty cluster would look as if it were lost.
+    /// Says why the founder waits: because of its [FoundingRule], or because only other nodes have
+    /// a source. Their data is wanted, and an empty cluster would look as if it were lost.
     Optional<String> objection(Entrance.Listed founder, List<PeerHello> answering) {
         List<String> others = answering.stream()
                 .filter(PeerHello::hasSeedSource)

@@ -28,8 +28,8 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 
 /// The file of `--backup-key-file`: a JSON object with two keysets of Tink. `objects` has keys for
-/// AES-256-GCM, of which the newest encrypts. `names` has one for AES-SIV, which hides the hashes in
-/// the names of pieces. Immutable.
+/// AES-256-GCM, of which the newest encrypts. `names` has one for AES-SIV, which hides the hashes
+/// in the names of pieces. Immutable.
 public final class BackupKey {
     private static final int FILE_BYTES_MAX = 1 << 20;
 

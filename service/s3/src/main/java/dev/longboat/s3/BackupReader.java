@@ -60,7 +60,7 @@ public final class BackupReader implements AutoCloseable {
         this.command = command;
     }
 
-    /// Opens the backup that the location names, or else the first since a time, or else the newest.
+    /// Opens the backup that the location names, or else the first since a time, or the newest.
     public Disk open(Optional<Instant> since) {
         for (int attempt = 1; ; attempt++) {
             try {

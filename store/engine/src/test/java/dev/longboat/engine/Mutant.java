@@ -64,7 +64,7 @@ enum Mutant {
             StoreProof.PINS, Mutation.dropped("engine.internal.lsm.LiveTable", "<init>", "SegmentPins.refer")),
     UPLOADS_PIN_NOTHING(
             StoreProof.PINS, Mutation.replaced("engine.internal.lsm.UploadPins", "<init>", "SegmentPins.pin")),
-    IMAGES_PIN_NOTHING(StoreProof.PINS, Mutation.replaced("engine.StoreImage", "take", "SegmentPins.pin")),
+    IMAGES_PIN_NOTHING(StoreProof.PINS, Mutation.replaced("engine.StoreImage", "take", "SegmentPins.pinFiles")),
 
     // The horizon, and what is kept
     TRIM_IS_ANSWERED_AND_NOT_WRITTEN(

@@ -96,6 +96,11 @@ public final class MutantParts {
         return range;
     }
 
+    /// Returns a range that keeps no file.
+    public static SegmentPins.Range pinFiles(SegmentPins pins) {
+        return pin(pins);
+    }
+
     /// Returns 0, as though nothing were to be trimmed.
     public static long horizon(InFlight inFlight) {
         return Math.min(0, inFlight.horizon());
