@@ -1,6 +1,5 @@
 package dev.longboat.server.backup;
 
-import dev.longboat.api.BackupException;
 import dev.longboat.api.StoreException;
 import dev.longboat.backup.FinishedBackup;
 import dev.longboat.disk.DataDirectory;
@@ -98,9 +97,6 @@ public final class EmptyStart {
         Consumer<String> progress = line -> note(Level.INFO, "the server restores " + founding.name() + ": " + line);
         try (Founding source = founding) {
             Disk disk = source.open(progress);
-            if (disk.exists(DataDirectory.IDENTITY)) {
-                throw new BackupException("it is a store, which a single server serves with --data");
-            }
             FinishedBackup backup = FinishedBackup.on(disk);
             sourceRevision = OptionalLong.of(backup.catalogue().revision());
             if (source.decide(sourceRevision) instanceof FoundingRule.FromSource) {

@@ -1,10 +1,12 @@
 package dev.longboat.server.config;
 
 import dev.longboat.backup.internal.KeepPolicy;
+import dev.longboat.disk.DataDirectory;
 import dev.longboat.s3.BackupLocation;
 import dev.longboat.s3.S3Options;
 import dev.longboat.text.Durations;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -55,6 +57,15 @@ public record BackupConfig(
         }
         S3Options s3 = new S3Options(System.getenv(), endpoint(text.apply(Setting.S3_ENDPOINT), fault), instanceRole);
         Optional<BackupLocation> source = foundFrom(text.apply(Setting.FOUND_FROM), text.apply(Setting.DATA), fault);
+        if (!given.containsKey(Setting.CLUSTER)
+                && !given.containsKey(Setting.JOIN)
+                && source.flatMap(BackupLocation::path)
+                        .filter(path -> Files.exists(path.resolve(DataDirectory.IDENTITY)))
+                        .isPresent()) {
+            fault.accept(
+                    Setting.FOUND_FROM,
+                    "names a store, and so needs --node and --cluster; a single server serves it with --data");
+        }
         if (keyFile.isPresent() && !given.containsKey(Setting.BACKUP_TO) && !given.containsKey(Setting.FOUND_FROM)) {
             fault.accept(Setting.BACKUP_KEY_FILE, "needs --backup-to or --found-from too");
         }
