@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -79,10 +80,37 @@ final class AdminVerbsTest {
     }
 
     @Test
+    void storeRestoredFromAnOlderBackup_doesNotReplaceANewerOne() throws IOException, InterruptedException {
+        assertThat(served.lbclient("backup", "--to", path("older"))).isZero();
+        store.put(Key.of("later"), new byte[10]);
+        Files.createDirectories(directory.resolve("repository/backups"));
+        assertThat(served.lbclient("restore", "--from", path("older"), "--data", path("back")))
+                .isZero();
+        ServedStore restored = new ServedStore(directory.resolve("back"), OPTIONS);
+        try {
+            for (String newer : List.of(path("plain"), path("repository"))) {
+                assertThat(served.lbclient("backup", "--to", newer)).isZero();
+                assertThat(restored.lbclient("backup", "--to", newer, "--incremental"))
+                        .isEqualTo(10);
+                assertThat(restored.err()).contains("lacks its changes");
+                assertThat(served.lbclient("verify", "--backup", newer)).isZero();
+                assertThat(served.out()).contains("revision=" + store.revision());
+            }
+            // The first replaces its source, the second its own backup.
+            assertThat(restored.lbclient("backup", "--to", path("older"), "--incremental"))
+                    .isZero();
+            assertThat(restored.lbclient("backup", "--to", path("older"), "--incremental"))
+                    .isZero();
+        } finally {
+            restored.close();
+        }
+    }
+
+    @Test
     void whatCannotBeDone_isSaidInOneLine_andChangesNothing() throws IOException {
         assertThat(served.lbclient("restore", "--from", path("nothing"), "--data", path("back")))
                 .isEqualTo(10);
-        assertThat(served.err()).contains("nothing").hasLineCount(1);
+        assertThat(served.err()).contains("nothing", "does not exist").hasLineCount(1);
         Files.createDirectory(directory.resolve("nobackup"));
         assertThat(served.lbclient("restore", "--from", path("nobackup"), "--data", path("back")))
                 .isEqualTo(10);
@@ -104,6 +132,7 @@ final class AdminVerbsTest {
         assertThat(served.lbclient("backup-key", path("key"))).isZero();
         assertThat(served.lbclient("backup", "--to", path("kept"), key)).isZero();
         assertThat(served.lbclient("backup-key", path("key"), "--rotate")).isZero();
+        assertThat(served.err()).contains("renew every copy");
         assertThat(served.lbclient("backup", "--to", path("kept"), "--incremental", key))
                 .isZero();
         assertThat(served.lbclient("backup", "--to", path("kept"), "--incremental"))

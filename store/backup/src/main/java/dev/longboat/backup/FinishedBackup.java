@@ -55,9 +55,10 @@ public final class FinishedBackup {
         LinuxDisk parent = LinuxDisk.at(place.getParent());
         String name = place.getFileName().toString();
         try {
-            return parent.exists(name)
-                    ? new FinishedBackup(parent, Archive.catalogue(parent, name), Optional.of(name))
-                    : on(disk);
+            if (!parent.exists(name)) {
+                throw new BackupException(disk + " holds no backup: it does not exist");
+            }
+            return new FinishedBackup(parent, Archive.catalogue(parent, name), Optional.of(name));
         } catch (IOException e) {
             throw failure(e);
         }

@@ -34,6 +34,9 @@ public final class BackupKeyVerb implements LocalVerb {
                         .number("id", key.id())
                         .number("keys", key.count()));
         call.say("keep a copy of this file away from the servers and the backups: nothing restores without it");
+        if (rotate) {
+            call.say("renew every copy: an earlier one restores no new backup");
+        }
         return ExitCode.OK;
     }
 }

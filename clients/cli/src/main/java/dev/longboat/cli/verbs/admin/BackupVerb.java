@@ -13,6 +13,9 @@ import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
+import dev.longboat.client.Key;
+import dev.longboat.client.LongboatException;
+import dev.longboat.client.View;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.FileErrors;
 import dev.longboat.s3.BackupLocation;
@@ -68,8 +71,8 @@ public final class BackupVerb implements Verb {
     private ExitCode toDirectory(Call call, Path path) throws IOException {
         try (BackupDirectory directory = BackupDirectory.open(path)) {
             directory.catalogue().ifPresent(this::requireIncremental);
-            BackupReceiver receiver =
-                    BackupReceiver.receive(call, directory.held(), notBehind(directory.catalogue(), directory::accept));
+            BackupReceiver receiver = BackupReceiver.receive(
+                    call, directory.held(), notBehind(call, directory.catalogue(), directory::accept));
             return report(call, directory.received().orElseThrow(), receiver);
         }
     }
@@ -79,7 +82,7 @@ public final class BackupVerb implements Verb {
             RepositoryUpload upload = new BackupRepository(objects).upload(IndexHeader.MANUAL, Clock.system());
             upload.catalogue().ifPresent(this::requireIncremental);
             BackupReceiver receiver =
-                    BackupReceiver.receive(call, upload.held(), notBehind(upload.catalogue(), upload::accept));
+                    BackupReceiver.receive(call, upload.held(), notBehind(call, upload.catalogue(), upload::accept));
             RepositoryUpload.Published published = upload.publish(() -> {});
             try {
                 published.prune(1);
@@ -92,18 +95,33 @@ public final class BackupVerb implements Verb {
 
     /// Refuses a store that lacks changes of the backup which it would supersede.
     private BackupReceiver.Destination notBehind(
-            Optional<BackupCatalogue> present, BackupReceiver.Destination destination) {
+            Call call, Optional<BackupCatalogue> present, BackupReceiver.Destination destination) {
         return part -> {
             if (part instanceof BackupPart.Begin begin
                     && present.isPresent()
                     && present.get().store().equals(begin.store())
-                    && present.get().revision() > begin.revision()) {
+                    && (present.get().revision() > begin.revision()
+                            || hasSkipped(call, present.get().revision()))) {
                 throw new BackupException(
                         to + " holds a backup of revision " + present.get().revision() + ", but the store is at "
                                 + begin.revision() + " and lacks its changes: name another place");
             }
             destination.accept(part);
         };
+    }
+
+    /// Whether the store was restored from a backup that ends before a revision.
+    private static boolean hasSkipped(Call call, long revision) {
+        if (revision == 0) {
+            return false;
+        }
+        try {
+            var _ = call.client().version(Key.of("any"), View.at(revision));
+            return false;
+        } catch (LongboatException e) {
+            // A trimmed past or a damaged table must not stop a backup.
+            return e.reason().equals("REVISION_LOST");
+        }
     }
 
     private void requireIncremental(BackupCatalogue present) {
