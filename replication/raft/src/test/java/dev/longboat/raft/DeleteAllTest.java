@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.api.Deleted;
+import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.Operation;
 import dev.longboat.engine.Features;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
@@ -53,5 +55,29 @@ final class DeleteAllTest {
 
         assertThatThrownBy(() -> follower.deleteAll(KeyRange.all(), "")).hasMessageContaining("upgraded");
         assertThat(follower.get("b")).isPresent();
+    }
+
+    @Test
+    void commitLarge_reachesAllNodes_unlessWhatWasReadHasChanged() {
+        List<Operation> writes =
+                List.of(new Operation.Delete(KeyRange.prefix("a/")), Operation.put("c", "v".repeat(5000)));
+        List<KeyRange> read = List.of(KeyRange.prefix("b"));
+        long seen = follower.revision();
+        follower.delete("b");
+
+        assertThatThrownBy(() -> follower.commitLarge(writes, read, seen, "ada"))
+                .isInstanceOfSatisfying(
+                        InvalidRequestException.class,
+                        e -> assertThat(e.reason()).isEqualTo(InvalidRequestException.Reason.CONFLICT));
+        assertThat(follower.commitLarge(writes, read, seen + 1, "ada")).isEqualTo(seen + 2);
+
+        trio.pass(Duration.ofSeconds(1));
+        for (NodeId id : all) {
+            assertThat(trio.store(id).statistics().keys()).isEqualTo(1);
+            assertThat(trio.store(id).get("c").orElseThrow().value().bytes()).hasSize(5000);
+        }
+        announce(trio.leader(), Features.NONE);
+        assertThatThrownBy(() -> follower.commitLarge(writes, read, seen + 2, ""))
+                .hasMessageContaining("upgraded");
     }
 }

@@ -9,8 +9,8 @@ import java.time.Duration;
 /// @param answerBytesMax the longest response
 /// @param progressInterval how often an idle watcher with `progress_notify` is told the revision
 public record EtcdOptions(int requestBytesMax, int txnOperationsMax, int answerBytesMax, Duration progressInterval) {
-    /// The defaults of etcd, and responses of up to 256 MiB.
-    public static final EtcdOptions DEFAULTS = new EtcdOptions(1536 << 10, 128, 256 << 20, Duration.ofMinutes(10));
+    /// The defaults of etcd. A message has less than 2 GiB, with its other fields.
+    public static final EtcdOptions DEFAULTS = new EtcdOptions(1536 << 10, 128, 2047 << 20, Duration.ofMinutes(10));
 
     public EtcdOptions withRequestBytesMax(int bytes) {
         return new EtcdOptions(bytes, txnOperationsMax, answerBytesMax, progressInterval);

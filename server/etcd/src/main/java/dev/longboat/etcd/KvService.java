@@ -1,6 +1,5 @@
 package dev.longboat.etcd;
 
-import dev.longboat.calls.AnswerSender;
 import dev.longboat.calls.Reply;
 import dev.longboat.calls.Responder;
 import dev.longboat.calls.Writing;
@@ -22,11 +21,10 @@ final class KvService implements BindableService {
     private final TxnOperations writes;
 
     KvService(EtcdContext context) {
-        AnswerSender sender =
-                new AnswerSender(context.resources(), context.options().answerBytesMax());
+        Responses responses = new Responses(context);
         this.context = context;
-        this.ranges = new RangeOperations(context, sender);
-        this.writes = new TxnOperations(context, sender);
+        this.ranges = new RangeOperations(context, responses);
+        this.writes = new TxnOperations(context, responses);
     }
 
     @Override

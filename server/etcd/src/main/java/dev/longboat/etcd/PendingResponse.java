@@ -4,29 +4,32 @@ import dev.longboat.access.GuardedSnapshot;
 import dev.longboat.api.KeyValue;
 import dev.longboat.calls.AnswerSender;
 import dev.longboat.calls.ConnectionBudget;
+import dev.longboat.calls.PacedSender;
 import dev.longboat.calls.Reply;
 import dev.longboat.calls.Responder;
+import dev.longboat.grpc.Failure;
 import dev.longboat.grpc.RefusedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/// The memory and the snapshots of one response that is being made. Its first pairs are loaded, as
-/// far as the connection has room. Further ones are only measured, and read while the response is
-/// sent. Such a response waits for its turn at the [AnswerSender], so it is never shortened, and
-/// not refused for lack of room. Confined to one thread at a time.
+/// The memory and the snapshots of one response that is being made. Its pairs are loaded if they
+/// are few and the connection has memory for them. Otherwise they are only measured, and read while
+/// the [PacedSender] sends them. So it is never shortened, and not refused for lack of memory.
+/// Confined to one thread at a time.
 ///
 /// Lifetime: sending closes it, and so does a failure to make the reply.
-final class PendingResponse implements AutoCloseable {
+final class PendingResponse implements PacedSender.Source {
     /// The heap that a pair takes besides the bytes of its key and value.
     private static final int PAIR_BYTES = 300;
 
     private static final int LOADED_BYTES_MIN = 16 << 10;
     private static final int LOADED_BYTES_MAX = 4 << 20;
+    private static final int OVERDRAFT_BYTES_MAX = 64 << 20;
 
     private final Responder responder;
     private final ConnectionBudget budget;
-    private final AnswerSender sender;
+    private final Responses responses;
     private final List<GuardedSnapshot> snapshots = new ArrayList<>();
     private final long loadedBytesMax;
     private long loadedBytes;
@@ -35,11 +38,15 @@ final class PendingResponse implements AutoCloseable {
     /// What has been taken from the budget of the connection.
     private long takenBytes;
 
-    PendingResponse(Responder responder, AnswerSender sender) {
+    /// The bytes that it holds beyond the budget, by the one overdraft.
+    private long overdrawnBytes;
+
+    PendingResponse(Responder responder, Responses responses) {
         this.responder = responder;
         this.budget = responder.connectionBudget();
-        this.sender = sender;
-        this.loadedBytesMax = Math.clamp(budget.room() / 2, LOADED_BYTES_MIN, LOADED_BYTES_MAX);
+        this.responses = responses;
+        this.loadedBytesMax =
+                Math.clamp((budget.room() - budget.roomMax() / 4) / 2, LOADED_BYTES_MIN, LOADED_BYTES_MAX);
     }
 
     /// Keeps a snapshot open until the response has been sent, and returns it.
@@ -62,26 +69,48 @@ final class PendingResponse implements AutoCloseable {
     boolean tryHold(long bytes) {
         if (takenBytes + bytes <= LOADED_BYTES_MIN) {
             budget.take(bytes);
-        } else if (!budget.tryTake(bytes)) {
-            return false;
+        } else if (overdrawnBytes > 0 || budget.room() - bytes < budget.roomMax() / 4 || !budget.tryTake(bytes)) {
+            return tryOverdraw(bytes); // The last quarter is for the connection's next requests.
         }
         takenBytes += bytes;
         return true;
     }
 
+    private boolean tryOverdraw(long bytes) {
+        if (bytes > 0 && overdrawnBytes == 0 && !responses.overdraft().tryAcquire()) {
+            return false;
+        }
+        overdrawnBytes += bytes;
+        return true;
+    }
+
     /// Like [#tryHold], but throws a [RefusedException] when there is no room.
     void hold(long bytes) {
+        if (overdrawnBytes + bytes > OVERDRAFT_BYTES_MAX) {
+            throw new RefusedException(AnswerSender.tooLarge(overdrawnBytes + bytes, OVERDRAFT_BYTES_MAX));
+        }
         if (!tryHold(bytes)) {
-            throw new RefusedException(budget.refusal());
+            throw new RefusedException(Failure.overloaded("bytes of responses", budget.roomMax()));
         }
     }
 
     /// Whether the next pair may be loaded, in which case it is counted.
     boolean tryLoad(KeyValue pair, PairField field) {
         long bytes = PAIR_BYTES + pair.key().size() + field.valueBytes(pair);
-        boolean fits = laterBytes == 0 && loadedBytes + bytes <= loadedBytesMax;
+        boolean fits = laterBytes == 0 && loadedBytes + bytes <= loadedBytesMax && budget.tryTake(bytes);
         loadedBytes += fits ? bytes : 0;
         return fits;
+    }
+
+    /// The memory of the pairs that have been loaded so far.
+    long loadedBytes() {
+        return loadedBytes;
+    }
+
+    /// Gives back the memory of the pairs that were loaded since [#loadedBytes] was this.
+    void unloadTo(long bytes) {
+        budget.give(loadedBytes - bytes);
+        loadedBytes = bytes;
     }
 
     /// Counts a pair that is read while the response is sent, and returns its length on the wire.
@@ -89,11 +118,12 @@ final class PendingResponse implements AutoCloseable {
     /// @throws RefusedException when the response gets too long
     int measure(KeyValue pair, PairField field) {
         long valueBytes = field.valueBytes(pair);
-        long bytes =
-                valueBytes > sender.bytesMax() ? valueBytes : field.later(pair).bytes();
+        long bytes = valueBytes > responses.bytesMax()
+                ? valueBytes
+                : field.later(pair).bytes();
         laterBytes += bytes;
-        if (loadedBytes + laterBytes > sender.bytesMax()) {
-            throw new RefusedException(AnswerSender.tooLarge(loadedBytes + laterBytes, sender.bytesMax()));
+        if (loadedBytes + laterBytes > responses.bytesMax()) {
+            throw new RefusedException(AnswerSender.tooLarge(loadedBytes + laterBytes, responses.bytesMax()));
         }
         return (int) bytes;
     }
@@ -107,9 +137,9 @@ final class PendingResponse implements AutoCloseable {
         List<KeyValue> rest = pairs.subList(parts.size(), pairs.size());
         if (!rest.isEmpty()) {
             int bytes = rest.stream().mapToInt(pair -> measure(pair, field)).sum();
-            parts.add(new Reply.Later(bytes, out -> {
+            parts.add(new Reply.Generated(bytes, sink -> {
                 for (KeyValue pair : rest) {
-                    field.later(pair).writeTo(out);
+                    sink.accept(field.later(pair));
                 }
             }));
         }
@@ -129,17 +159,21 @@ final class PendingResponse implements AutoCloseable {
         try {
             Reply reply = making.get();
             if (laterBytes > 0) {
-                budget.take(loadedBytes);
-                takenBytes += loadedBytes;
+
                 waits = true;
-                sender.sendInTurn(
-                        responder,
-                        new AnswerSender.Answer(reply.bytes(), () -> reply, this::close, this::isInTheWay),
-                        failure -> responder.fail(isApplied ? failure.applied() : failure));
+                responses
+                        .sender()
+                        .send(
+                                responder,
+                                reply,
+                                this,
+                                failure -> responder.fail(isApplied ? failure.applied() : failure));
             } else if (isApplied) {
                 responder.done(reply);
             } else {
-                responder.answer(reply);
+                int bytes = reply.bytes();
+                budget.take(bytes); // It takes the place of the pairs, which had memory.
+                responder.answer(reply, () -> budget.give(bytes), () -> false);
             }
         } finally {
             if (!waits) {
@@ -148,15 +182,21 @@ final class PendingResponse implements AutoCloseable {
         }
     }
 
-    private boolean isInTheWay() {
+    @Override
+    public boolean isInTheWay() {
         return snapshots.stream().anyMatch(GuardedSnapshot::isInTheWay);
     }
 
     @Override
     public void close() {
-        if (takenBytes > 0) {
-            budget.give(takenBytes);
+        if (takenBytes + loadedBytes > 0) {
+            budget.give(takenBytes + loadedBytes);
             takenBytes = 0;
+            loadedBytes = 0;
+        }
+        if (overdrawnBytes > 0) {
+            overdrawnBytes = 0;
+            responses.overdraft().release();
         }
         snapshots.forEach(GuardedSnapshot::close);
     }

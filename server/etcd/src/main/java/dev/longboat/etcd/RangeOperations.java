@@ -7,9 +7,8 @@ import dev.longboat.api.KeyValue;
 import dev.longboat.api.Lookup;
 import dev.longboat.api.Order;
 import dev.longboat.api.View;
-import dev.longboat.calls.AnswerSender;
 import dev.longboat.calls.CallStatistics;
-import dev.longboat.calls.ReaderPool;
+import dev.longboat.calls.ConnectionBudget;
 import dev.longboat.calls.Reading;
 import dev.longboat.calls.Reply;
 import dev.longboat.calls.Responder;
@@ -25,15 +24,15 @@ import java.util.Optional;
 /// everything else on the reader pool. Safe for concurrent use.
 final class RangeOperations {
     private final Headers headers;
-    private final ReaderPool readers;
-    private final CallStatistics statistics;
-    private final AnswerSender sender;
 
-    RangeOperations(EtcdContext context, AnswerSender sender) {
+    private final CallStatistics statistics;
+    private final Responses responses;
+
+    RangeOperations(EtcdContext context, Responses responses) {
         this.headers = context.headers();
-        this.readers = context.resources().readers();
+
         this.statistics = context.resources().statistics();
-        this.sender = sender;
+        this.responses = responses;
     }
 
     void range(RangeRequest request, Responder responder) {
@@ -54,11 +53,19 @@ final class RangeOperations {
 
     private void answer(Lookup lookup, RangeQuery query, Responder responder) {
         switch (lookup) {
+            case Lookup.Found(KeyValue pair, long _)
+            when isScarce(responder.connectionBudget(), pair) -> read(query, responder);
             case Lookup.Found(KeyValue pair, long revision) -> responder.answer(found(pair, revision, query));
             case Lookup.Absent(long revision) -> responder.answer(Reply.of(headers.part(revision)));
             case Lookup.OnDisk _ -> read(query, responder);
             case Lookup.Unconfirmed(var later) -> Reading.when(later, responder, now -> answer(now, query, responder));
         }
+    }
+
+    /// Whether a pair would leave its connection little memory, so that it may have to wait.
+    private static boolean isScarce(ConnectionBudget budget, KeyValue pair) {
+        long bytes = pair.value().size();
+        return budget.bytesHeld() + bytes > ConnectionBudget.OWN_BYTES && budget.room() - bytes < budget.roomMax() / 4;
     }
 
     private Reply found(KeyValue pair, long revision, RangeQuery query) {
@@ -72,9 +79,9 @@ final class RangeOperations {
     }
 
     private void read(RangeQuery query, Responder responder) {
-        readers.readConfirmed(responder, () -> {
+        responses.read(responder, () -> {
             GuardedStore store = responder.store();
-            PendingResponse response = new PendingResponse(responder, sender);
+            PendingResponse response = new PendingResponse(responder, responses);
             response.send(() -> {
                 GuardedSnapshot snapshot = response.keep(query.snapshot(store));
                 Reply.Part header = headers.part(query.isOfThePast() ? store.revision() : snapshot.revision());

@@ -72,12 +72,14 @@ record RangeResult(List<Reply.Part> pairs, boolean more, long count) {
         return new RangeResult(response.parts(best.inOrder(), query.field()), best.isCut(), count);
     }
 
-    /// Loads the first pairs, measures the others that are returned, and counts the rest.
+    /// Loads the pairs that are returned, or only measures them if they are too many, and counts
+    /// the rest.
     private static RangeResult inKeyOrder(GuardedSnapshot snapshot, RangeQuery query, PendingResponse response) {
         PairField field = query.field();
         List<Reply.Part> parts = new ArrayList<>();
         long count = 0;
         Key last = null;
+        long loadedBefore = response.loadedBytes();
         try (KeyCursor cursor = query.cursor(snapshot, query.keys())) {
             while (parts.size() < query.limit()) {
                 if (!cursor.next()) {
@@ -86,6 +88,10 @@ record RangeResult(List<Reply.Part> pairs, boolean more, long count) {
                 KeyValue pair = cursor.current();
                 if (query.admits(pair.version())) {
                     if (!response.tryLoad(pair, field)) {
+                        response.unloadTo(loadedBefore);
+                        parts.clear();
+                        count = 0;
+                        last = null;
                         break;
                     }
                     parts.add(field.loaded(pair));
@@ -142,11 +148,11 @@ record RangeResult(List<Reply.Part> pairs, boolean more, long count) {
         /// Returns the part that reads the pairs again while it is sent.
         Reply.Part part(GuardedSnapshot snapshot, KeyRange range, RangeQuery query) {
             PairField field = query.field();
-            return new Reply.Later(bytes, out -> {
+            return new Reply.Generated(bytes, sink -> {
                 try (KeyCursor cursor = query.cursor(snapshot, range)) {
                     for (long left = pairs; left > 0 && cursor.next(); ) {
                         if (query.admits(cursor.current().version())) {
-                            field.later(cursor.current()).writeTo(out);
+                            sink.accept(field.later(cursor.current()));
                             left--;
                         }
                     }

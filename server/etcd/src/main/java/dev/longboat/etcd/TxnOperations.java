@@ -6,7 +6,6 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
-import dev.longboat.calls.AnswerSender;
 import dev.longboat.calls.CallStatistics;
 import dev.longboat.calls.Failures;
 import dev.longboat.calls.ReaderPool;
@@ -19,10 +18,12 @@ import dev.longboat.etcdproto.PutRequest;
 import dev.longboat.etcdproto.RequestOp;
 import dev.longboat.etcdproto.TxnRequest;
 import dev.longboat.grpc.Failure;
+import dev.longboat.proto.v1.ErrorReason;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 
 /// Carries out Put, DeleteRange and Txn. A request that has an exact translation is committed from
 /// the event loop. Any other becomes a [TxnPlan] on the reader pool, and so does a Txn that cannot
@@ -35,16 +36,16 @@ final class TxnOperations {
     private final Headers headers;
     private final ReaderPool readers;
     private final CallStatistics statistics;
-    private final AnswerSender sender;
-    private final LargeDeletes largeDeletes;
+    private final Responses responses;
+    private final LargeWrites largeWrites;
     private final int operationsMax;
 
-    TxnOperations(EtcdContext context, AnswerSender sender) {
+    TxnOperations(EtcdContext context, Responses responses) {
         this.headers = context.headers();
         this.readers = context.resources().readers();
         this.statistics = context.resources().statistics();
-        this.sender = sender;
-        this.largeDeletes = new LargeDeletes(context, sender);
+        this.responses = responses;
+        this.largeWrites = new LargeWrites(context, responses);
         this.operationsMax = context.options().txnOperationsMax();
     }
 
@@ -53,11 +54,21 @@ final class TxnOperations {
     /// @param counter counts it when it has been carried out
     /// @param returnsPrevious whether the response may have previous versions
     /// @param reply makes the response from an outcome and a header
+    /// @param tooLarge takes over if the request is too large for a transaction
     private record Call(
             Responder responder,
             LongAdder counter,
             boolean returnsPrevious,
-            BiFunction<TxnOutcome, Reply.Part, Reply> reply) {
+            BiFunction<TxnOutcome, Reply.Part, Reply> reply,
+            Consumer<Failure> tooLarge) {
+        void failed(Failure failure) {
+            if (failure.reason() == ErrorReason.TRANSACTION_TOO_LARGE) {
+                tooLarge.accept(failure);
+            } else {
+                responder.fail(failure);
+            }
+        }
+
         Transaction keeping(Transaction transaction) {
             return returnsPrevious && !transaction.keepsPrevious() ? transaction.keepingPrevious() : transaction;
         }
@@ -70,7 +81,11 @@ final class TxnOperations {
             responder.store().requireReading(KeyRange.only(put.key()));
         }
         Call call = new Call(
-                responder, statistics.sets(), request.getPrevKv(), (outcome, header) -> outcome.put(request, header));
+                responder,
+                statistics.sets(),
+                request.getPrevKv(),
+                (outcome, header) -> outcome.put(request, header),
+                responder::fail);
         if (TxnTranslation.isExact(request)) {
             commit(Transaction.of(put), call);
             return;
@@ -94,13 +109,9 @@ final class TxnOperations {
                 responder,
                 statistics.deletes(),
                 request.getPrevKv(),
-                (outcome, header) -> outcome.delete(request, header));
-        Transaction delete = Transaction.of(new Operation.Delete(keys));
-        if (request.getRangeEnd().isEmpty()) {
-            commit(delete, call);
-        } else {
-            largeDeletes.commit(request, call.keeping(delete), responder, commit -> answer(commit, call));
-        }
+                (outcome, header) -> outcome.delete(request, header),
+                _ -> largeWrites.start(request, responder));
+        commit(Transaction.of(new Operation.Delete(keys)), call);
     }
 
     void txn(TxnRequest request, Responder responder) {
@@ -111,7 +122,8 @@ final class TxnOperations {
                 responder,
                 statistics.transactions(),
                 !translation.returned().isEmpty(),
-                (outcome, header) -> outcome.txn(request, header));
+                (outcome, header) -> outcome.txn(request, header),
+                _ -> largeWrites.start(request, responder));
         if (translation.writes() && translation.isExact()) {
             commit(translation.transaction(), call);
             return;
@@ -121,21 +133,21 @@ final class TxnOperations {
         Reading.when(
                 responder.store().barrier(View.NEWEST, freshness),
                 responder,
-                _ -> readers.readConfirmed(responder, () -> plan(request, call, 1)));
+                _ -> responses.read(responder, () -> plan(request, call, 1)));
     }
 
     private void commit(Transaction transaction, Call call) {
-        Writing.commit(call.responder(), () -> call.keeping(transaction), commit -> answer(commit, call));
+        Writing.commit(call.responder(), () -> call.keeping(transaction), commit -> answer(commit, call), call::failed);
     }
 
     private void answer(Commit commit, Call call) {
-        answer(TxnOutcome.of(commit, new PendingResponse(call.responder(), sender)), call);
+        answer(TxnOutcome.of(commit, new PendingResponse(call.responder(), responses)), call);
     }
 
     /// Makes a plan and carries it out. Runs on a reader, behind a barrier.
     private void plan(TxnRequest request, Call call, int attempt) {
         Responder responder = call.responder();
-        PendingResponse response = new PendingResponse(responder, sender);
+        PendingResponse response = new PendingResponse(responder, responses);
         TxnPlan plan;
         try {
             plan = new TxnPlan(request, responder.store(), response);
@@ -148,15 +160,19 @@ final class TxnOperations {
             answer(TxnOutcome.of(plan, Optional.empty(), response), call);
             return;
         }
-        Writing.start(responder, () -> commit(transaction.get(), call, response), commit -> {
-            if (commit.succeeded()) {
-                answer(TxnOutcome.of(plan, Optional.of(commit), response), call);
-            } else if (attempt < PLANS_MAX) {
-                readers.read(responder, () -> plan(request, call, attempt + 1));
-            } else {
-                responder.fail(EtcdError.TOO_MANY_REQUESTS.failure());
-            }
-        });
+        Writing.start(
+                responder,
+                () -> commit(transaction.get(), call, response),
+                commit -> {
+                    if (commit.succeeded()) {
+                        answer(TxnOutcome.of(plan, Optional.of(commit), response), call);
+                    } else if (attempt < PLANS_MAX) {
+                        readers.read(responder, () -> plan(request, call, attempt + 1));
+                    } else {
+                        responder.fail(EtcdError.TOO_MANY_REQUESTS.failure());
+                    }
+                },
+                call::failed);
     }
 
     /// Commits the transaction of a plan, and closes the response unless it will be sent.

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// What a Txn has done, in the order of its operations. It is used up while the response is made.
 /// Confined to one thread at a time.
@@ -25,7 +26,7 @@ final class TxnOutcome {
     /// The most pairs of a result that are handled on a thread that must not wait.
     private static final int FEW_PAIRS = 16;
 
-    private static final PairField PREVIOUS = new PairField(PutResponse.PREV_KV_FIELD_NUMBER, false);
+    static final PairField PREVIOUS = new PairField(PutResponse.PREV_KV_FIELD_NUMBER, false);
     static final PairField DELETED = new PairField(DeleteRangeResponse.PREV_KVS_FIELD_NUMBER, false);
     private static final Reply.Part SUCCEEDED =
             new Reply.Fields(TxnResponse.newBuilder().setSucceeded(true).build());
@@ -65,6 +66,16 @@ final class TxnOutcome {
         outcome.branches.addAll(plan.branches());
         outcome.ranges.addAll(plan.ranges());
         commit.ifPresent(done -> outcome.results.addAll(done.results()));
+        return outcome;
+    }
+
+    /// Returns the outcome of a [LargeTxn].
+    ///
+    /// @param seen for each step of the plan, what it has read or replaced
+    static TxnOutcome ofLarge(TxnPlan plan, long revision, List<RangeResult> seen, PendingResponse response) {
+        TxnOutcome outcome = new TxnOutcome(response, revision, revision > plan.revision());
+        outcome.branches.addAll(plan.branches());
+        outcome.ranges.addAll(seen);
         return outcome;
     }
 
@@ -165,6 +176,9 @@ final class TxnOutcome {
     }
 
     private boolean isChange(RequestOp next) {
+        if (next.hasRequestDeleteRange() && results.isEmpty()) {
+            return ranges.element().count() > 0;
+        }
         return next.hasRequestPut()
                 || (next.hasRequestDeleteRange()
                         && !((OperationResult.Delete) results.element())
@@ -200,6 +214,10 @@ final class TxnOutcome {
 
     /// Returns the response to the next put.
     Reply put(PutRequest request, Reply.Part header) {
+        if (results.isEmpty()) {
+            return Reply.of(Stream.concat(Stream.of(header), ranges.remove().pairs().stream())
+                    .toList());
+        }
         Optional<KeyValue> previous = ((OperationResult.Put) results.remove()).previous();
         if (!request.getPrevKv() || previous.isEmpty()) {
             return Reply.of(header);
@@ -210,6 +228,10 @@ final class TxnOutcome {
 
     /// Returns the response to the next delete.
     Reply delete(DeleteRangeRequest request, Reply.Part header) {
+        if (results.isEmpty()) {
+            RangeResult gone = ranges.remove();
+            return deleted(header, gone.count(), gone.pairs());
+        }
         List<KeyValue> previous = ((OperationResult.Delete) results.remove()).previous();
         return deleted(header, previous.size(), request.getPrevKv() ? response.parts(previous, DELETED) : List.of());
     }

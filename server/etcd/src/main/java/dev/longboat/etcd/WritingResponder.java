@@ -34,6 +34,11 @@ record WritingResponder(Responder responder) implements Responder {
     }
 
     @Override
+    public void sendPaced(Reply reply, BooleanSupplier holdsUpOthers, BooleanSupplier isInTheWay) {
+        responder.sendPaced(reply, holdsUpOthers, isInTheWay);
+    }
+
+    @Override
     public void done(Reply reply) {
         responder.done(reply);
     }

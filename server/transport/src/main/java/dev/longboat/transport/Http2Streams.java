@@ -1,5 +1,6 @@
 package dev.longboat.transport;
 
+import dev.longboat.calls.Reply;
 import dev.longboat.calls.StreamControl;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -17,6 +18,7 @@ import io.netty.handler.codec.http2.Http2FrameListenerDecorator;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2RemoteFlowController;
 import io.netty.handler.codec.http2.Http2Stream;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -251,6 +253,12 @@ final class Http2Streams implements StreamControl {
         }
         Http2Stream all = handler.connection().connectionStream();
         return Http2CodecUtil.DEFAULT_WINDOW_SIZE + grants.of(all) - flow.windowSize(all);
+    }
+
+    @Override
+    public boolean sendPaced(int stream, Reply reply) throws IOException {
+        new PacedResponse(context, handler, stream).send(reply);
+        return true;
     }
 
     @Override

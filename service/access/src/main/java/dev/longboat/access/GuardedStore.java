@@ -346,6 +346,13 @@ public final class GuardedStore {
         return store.deleteAll(keys, principal.name());
     }
 
+    /// See [Store#commitLarge]. This node must have the revision `seen`.
+    public long commitLarge(List<Operation> writes, List<KeyRange> read, long seen) {
+        read.forEach(this::requireReading);
+        new GuardedStore(store, principal, notes).requireAllowed(new Transaction(List.of(), writes, List.of()));
+        return store.commitLarge(writes, read, seen, principal.name());
+    }
+
     /// See [Store#revert(Revert, String)].
     public Reverted revert(Revert revert) {
         require(Right.WRITE, revert.keys());

@@ -223,6 +223,12 @@ final class Matrix {
 
     private static void sweeps(List<Use> uses) {
         for (Span keys : BOTH) {
+            uses.add(new Use(
+                    "commitLarge/3",
+                    keys + "",
+                    on(Right.WRITE, keys),
+                    store -> store.commitLarge(
+                            List.of(new Operation.Delete(keys.keys())), List.of(), store.revision())));
             uses.add(new Use("deleteAll/1", keys + "", on(Right.WRITE, keys), store -> store.deleteAll(keys.keys())));
             for (Sweep sweep : List.of(new Sweep.Delete(), new Sweep.Purge(), new Sweep.Keep(1), new Sweep.Before(1))) {
                 Right right = sweep instanceof Sweep.Delete ? Right.WRITE : Right.ADMIN;

@@ -34,7 +34,7 @@ public final class AnswerSender {
     /// @param sent runs when the transport has it, or the request has failed
     /// @param isInTheWay whether it keeps files whose room the store needs; it does not wait long
     ///     then
-    public record Answer(long bytes, Supplier<Reply> reply, Runnable sent, BooleanSupplier isInTheWay) {}
+    private record Answer(long bytes, Supplier<Reply> reply, Runnable sent, BooleanSupplier isInTheWay) {}
 
     /// The length of the longest answer that is sent.
     public int bytesMax() {
@@ -60,7 +60,7 @@ public final class AnswerSender {
     /// connection. Never blocks.
     ///
     /// @param failed fails the request when the answer cannot be sent
-    public void sendInTurn(Responder responder, Answer answer, Consumer<Failure> failed) {
+    private void sendInTurn(Responder responder, Answer answer, Consumer<Failure> failed) {
         Consumer<Runnable> passing = left -> onAReader(responder, answer, () -> pass(responder, answer, left, failed));
         boolean waits = false;
         try {

@@ -50,6 +50,11 @@ public final class Reply {
         return bytes;
     }
 
+    /// The parts, in the order in which they are written.
+    public List<Part> parts() {
+        return parts;
+    }
+
     /// Writes the whole message.
     public void writeTo(OutputStream target) throws IOException {
         CodedOutputStream out = CodedOutputStream.newInstance(target, Math.min(BUFFER_BYTES, Math.max(1, bytes)));
@@ -154,6 +159,28 @@ public final class Reply {
         @Override
         public void writeTo(CodedOutputStream out) throws IOException {
             writer.writeTo(out);
+        }
+    }
+
+    /// Like [Later], for a reply that may also be written as JSON, which needs to see each part.
+    ///
+    /// @param bytes the exact length of all of them
+    public record Generated(int bytes, Source source) implements Part {
+        /// Makes the parts.
+        @FunctionalInterface
+        public interface Source {
+            void forEach(Sink sink) throws IOException;
+        }
+
+        /// Takes the parts, one at a time.
+        @FunctionalInterface
+        public interface Sink {
+            void accept(Part part) throws IOException;
+        }
+
+        @Override
+        public void writeTo(CodedOutputStream out) throws IOException {
+            source.forEach(part -> part.writeTo(out));
         }
     }
 

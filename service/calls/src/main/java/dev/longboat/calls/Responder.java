@@ -24,6 +24,14 @@ public interface Responder {
     ///     briskly; called on any thread
     void answer(Reply reply, Runnable afterwards, BooleanSupplier holdsUpOthers);
 
+    /// Sends a response of any length in bounded memory, and blocks while the caller reads it.
+    ///
+    /// @param holdsUpOthers whether others wait for their turn; called on any thread
+    /// @param isInTheWay whether it keeps files whose space the store needs; called on any thread
+    default void sendPaced(Reply reply, BooleanSupplier holdsUpOthers, BooleanSupplier isInTheWay) {
+        answer(reply);
+    }
+
     /// Reports why the request failed.
     void fail(Failure failure);
 

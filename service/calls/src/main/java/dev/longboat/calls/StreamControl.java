@@ -1,5 +1,6 @@
 package dev.longboat.calls;
 
+import java.io.IOException;
 import java.util.function.LongConsumer;
 
 /// Controls the streams of one connection below gRPC, because gRPC cannot take back what it was
@@ -54,4 +55,13 @@ public interface StreamControl {
     /// Runs work on the connection's event loop: at once, or after the other connections if this
     /// one has had its turn. Called on any thread.
     void inTurn(Runnable work);
+
+    /// Writes the only response of a stream as fast as its client reads, and ends the stream. Blocks
+    /// until then. Whatever the call sends afterwards is dropped.
+    ///
+    /// @return false if this transport cannot do that; nothing is sent then
+    /// @throws IOException when the stream has ended early
+    default boolean sendPaced(int stream, Reply reply) throws IOException {
+        return false;
+    }
 }

@@ -2,6 +2,7 @@ package dev.longboat.calls;
 
 import dev.longboat.api.Commit;
 import dev.longboat.api.Transaction;
+import dev.longboat.grpc.Failure;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -17,17 +18,26 @@ public final class Writing {
     /// @param done answers with the result; runs on a thread that must not wait
     /// @param <T> the result of the write
     public static <T> void start(Responder responder, Supplier<CompletableFuture<T>> write, Consumer<T> done) {
+        start(responder, write, done, responder::fail);
+    }
+
+    /// Like [#start(Responder, Supplier, Consumer)], for a caller who may have another way.
+    ///
+    /// @param failed gets the failure in place of the responder
+    /// @param <T> the result of the write
+    public static <T> void start(
+            Responder responder, Supplier<CompletableFuture<T>> write, Consumer<T> done, Consumer<Failure> failed) {
         try {
             var _ = write.get().whenComplete((result, thrown) -> {
                 SlowCalls.committed(responder);
                 if (thrown != null) {
-                    responder.fail(Failures.ofWrite(thrown));
+                    failed.accept(Failures.ofWrite(thrown));
                 } else {
                     tell(responder, () -> done.accept(result));
                 }
             });
         } catch (RuntimeException e) {
-            responder.fail(Failures.ofWrite(e));
+            failed.accept(Failures.ofWrite(e));
         }
     }
 
@@ -36,6 +46,12 @@ public final class Writing {
     /// @param transaction makes the transaction, or throws if the request is not valid
     /// @param done answers with the commit; runs on a thread that must not wait
     public static void commit(Responder responder, Supplier<Transaction> transaction, Consumer<Commit> done) {
+        commit(responder, transaction, done, responder::fail);
+    }
+
+    /// Like [#commit(Responder, Supplier, Consumer)], but a failure goes to `failed`.
+    public static void commit(
+            Responder responder, Supplier<Transaction> transaction, Consumer<Commit> done, Consumer<Failure> failed) {
         start(
                 responder,
                 () -> {
@@ -45,7 +61,8 @@ public final class Writing {
                             .store()
                             .commitAsync(made, responder.connectionBudget().caller());
                 },
-                done);
+                done,
+                failed);
     }
 
     /// Runs the code that answers a write that is done. If that fails, the caller still learns that

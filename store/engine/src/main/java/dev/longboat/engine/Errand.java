@@ -129,6 +129,7 @@ public final class Errand {
                     Request.Undo _,
                     Request.UndoSet _,
                     Request.DeleteAll _,
+                    Request.CommitLarge _,
                     Request.Trim _,
                     Request.ChangeTrim _,
                     Request.Advance _,

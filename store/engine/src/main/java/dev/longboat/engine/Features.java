@@ -31,9 +31,16 @@ public record Features(long bits) {
     /// Scheduled backups with indexes of format 2. It is only announced, and is in no manifest.
     public static final Features BACKUP_LINES = new Features(0x100);
 
+    /// The request of `Store.commitLarge`. It is only announced, and is in no manifest.
+    public static final Features LARGE_COMMITS = new Features(0x800);
+
     /// What this release announces.
-    public static final Features SUPPORTED =
-            LEASE_UPKEEP.union(TRIM_STATE).union(ETCD_SETUP).union(SEEDED).union(BACKUP_LINES);
+    public static final Features SUPPORTED = LEASE_UPKEEP
+            .union(TRIM_STATE)
+            .union(ETCD_SETUP)
+            .union(SEEDED)
+            .union(BACKUP_LINES)
+            .union(LARGE_COMMITS);
 
     /// Whether this set has every feature of another one.
     public boolean containsAll(Features other) {

@@ -16,6 +16,7 @@ import dev.longboat.api.UndoBatch;
 import dev.longboat.api.Undone;
 import dev.longboat.disk.Packer;
 import dev.longboat.disk.Unpacker;
+import dev.longboat.engine.internal.commit.LargeCommit;
 import dev.longboat.engine.internal.commit.Proposal;
 import dev.longboat.engine.internal.commit.TrimChange;
 import dev.longboat.engine.internal.lsm.UploadedValue;
@@ -50,6 +51,7 @@ sealed interface Request<T> {
     byte COMPACT = 26;
     byte CONFIGURE_TRIM = 27;
     byte ADVANCE = 30;
+    byte COMMIT_LARGE = 32;
 
     /// Writes the kind and the fields.
     void pack(Packer target);
@@ -78,6 +80,13 @@ sealed interface Request<T> {
                 yield one.revision() == 0 ? UndoSet.unpack(source, one.author()) : one;
             }
             case DELETE_ALL -> new DeleteAll(TransactionCodec.range(source), source.text());
+            case COMMIT_LARGE ->
+                new CommitLarge(
+                        new LargeCommit(
+                                TransactionCodec.unpack(source, uploads).then(),
+                                source.list(() -> TransactionCodec.range(source)),
+                                source.u64()),
+                        source.text());
             case RENEW -> new Renew(source.u64(), TransactionCodec.rights(source));
             case LIST_LEASES -> new ListLeases(source.u64(), source.u32());
             case ADVANCE -> new Advance(source.u64());
@@ -360,6 +369,40 @@ sealed interface Request<T> {
         @Override
         public Deleted unpack(Unpacker source, OpenStore here) {
             return new Deleted(source.u64(), source.u64());
+        }
+    }
+
+    /// Commits deletes and puts by a draft. The result is their revision.
+    record CommitLarge(LargeCommit commit, String author) implements Work<Long> {
+        /// Has the leader do it, if every member would understand the request.
+        long perform(Store here) {
+            if (!here.parts.replicator().mayUse(Features.LARGE_COMMITS, here.parts.log())) {
+                throw LargeCommit.refusal("all nodes must be upgraded and have been started");
+            }
+            return here.parts.leader().perform(this, here);
+        }
+
+        @Override
+        public Long run(Store store) {
+            return store.reverts.commit(commit, author);
+        }
+
+        @Override
+        public void pack(Packer target) {
+            TransactionCodec.pack(new Transaction(List.of(), commit.writes(), List.of()), target.put(COMMIT_LARGE));
+            target.put(commit.read(), keys -> TransactionCodec.pack(keys, target))
+                    .put(commit.seen())
+                    .put(author);
+        }
+
+        @Override
+        public void pack(Long result, Packer target) {
+            target.put(result.longValue());
+        }
+
+        @Override
+        public Long unpack(Unpacker source, OpenStore here) {
+            return source.u64();
         }
     }
 

@@ -46,6 +46,7 @@ import dev.longboat.engine.internal.base.Threads;
 import dev.longboat.engine.internal.commit.Compressor;
 import dev.longboat.engine.internal.commit.Copies;
 import dev.longboat.engine.internal.commit.Intake;
+import dev.longboat.engine.internal.commit.LargeCommit;
 import dev.longboat.engine.internal.commit.LargeValues;
 import dev.longboat.engine.internal.commit.Replicator;
 import dev.longboat.engine.internal.commit.RevertAttempt;
@@ -376,6 +377,16 @@ public final class Store implements AutoCloseable {
                     "so many keys can be deleted at once only when all nodes are upgraded and have been started");
         }
         return parts.leader().perform(new Request.DeleteAll(keys, afterOwn(author)), this);
+    }
+
+    /// Like [#deleteAll], for several deletes and puts that touch no key twice. A put has a value of
+    /// at most 64 KiB, and no time to live of its own.
+    ///
+    /// @param read keys that must not have changed after the revision `seen`
+    /// @return the revision of the change; 0 if nothing has changed
+    /// @throws InvalidRequestException with the reason `CONFLICT` if one of them has
+    public long commitLarge(List<Operation> writes, List<KeyRange> read, long seen, String author) {
+        return new Request.CommitLarge(new LargeCommit(writes, read, seen), afterOwn(author)).perform(this);
     }
 
     /// Makes a range exactly what it was at an earlier revision; see [#revert(Revert, String)].

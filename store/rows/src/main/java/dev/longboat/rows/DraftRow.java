@@ -14,7 +14,7 @@ import java.nio.ByteOrder;
 /// @param keysDelta how the number of keys that exist changes: -1, 0 or 1
 /// @param stamp the least stamp that the change may have
 /// @param valueRevision the revision of the older version of the key whose value comes back; 0 when
-///     the key is deleted, or for the row of a new author. With the key, this names the value on
+///     the key is deleted, or a new value is in the row. With the key, this names the value on
 ///     every node
 /// @param payload the payload of the row, see [RowCodec], with the value where it is on this node.
 ///     Its create revision is 0 when the change itself creates the key

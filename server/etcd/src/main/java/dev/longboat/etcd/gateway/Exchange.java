@@ -1,5 +1,6 @@
 package dev.longboat.etcd.gateway;
 
+import dev.longboat.calls.Reply;
 import dev.longboat.etcd.EtcdError;
 import io.grpc.Metadata;
 import io.grpc.Status;
@@ -14,9 +15,12 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.netty.handler.ssl.SslHandler;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// One request and its response. It gathers the whole body, and then starts a call or answers with
 /// a page. Confined to the event loop of the connection.
@@ -39,6 +43,7 @@ final class Exchange {
     private final Response response;
     private ByteArrayOutputStream body = new ByteArrayOutputStream(0);
     private long heldBytes;
+    private volatile @Nullable GatewayCall<?, ?> call;
 
     Exchange(Channel channel, HttpRequest request, GatewayCall.Origin origin, Gateway.Content content) {
         this.channel = channel;
@@ -123,7 +128,14 @@ final class Exchange {
         List<byte[]> messages = JsonRequests.read(
                 body.toByteArray(), to.schema().getInputType(), to.schema().isClientStreaming());
         body = new ByteArrayOutputStream(0);
-        new GatewayCall<>(to.method(), to.schema().getOutputType(), origin, response).start(metadata(), messages);
+        GatewayCall<?, ?> begun = new GatewayCall<>(to.method(), to.schema().getOutputType(), origin, response);
+        call = begun;
+        begun.start(metadata(), messages);
+    }
+
+    /// Sends the response of the call as fast as the client reads. Called on a thread that may wait.
+    void sendPaced(Reply reply) throws IOException {
+        Objects.requireNonNull(call).sendPaced(reply, channel);
     }
 
     private Metadata metadata() {

@@ -3,7 +3,9 @@ package dev.longboat.etcd.gateway;
 import com.google.protobuf.Descriptors.Descriptor;
 import dev.longboat.calls.ConnectionBudget;
 import dev.longboat.calls.Failures;
+import dev.longboat.calls.Reply;
 import dev.longboat.grpc.method.GrpcSetup;
+import dev.longboat.transport.PacedOutput;
 import io.grpc.Attributes;
 import io.grpc.KnownLength;
 import io.grpc.Metadata;
@@ -11,10 +13,10 @@ import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
+import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
@@ -30,14 +32,6 @@ import org.jspecify.annotations.Nullable;
 /// @param <Q> the request
 /// @param <A> the reply
 final class GatewayCall<Q, A> extends ServerCall<Q, A> {
-    /// The longest reply, as gRPC would send it.
-    static final int REPLY_BYTES_MAX = 32 << 20;
-
-    /// A reply of this length is never refused, because it may report a write that is done.
-    private static final int SHORT_REPLY_BYTES = 1 << 20;
-
-    /// A reply is held this many times while it is translated: encoded, decoded and as JSON.
-    private static final int REPLY_COPIES = 4;
 
     private static final int READY_BYTES = 32 << 10;
 
@@ -146,23 +140,27 @@ final class GatewayCall<Q, A> extends ServerCall<Q, A> {
         if (isClosed.get()) {
             return;
         }
-        try (InputStream encoded = getMethodDescriptor().streamResponse(message)) {
-            int bytes = encoded.available();
-            long roomBytes = bytes <= SHORT_REPLY_BYTES ? 0 : (long) REPLY_COPIES * bytes;
-            if (bytes > REPLY_BYTES_MAX || !origin.budget().tryTake(roomBytes)) {
-                cancel(Status.RESOURCE_EXHAUSTED.withDescription("the reply has " + bytes
-                        + " bytes, which is too much for JSON: ask for fewer keys, or use gRPC. If the request"
-                        + " changes keys, it has changed them"));
-                return;
-            }
-            try {
-                send(JsonReplies.message(encoded, replyType, isStream));
-            } finally {
-                origin.budget().give(roomBytes);
-            }
+        try {
+            send(JsonReplies.message((Reply) message, replyType, isStream));
         } catch (IOException | RuntimeException e) {
             cancel(Failures.ofRead(e).status());
         }
+    }
+
+    /// Does what [dev.longboat.calls.StreamControl#sendPaced] says.
+    void sendPaced(Reply message, Channel connection) throws IOException {
+        if (isClosed.getAndSet(true)) {
+            throw new IOException("the call has ended");
+        }
+        PacedOutput body = new PacedOutput(connection, chunk -> {
+            response.beginStream(HttpResponseStatus.OK);
+            return response.sendChunk(chunk);
+        });
+        JsonMessage.write(message, replyType, body);
+        body.finish(() -> {
+            response.endStream();
+            return connection.newSucceededFuture();
+        });
     }
 
     private void send(byte[] json) {

@@ -1,6 +1,7 @@
 package dev.longboat.etcd.gateway;
 
 import dev.longboat.calls.ConnectionBudget;
+import dev.longboat.calls.Reply;
 import dev.longboat.calls.StreamControl;
 import dev.longboat.grpc.method.GrpcSetup;
 import io.grpc.Attributes;
@@ -17,7 +18,9 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpRequestDecoder;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.concurrent.Future;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +42,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> imple
     private final Channel channel;
     private final Gateway.Content content;
     private final GatewayCall.Origin origin;
-    private @Nullable Exchange exchange;
+    private volatile @Nullable Exchange exchange;
     private @Nullable Future<?> timeout;
     private boolean isBodyArriving;
 
@@ -204,6 +207,14 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> imple
                 told.accept(exchange.response().bytesLeft());
             }
         });
+    }
+
+    @Override
+    public boolean sendPaced(int stream, Reply reply) throws IOException {
+        Optional.ofNullable(exchange)
+                .orElseThrow(() -> new IOException("the connection has ended"))
+                .sendPaced(reply);
+        return true;
     }
 
     @Override

@@ -2,35 +2,25 @@ package dev.longboat.etcd.gateway;
 
 import com.google.gson.JsonObject;
 import com.google.protobuf.Descriptors.Descriptor;
-import com.google.protobuf.DynamicMessage;
-import com.google.protobuf.util.JsonFormat;
+import dev.longboat.calls.Reply;
 import io.grpc.Status;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStreamWriter;
-import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 
 /// Writes replies and errors in JSON, as etcd's gateway does. Immutable; holds no state.
 final class JsonReplies {
-    private static final JsonFormat.Printer PRINTER =
-            JsonFormat.printer().preservingProtoFieldNames().omittingInsignificantWhitespace();
 
     private JsonReplies() {}
 
     /// Returns a message, which in a stream is a line of its own.
-    ///
-    /// @param encoded the message as gRPC would send it
-    static byte[] message(InputStream encoded, Descriptor type, boolean isStream) throws IOException {
-        ByteArrayOutputStream json = new ByteArrayOutputStream(encoded.available() / 2 * 3);
-        try (Writer out = new OutputStreamWriter(json, StandardCharsets.UTF_8)) {
-            out.write(isStream ? "{\"result\":" : "");
-            PRINTER.appendTo(DynamicMessage.parseFrom(type, encoded), out);
-            out.write(isStream ? "}\n" : "");
-        }
+    static byte[] message(Reply reply, Descriptor type, boolean isStream) throws IOException {
+        ByteArrayOutputStream json = new ByteArrayOutputStream(reply.bytes() / 2 * 3);
+        json.write((isStream ? "{\"result\":" : "").getBytes(StandardCharsets.UTF_8));
+        JsonMessage.write(reply, type, json);
+        json.write((isStream ? "}\n" : "").getBytes(StandardCharsets.UTF_8));
         return json.toByteArray();
     }
 

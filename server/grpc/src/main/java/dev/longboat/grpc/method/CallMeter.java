@@ -159,6 +159,11 @@ public final class CallMeter extends ServerStreamTracer implements ActiveCall {
         return connection(transport).connectionBudget;
     }
 
+    /// Returns what controls the streams of the connection of a call.
+    static StreamControl streams(ServerCall<?, ?> call) {
+        return connection(call).streams;
+    }
+
     /// Asks for a further request of a call, in the turn of its connection. Megabytes of requests
     /// may have arrived, and gRPC would deliver them all without a look at other connections.
     public static void askForMore(ServerCall<?, ?> call, int requests) {

@@ -11,12 +11,14 @@ import dev.longboat.calls.Failures;
 import dev.longboat.calls.Reply;
 import dev.longboat.calls.Responder;
 import dev.longboat.calls.SlowCalls;
+import dev.longboat.calls.StreamControl;
 import dev.longboat.grpc.Failure;
 import dev.longboat.proto.v1.ErrorReason;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.Status;
+import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
@@ -142,6 +144,7 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
         private final ServerCall<Received<Q>, Reply> call;
         private final @Nullable Authorization shown;
         private final Freshness freshness;
+        private final int stream;
         private final ConnectionBudget budget;
 
         /// Times the stages of the call. It is also the atomic integer that holds the bits `TOLD`,
@@ -161,6 +164,9 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
 
         /// Forgotten with the request, which it keeps.
         private volatile @Nullable Wait wait;
+
+        /// How to end a paced response; null unless one is being sent.
+        private volatile @Nullable Wait pacing;
 
         /// Whether others wait for the memory of a very large answer.
         private volatile @Nullable BooleanSupplier holdsUp;
@@ -184,6 +190,7 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
             this.shown = shown;
             this.store = store;
             this.freshness = freshness;
+            this.stream = CallMeter.streams(call).beginning();
             this.budget = CallMeter.connectionBudget(call);
         }
 
@@ -262,6 +269,29 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
             holdsUp = holdsUpOthers;
             state.told(SlowCalls.Outcome.READ);
             tell(reply, 0, then);
+        }
+
+        @Override
+        public void sendPaced(Reply reply, BooleanSupplier holdsUpOthers, BooleanSupplier isInTheWay) {
+            holdsUp = holdsUpOthers;
+            state.told(SlowCalls.Outcome.READ);
+            if (!settle()) {
+                giveBack();
+                return;
+            }
+            StreamControl streams = CallMeter.streams(call);
+            pacing = new Wait(() -> streams.drop(stream), isInTheWay);
+            try {
+                // gRPC and the interceptors must see the call end, even if its stream is gone.
+                send(streams.sendPaced(stream, reply) ? Reply.of() : reply);
+            } catch (IOException _) {
+                call.close(Status.CANCELLED, new Metadata());
+            } catch (RuntimeException e) {
+                streams.drop(stream); // No status can follow half a message.
+                refuse(Failures.ofRead(e));
+            } finally {
+                pacing = null;
+            }
         }
 
         @Override
@@ -429,12 +459,13 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
 
         @Override
         public boolean isInTheWay() {
-            Wait begun = wait;
+            Wait begun = pacing != null ? pacing : wait;
             return begun != null && begun.isInTheWay().getAsBoolean();
         }
 
         @Override
         public void giveWay(Failure why) {
+            Optional.ofNullable(pacing).map(Wait::end).ifPresent(Runnable::run);
             endWait();
         }
 

@@ -135,7 +135,7 @@ public final class ConfigReading {
                 leasesMax(),
                 machine.leasesHeldMax(),
                 (int) number(Setting.DRAIN_SECONDS, 0, 3600),
-                etcd(largeAnswerBytesMax),
+                etcd(),
                 textPort(),
                 (int) number(Setting.TEXT_IDLE_SECONDS, 0, 86_400),
                 given);
@@ -189,11 +189,10 @@ public final class ConfigReading {
     }
 
     /// The settings of the etcd API are checked even while it is off.
-    private Optional<EtcdConfig> etcd(int answerBytesMax) {
+    private Optional<EtcdConfig> etcd() {
         EtcdReading reading = new EtcdReading(given, this::fault);
         Optional<String> url = reading.url();
         EtcdOptions options = reading.limited(EtcdOptions.DEFAULTS)
-                .withAnswerBytesMax(answerBytesMax)
                 .withTxnOperationsMax((int) number(Setting.ETCD_TXN_MAX, 1, 10_000));
         return Optional.of(text(Setting.ETCD_PORT))
                 .filter(text -> !text.equals(OFF))

@@ -54,6 +54,12 @@ public final class Reverts {
         return carryOut(plan, author, Reversal::deleted);
     }
 
+    /// Does what `Store.commitLarge` says.
+    public long commit(LargeCommit commit, String author) {
+        parts.writer().checkMayWait();
+        return carryOut(commit.plan(), author, (_, revision) -> revision);
+    }
+
     /// Checks that it can be told what has changed since a revision. If the revision lies in the
     /// future, or was lost, nothing seems to have changed since.
     ///

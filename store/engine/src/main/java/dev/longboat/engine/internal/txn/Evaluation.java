@@ -192,7 +192,7 @@ final class Evaluation {
 
     /// Returns the moment of a change unless no rank could name it. A site could not send such a
     /// change, nor any that comes after it.
-    private static Moment ranked(Key key, Moment at) {
+    static Moment ranked(Key key, Moment at) {
         if (Math.max(at.ordinal(), at.stamp()) > Rank.NUMBER_MAX) {
             throw new InvalidRequestException(
                     InvalidRequestException.Reason.NUMBER_OUT_OF_RANGE,

@@ -134,6 +134,30 @@ public final class Reversal {
         });
     }
 
+    /// Refuses to go on if a key of a range has changed after a revision.
+    public void requireUnchanged(KeyRange keys, long seen) throws IOException {
+        walk(keys, (storedKey, rows) -> checkUnchanged(storedKey, rows.revision(), seen));
+    }
+
+    /// Puts a new value, which stays in its row.
+    public void putInline(Key key, byte[] value, long lease) throws IOException {
+        if (lease != 0
+                && LeaseRows.find(read.set(), lease, read.revision())
+                        .filter(row -> row.createRevision() <= revision)
+                        .isEmpty()) {
+            throw new InvalidRequestException(
+                    InvalidRequestException.Reason.LEASE_NOT_FOUND, "there is no lease " + lease);
+        }
+        byte[] storedKey = key.stored();
+        Optional<Change.Put> live = now.find(storedKey);
+        Moment last = now.newestChange(storedKey)
+                .map(Change::at)
+                .filter(at -> live.isPresent() || !read.reach().drops(storedKey, at))
+                .orElse(Moment.NEVER);
+        var _ = Evaluation.ranked(key, following(last, last.ordinal() + 1));
+        put(storedKey, last, live, new Change.Put(Moment.NEVER, 0, 0, 0, new Stored.Inline(value)), lease);
+    }
+
     /// Looks at one key.
     @FunctionalInterface
     private interface Visitor {

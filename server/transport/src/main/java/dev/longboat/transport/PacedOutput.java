@@ -1,0 +1,103 @@
+package dev.longboat.transport;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/// Hands bytes to a connection in chunks, and blocks while several have not left yet. Confined to
+/// one thread, which must not be an event loop.
+public final class PacedOutput extends OutputStream {
+    private static final int CHUNK_BYTES = 64 << 10;
+    private static final int UNSENT_CHUNKS_MAX = 8;
+
+    private final Channel connection;
+    private final Function<byte[], ChannelFuture> sink;
+    private final Queue<Future<?>> unsent = new ArrayDeque<>();
+    private ByteBuffer chunk = ByteBuffer.allocate(CHUNK_BYTES);
+
+    /// @param sink writes and flushes a chunk; called on the connection's event loop
+    public PacedOutput(Channel connection, Function<byte[], ChannelFuture> sink) {
+        this.connection = connection;
+        this.sink = sink;
+    }
+
+    @Override
+    public void write(int single) throws IOException {
+        write(new byte[] {(byte) single}, 0, 1);
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int length) throws IOException {
+        for (int done = 0; done < length; ) {
+            int part = Math.min(length - done, chunk.remaining());
+            chunk.put(bytes, offset + done, part);
+            done += part;
+            if (!chunk.hasRemaining()) {
+                sendChunk();
+            }
+        }
+    }
+
+    /// Sends the rest, then what ends the response, and waits until all has left.
+    ///
+    /// @param end called on the connection's event loop
+    public void finish(Supplier<ChannelFuture> end) throws IOException {
+        if (chunk.position() > 0) {
+            sendChunk();
+        }
+        submit(end);
+        awaitAllBut(0);
+    }
+
+    private void sendChunk() throws IOException {
+        byte[] bytes = chunk.hasRemaining() ? Arrays.copyOf(chunk.array(), chunk.position()) : chunk.array();
+        chunk = ByteBuffer.allocate(CHUNK_BYTES);
+        submit(() -> sink.apply(bytes));
+        awaitAllBut(UNSENT_CHUNKS_MAX);
+    }
+
+    private void submit(Supplier<ChannelFuture> write) throws IOException {
+        try {
+            unsent.add(
+                    CompletableFuture.supplyAsync(write, connection.eventLoop()).thenCompose(PacedOutput::completion));
+        } catch (RejectedExecutionException e) {
+            throw new IOException("the server has stopped", e);
+        }
+    }
+
+    private static CompletableFuture<Boolean> completion(ChannelFuture write) {
+        CompletableFuture<Boolean> done = new CompletableFuture<>();
+        var _ = write.addListener(sent -> {
+            if (sent.isSuccess()) {
+                done.complete(true);
+            } else {
+                done.completeExceptionally(sent.cause());
+            }
+        });
+        return done;
+    }
+
+    private void awaitAllBut(int chunks) throws IOException {
+        try {
+            while (unsent.size() > chunks) {
+                unsent.remove().get();
+            }
+        } catch (ExecutionException e) {
+            throw new IOException("the client does not take the response", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("the response was interrupted", e);
+        }
+    }
+}
