@@ -41,6 +41,7 @@
     <module>store/manifest</module>
     <module>store/upgrade</module>
     <module>store/backup</module>
+    <module>store/optimistic</module>
     <module>store/engine</module>
     <module>store/lz4</module>
     <module>store/zstd</module>
@@ -211,6 +212,7 @@
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-rows</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-manifest</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-upgrade</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.longboat</groupId><artifactId>longboat-optimistic</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-backup</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-engine</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-lz4</artifactId><version>${project.version}</version></dependency>

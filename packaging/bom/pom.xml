@@ -32,6 +32,7 @@
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-rows</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-manifest</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-upgrade</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.longboat</groupId><artifactId>longboat-optimistic</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-backup</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-raft</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.longboat</groupId><artifactId>longboat-proto</artifactId><version>${project.version}</version></dependency>

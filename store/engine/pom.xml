@@ -25,6 +25,7 @@
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-rows</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-manifest</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-upgrade</artifactId></dependency>
+    <dependency><groupId>dev.longboat</groupId><artifactId>longboat-optimistic</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-backup</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>

@@ -19,6 +19,7 @@
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-rows</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-manifest</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-upgrade</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.longboat</groupId><artifactId>longboat-optimistic</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-backup</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-table</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-disk</artifactId><scope>test</scope></dependency>

@@ -1,7 +1,10 @@
 /// The words in which a program speaks to a store.
+@SuppressWarnings("module") // The engine is compiled later.
 module dev.longboat.api {
     requires static org.jspecify;
     requires static com.google.errorprone.annotations;
 
     exports dev.longboat.api;
+    exports dev.longboat.api.internal to
+            dev.longboat.engine;
 }

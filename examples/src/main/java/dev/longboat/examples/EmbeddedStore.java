@@ -2,14 +2,11 @@ package dev.longboat.examples;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.longboat.api.Commit;
-import dev.longboat.api.Condition;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
-import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Order;
 import dev.longboat.api.Transaction;
@@ -85,22 +82,9 @@ public final class EmbeddedStore {
         out.println("before that she was " + text(store.get(ADA, View.at(byron))));
     }
 
-    /// A transaction does everything or nothing. This one takes effect only if no other writer has
-    /// changed the key since it was read. Otherwise the loop reads the key again and retries.
+    /// No visit is lost, however many writers count at once. [Shop] has more of such calls.
     private void countThisVisit() {
-        while (true) {
-            Optional<KeyValue> seen = store.get(VISITS);
-            int visit = 1 + seen.map(found -> Integer.parseInt(text(seen))).orElse(0);
-            long seenAt = seen.map(found -> found.version().revision()).orElse(0L);
-
-            Commit commit = store.commit(Transaction.when(Condition.on(VISITS).revision(Condition.Is.EQUAL, seenAt))
-                    .then(new Operation.Put(
-                            VISITS, NewValue.of(Integer.toString(visit).getBytes(UTF_8)))));
-            if (commit.succeeded()) {
-                out.println("this is visit " + visit);
-                return;
-            }
-        }
+        out.println("this is visit " + store.increment(VISITS, 1));
     }
 
     /// Writes that wait at the same time share one sync of the disk, so a thousand puts in flight

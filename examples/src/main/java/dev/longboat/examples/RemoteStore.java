@@ -1,19 +1,14 @@
 package dev.longboat.examples;
 
-import dev.longboat.client.Commit;
-import dev.longboat.client.Condition;
-import dev.longboat.client.Condition.Is;
 import dev.longboat.client.Key;
 import dev.longboat.client.KeyValue;
 import dev.longboat.client.KeyVersion;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.Operation;
 import dev.longboat.client.Progress;
 import dev.longboat.client.RangeCursor;
 import dev.longboat.client.RangeQuery;
 import dev.longboat.client.Session;
-import dev.longboat.client.Transaction;
 import dev.longboat.client.Value;
 import dev.longboat.client.View;
 import java.io.ByteArrayInputStream;
@@ -79,22 +74,9 @@ public final class RemoteStore {
         out.println("before that she was " + text(client.get(ADA, View.at(byron))));
     }
 
-    /// A transaction does everything or nothing. This one takes effect only if no other writer has
-    /// changed the key since it was read. Otherwise the loop reads the key again and retries.
+    /// No visit is lost, however many writers count at once. [Shop] has more of such calls.
     private void countThisVisit() {
-        while (true) {
-            Optional<KeyValue> seen = client.get(VISITS);
-            int visit = 1
-                    + seen.map(found -> Integer.parseInt(found.value().text())).orElse(0);
-            long seenAt = seen.map(found -> found.version().revision()).orElse(0L);
-
-            Commit result = client.commit(Transaction.when(Condition.on(VISITS).revision(Is.EQUAL, seenAt))
-                    .then(Operation.put(VISITS, Value.of(Integer.toString(visit)))));
-            if (result.succeeded()) {
-                out.println("this is visit " + visit);
-                return;
-            }
-        }
+        out.println("this is visit " + client.increment(VISITS, 1));
     }
 
     /// A session keeps many operations in flight on one stream, so they do not wait for the network

@@ -1,7 +1,7 @@
 /// The examples: programs to read, run and start from.
 ///
 /// **Nouns.** [EmbeddedStore] keeps a store inside its own process, and [Lighthouse] in three.
-/// [RemoteStore] talks to a server.
+/// [RemoteStore] talks to a server. [Shop] has everyday recipes, which work in both ways.
 ///
 /// **Files.** [EmbeddedStore] and [Lighthouse] keep their data in a directory that they are given.
 ///

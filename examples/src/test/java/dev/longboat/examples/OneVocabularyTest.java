@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
@@ -44,6 +45,7 @@ final class OneVocabularyTest {
             Map.entry("Operation.Range", "a server is asked by a query, which says what may be left out"),
             Map.entry("OperationResult.Delete", "the engine deletes ranges in the same way"),
             Map.entry("OperationResult.Nested", "a server's answer is a commit, with its revision"),
+            Map.entry("RangeQuery", "only a server leaves long values out"),
             Map.entry("Transaction", "only in the same process can replaced values be kept for a caller"),
             Map.entry("WatchQuery", "only a server leaves values out: the engine reads them when they are asked for"));
 
@@ -61,14 +63,63 @@ final class OneVocabularyTest {
             assertThat(written(LongboatClient.class, client, "import dev.longboat.client.*;"))
                     .isEqualTo(embedded);
         }
-        assertThat(embedded).contains("diary/tuesday is wind, was sun", "wind is read in the same transaction");
+        assertThat(embedded)
+                .contains("diary/tuesday is wind, was sun", "wind is read in the same transaction", "once=1");
     }
 
-    /// Compiles the program against one of the two store classes, runs it, and returns its output.
+    @Test
+    void shop_runsOnAServer_withOnlyItsImportsAndItsOpeningLineChanged() throws Exception {
+        String embedded = Files.readString(Path.of("src/main/java/dev/longboat/examples/Shop.java"))
+                .replace("package dev.longboat.examples;", ""); // Or the built class would be loaded.
+        String served = embedded.replace(
+                        "import dev.longboat.api.*;\nimport dev.longboat.engine.*;", "import dev.longboat.client.*;")
+                .replace("Store.open(Path.of(place), StoreOptions.defaults())", "LongboatClient.connect(place)");
+        String place = directory.resolve("embedded").toString();
+        String expected = """
+                logged in: true
+                logged in: false
+                visit 1
+                paid 30: true
+                paid 500: false
+                account/ada has 70
+                account/bob has 30
+                working on pack
+                working on ship
+                """;
+
+        assertThat(output("Shop", embedded, "run", String.class, place)).isEqualTo(expected);
+        assertThat(output("Shop", embedded, "run", String.class, place)).contains("visit 2", "ada has 40");
+        try (ServedStore server = ServedStore.start(directory.resolve("served"))) {
+            assertThat(output("Shop", served, "run", String.class, server.endpoint()))
+                    .isEqualTo(expected);
+        }
+    }
+
+    /// Runs the programs and the recipes of the manual against one of the two store classes.
     private <T> String written(Class<T> type, T store, String imports) throws Exception {
-        Path classes = Files.createDirectories(directory.resolve(type.getSimpleName()));
-        Path source = classes.resolve("Diary.java");
-        Files.writeString(source, program().replace("$IMPORTS", imports).replace("$STORE", type.getSimpleName()));
+        StringBuilder all = new StringBuilder();
+        for (String name : List.of("Diary", "Everyday", "Recipes")) {
+            String text = program(name)
+                    .replace("$IMPORTS", imports)
+                    .replace("$STORE", type.getSimpleName())
+                    .replace("$RECIPES", recipes());
+            all.append(output(name, text, "write", type, store));
+        }
+        return all.toString();
+    }
+
+    private static String recipes() throws IOException {
+        return Pattern.compile("(?s)```java(.*?)```")
+                .matcher(Files.readString(Path.of("../docs/recipes.md")))
+                .results()
+                .map(block -> block.group(1))
+                .collect(Collectors.joining());
+    }
+
+    /// Compiles a class, calls one of its methods, and returns what that prints.
+    private <T> String output(String name, String text, String method, Class<T> type, T argument) throws Exception {
+        Path classes = Files.createTempDirectory(directory, name);
+        Path source = Files.writeString(classes.resolve(name + ".java"), text);
         ByteArrayOutputStream messages = new ByteArrayOutputStream();
         int result = ToolProvider.getSystemJavaCompiler()
                 .run(
@@ -85,15 +136,15 @@ final class OneVocabularyTest {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (URLClassLoader loader =
                 new URLClassLoader(new URL[] {classes.toUri().toURL()})) {
-            loader.loadClass("Diary")
-                    .getMethod("write", type, PrintStream.class)
-                    .invoke(null, store, new PrintStream(out, true, UTF_8));
+            loader.loadClass(name)
+                    .getMethod(method, type, PrintStream.class)
+                    .invoke(null, argument, new PrintStream(out, true, UTF_8));
         }
         return out.toString(UTF_8);
     }
 
-    private static String program() throws IOException {
-        try (InputStream text = OneVocabularyTest.class.getResourceAsStream("Diary.txt")) {
+    private static String program(String name) throws IOException {
+        try (InputStream text = OneVocabularyTest.class.getResourceAsStream(name + ".txt")) {
             return new String(text.readAllBytes(), UTF_8);
         }
     }

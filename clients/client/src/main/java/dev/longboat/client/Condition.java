@@ -101,6 +101,11 @@ public record Condition(Key key, Is is, Operand operand) {
             return new Condition(key, is, new Lease(lease));
         }
 
+        /// Compares the value with a text in UTF-8, as unsigned bytes.
+        public Condition text(Is is, String text) {
+            return value(is, Value.of(text));
+        }
+
         /// Compares the author of the newest version with `name`. It is empty if nobody is
         /// known.
         public Condition author(Is is, String name) {

@@ -28,6 +28,14 @@ final class LargeGet implements StreamObserver<GetStreamResponse> {
         this.future = future;
     }
 
+    /// Returns what a get has found, after reading its value if that was left out.
+    static Optional<KeyValue> whole(CallDriver calls, View view, Optional<KeyValue> found) {
+        return found.isPresent() && found.get().valueOmitted()
+                ? calls.run(
+                        () -> CallDriver.await(start(calls, view, found.get().version()), Effect.READ))
+                : found;
+    }
+
     /// Starts to read the value that `omitted` describes. It reads in the same view again and not
     /// at the revision of that version, which may be older than the oldest readable one. So if the
     /// key has changed meanwhile, a read of the newest version returns the newer value.

@@ -1,5 +1,6 @@
 package dev.longboat.client;
 
+import dev.longboat.optimistic.KeyRenewal;
 import dev.longboat.proto.v1.GetLeaseRequest;
 import dev.longboat.proto.v1.GrantLeaseRequest;
 import dev.longboat.proto.v1.ListLeasesRequest;
@@ -8,8 +9,10 @@ import dev.longboat.proto.v1.RenewLeaseRequest;
 import dev.longboat.proto.v1.RevokeLeaseRequest;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.LongConsumer;
 
-/// Builds the calls about leases. Immutable.
+/// Builds the calls about leases, and runs those that take several steps. Immutable.
 final class LeaseCalls {
     private LeaseCalls() {}
 
@@ -34,6 +37,26 @@ final class LeaseCalls {
                 wire -> Duration.ofMillis(wire.getTtlMs()));
     }
 
+    static Optional<Duration> renewByKey(CallDriver calls, Key key) {
+        CallDriver newest = calls.reading(Freshness.NEWEST);
+        return KeyRenewal.renew(
+                () -> newest.run(UnaryCall.get(key, View.NEWEST, true))
+                        .map(pair -> pair.version().lease())
+                        .orElse(0L),
+                lease -> renewIfAlive(calls, lease));
+    }
+
+    private static Optional<Duration> renewIfAlive(CallDriver calls, long id) {
+        try {
+            return Optional.of(calls.run(renew(id)));
+        } catch (LongboatException e) {
+            if (RenewalDriver.isGone(e)) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
     /// The result of one revoke call.
     ///
     /// @param keys the number of keys that ended
@@ -46,6 +69,25 @@ final class LeaseCalls {
                 Effect.WRITE,
                 RevokeLeaseRequest.newBuilder().setLease(id).build(),
                 wire -> new Revoked(wire.getKeys(), wire.getMore()));
+    }
+
+    /// Revokes a lease batch by batch, and returns the number of keys that have ended.
+    static long revokeAll(CallDriver calls, long id, LongConsumer ended) {
+        Revoked revoked = calls.run(revoke(id));
+        long keys = revoked.keys();
+        while (revoked.more()) {
+            ended.accept(keys);
+            try {
+                revoked = calls.run(revoke(id));
+            } catch (LongboatException e) {
+                if (RenewalDriver.isGone(e)) {
+                    return keys; // Its time was up meanwhile, and the server has ended the rest.
+                }
+                throw e;
+            }
+            keys += revoked.keys();
+        }
+        return keys;
     }
 
     static UnaryCall<?, ?, LeaseStatus> get(long id, Key keysAfter, int keysLimit) {

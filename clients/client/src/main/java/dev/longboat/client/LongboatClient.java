@@ -1,5 +1,6 @@
 package dev.longboat.client;
 
+import dev.longboat.optimistic.Transactor;
 import io.grpc.Deadline;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
@@ -38,14 +39,16 @@ import java.util.function.Supplier;
 /// deadline. Sessions, ranges, watches and kept leases go on at another node if theirs is lost.
 /// Gets and ranges are spread over all nodes ([Spreading]), and are linearizable unless the caller
 /// chooses another [Freshness].
-public final class LongboatClient implements AutoCloseable {
+public final class LongboatClient implements AtomicOperations, AutoCloseable {
     private final CallDriver calls;
+    private final Transactor transactor;
     private final AsyncLongboatClient async;
 
     /// What [#close] does.
     private final Runnable closing;
 
-    private LongboatClient(CallDriver calls, Runnable closing) {
+    private LongboatClient(CallDriver calls, Transactor transactor, Runnable closing) {
+        this.transactor = transactor;
         this.calls = calls;
         this.async = new AsyncLongboatClient(calls);
         this.closing = closing;
@@ -67,7 +70,9 @@ public final class LongboatClient implements AutoCloseable {
                 : channels.apply(distinct.getFirst()).build();
         OpenStreams streams = new OpenStreams();
         return new LongboatClient(
-                new CallDriver(channel, options, several, streams), () -> Channels.close(channel, streams, threads));
+                new CallDriver(channel, options, several, streams),
+                new Transactor(),
+                () -> Channels.close(channel, streams, threads));
     }
 
     /// Returns a client of one server, such as `localhost:50051`, or of the nodes of a cluster,
@@ -108,7 +113,7 @@ public final class LongboatClient implements AutoCloseable {
     /// client.reading(Freshness.OWN_WRITES).get("cart/7");
     /// ```
     public LongboatClient reading(Freshness freshness) {
-        return new LongboatClient(calls.reading(freshness), () -> {});
+        return new LongboatClient(calls.reading(freshness), transactor, () -> {});
     }
 
     /// Returns the calls with futures. They use the same connection.
@@ -166,6 +171,7 @@ public final class LongboatClient implements AutoCloseable {
     /// var put = Operation.put("greeting", "hello").living(Lifetime.of(Duration.ofHours(1)));
     /// Optional<KeyValue> before = client.put(put.returningPrevious()).previous();
     /// ```
+    @Override
     public OperationResult.Put put(Operation.Put set) {
         if (set.value().size() > calls.options().streamThresholdBytes() && !set.returnPrevious()) {
             return calls.run(() -> CallDriver.await(LargeSet.start(calls, set), Effect.WRITE));
@@ -228,11 +234,7 @@ public final class LongboatClient implements AutoCloseable {
     /// The whole value is held in memory, so a value above 2 GiB fails. Use [#getStream] for long
     /// ones.
     public Optional<KeyValue> get(Key key, View view) {
-        Optional<KeyValue> found = calls.run(UnaryCall.get(key, view, false));
-        return found.isPresent() && found.get().valueOmitted()
-                ? calls.run(() ->
-                        CallDriver.await(LargeGet.start(calls, view, found.get().version()), Effect.READ))
-                : found;
+        return LargeGet.whole(calls, view, calls.run(UnaryCall.get(key, view, false)));
     }
 
     /// Reads the version of a key that `view` sees, without its value. Returns empty if there is
@@ -307,6 +309,11 @@ public final class LongboatClient implements AutoCloseable {
     /// returned. [Transaction] has an example.
     public Commit commit(Transaction transaction) {
         return calls.run(UnaryCall.transact(transaction));
+    }
+
+    @Override
+    public <T> Transacted<T> transactAndReport(TransactionFunction<T> function) {
+        return new ServerBackend(calls).run(transactor, function);
     }
 
     /// Stores up to 10,000 different keys at one revision, or none of them. The request holds at
@@ -496,6 +503,11 @@ public final class LongboatClient implements AutoCloseable {
         return calls.run(LeaseCalls.renew(id));
     }
 
+    @Override
+    public Optional<Duration> renew(Key key) {
+        return LeaseCalls.renewByKey(calls, key);
+    }
+
     /// Ends a lease and all keys that belong to it. Each revision ends at most 1,024 keys. If the
     /// call fails, some of the keys may have ended already.
     ///
@@ -508,21 +520,7 @@ public final class LongboatClient implements AutoCloseable {
     ///
     /// @param ended is told before each further batch how many keys have ended so far
     public long revoke(long id, LongConsumer ended) {
-        LeaseCalls.Revoked revoked = calls.run(LeaseCalls.revoke(id));
-        long keys = revoked.keys();
-        while (revoked.more()) {
-            ended.accept(keys);
-            try {
-                revoked = calls.run(LeaseCalls.revoke(id));
-            } catch (LongboatException e) {
-                if (RenewalDriver.isGone(e)) {
-                    return keys; // Its time was up meanwhile, and the server has ended the rest.
-                }
-                throw e;
-            }
-            keys += revoked.keys();
-        }
-        return keys;
+        return LeaseCalls.revokeAll(calls, id, ended);
     }
 
     /// Returns the state of a lease, with a page of the keys that belong to it.

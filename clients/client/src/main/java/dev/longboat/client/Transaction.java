@@ -34,15 +34,25 @@ public record Transaction(List<Condition> conditions, List<Operation> then, List
         return new Transaction(List.of(), List.of(operations), List.of());
     }
 
-    /// Returns this transaction with these operations for the case that every condition holds. They
-    /// replace earlier ones.
+    /// Returns this transaction with these operations for the case that all conditions hold. They
+    /// **replace** earlier ones, also those of [#of], which logs a warning once. See [#andThen].
     public Transaction then(Operation... operations) {
-        return new Transaction(conditions, List.of(operations), otherwise);
+        return new Transaction(conditions, Branches.replaced(then, operations), otherwise);
+    }
+
+    /// Returns this transaction with more operations for the case that all conditions hold.
+    public Transaction andThen(Operation... operations) {
+        return new Transaction(conditions, Branches.appended(then, operations), otherwise);
     }
 
     /// Returns this transaction with these operations for the case that a condition does not hold.
-    /// They replace earlier ones.
+    /// They **replace** earlier ones, which logs a warning once. See [#andOtherwise].
     public Transaction otherwise(Operation... operations) {
-        return new Transaction(conditions, then, List.of(operations));
+        return new Transaction(conditions, then, Branches.replaced(otherwise, operations));
+    }
+
+    /// Returns this transaction with more operations for the case that a condition does not hold.
+    public Transaction andOtherwise(Operation... operations) {
+        return new Transaction(conditions, then, Branches.appended(otherwise, operations));
     }
 }

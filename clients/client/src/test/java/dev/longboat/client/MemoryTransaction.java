@@ -149,6 +149,16 @@ final class MemoryTransaction {
     }
 
     private boolean holds(Condition condition) {
+        if (condition.hasRange()) {
+            return range(RangeRequest.newBuilder()
+                            .setRange(condition.getRange())
+                            .build())
+                    .getPairsList()
+                    .stream()
+                    .map(pair -> pair.getVersion().getKey())
+                    .allMatch(key ->
+                            holds(condition.toBuilder().clearRange().setKey(key).build()));
+        }
         Optional<Version> found = store.get(condition.getKey(), NEWEST);
         var clocks = found.map(Version::clocks);
         return switch (condition.getOperandCase()) {

@@ -34,7 +34,10 @@ public final class Limits {
     /// The most conditions and operations that a transaction may have.
     public static final int TRANSACTION_STEPS_MAX = 128;
 
-    /// The most puts of a bulk transaction, which has no other steps.
+    /// The most conditions of a bulk transaction.
+    public static final int BULK_CONDITIONS_MAX = 25_000;
+
+    /// The most puts and deletes of a bulk transaction, which has no other operations.
     public static final int BULK_PUTS_MAX = 10_000;
 
     private Limits() {}

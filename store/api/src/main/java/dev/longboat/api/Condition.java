@@ -1,5 +1,6 @@
 package dev.longboat.api;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 
 /// A condition that must hold for the `then` side of a transaction to be taken. A condition on a
@@ -98,6 +99,11 @@ public sealed interface Condition {
         /// Compares the value, as unsigned bytes.
         public Condition value(Is is, byte[] value) {
             return new Content(KeyRange.only(key), is, value);
+        }
+
+        /// Compares the value with a text in UTF-8, as unsigned bytes.
+        public Condition text(Is is, String text) {
+            return value(is, text.getBytes(StandardCharsets.UTF_8));
         }
 
         /// Compares the author of the newest version; it is empty if nobody is known.

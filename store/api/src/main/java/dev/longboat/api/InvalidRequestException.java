@@ -60,8 +60,9 @@ public final class InvalidRequestException extends StoreException {
         VALUE_TOO_LARGE,
         /// A transaction changes a key or a lease twice.
         KEY_TWICE,
-        /// A key has changed after the revision that [Revert#unchangedSince] names, or the
-        /// store cannot do this as it is: it is a site, or a node runs an earlier release.
+        /// A key has changed after the revision that [Revert#unchangedSince] names, what a
+        /// transaction's function reads keeps changing, or the store cannot do this as it is: it
+        /// is a site, or a node runs an earlier release.
         CONFLICT,
         /// A transaction or a revert looks at too much, or changes too much.
         TRANSACTION_TOO_LARGE,

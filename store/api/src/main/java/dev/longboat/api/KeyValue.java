@@ -6,4 +6,15 @@ public record KeyValue(KeyVersion version, Value value) {
     public Key key() {
         return version.key();
     }
+
+    /// Compares the versions first, so that values are read only if those are equal.
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof KeyValue that && version.equals(that.version) && value.equals(that.value);
+    }
+
+    @Override
+    public int hashCode() {
+        return version.hashCode();
+    }
 }

@@ -10,9 +10,19 @@ public sealed interface Operation {
         return new Put(Key.of(key), NewValue.of(value.getBytes(StandardCharsets.UTF_8)));
     }
 
+    /// Returns a put of a value, whose bytes are read now.
+    static Put put(Key key, Value value) {
+        return new Put(key, NewValue.of(value.bytes()));
+    }
+
+    /// Returns a delete of one key. Its history stays.
+    static Delete delete(Key key) {
+        return new Delete(KeyRange.only(key));
+    }
+
     /// Returns a delete of one key, which is given as text and stored in UTF-8. Its history stays.
     static Delete delete(String key) {
-        return new Delete(KeyRange.only(Key.of(key)));
+        return delete(Key.of(key));
     }
 
     /// Returns a read of the newest version of a key.
@@ -37,7 +47,8 @@ public sealed interface Operation {
 
     /// Writes a new version of a key.
     ///
-    /// @param lease the lease to which the key is attached from now on; 0 for none
+    /// @param lease the lease to which the key is attached from now on; 0 for none or, with a
+    ///     time to live, for one whose id the store draws at each commit
     /// @param ttlMillis 0 when this lease exists already. Otherwise the lease is granted together
     ///     with the version, and unlike that of a [Grant] it also ends when its last key leaves it
     record Put(Key key, NewValue value, long lease, long ttlMillis) implements Write {
@@ -49,7 +60,7 @@ public sealed interface Operation {
                         InvalidRequestException.Reason.NUMBER_OUT_OF_RANGE, "the lease " + lease + " is negative");
             }
             if (ttlMillis != 0) {
-                checkGrant(lease, ttlMillis);
+                checkTtl(ttlMillis);
             }
         }
 
@@ -59,6 +70,12 @@ public sealed interface Operation {
 
         public Put(Key key, NewValue value) {
             this(key, value, 0, 0);
+        }
+
+        /// Returns this put with a lifetime for the key, such as
+        /// `Lifetime.of(Duration.ofMinutes(5))`.
+        public Put living(Lifetime lifetime) {
+            return new Put(key, value, lifetime.lease(), lifetime.ttlMs());
         }
 
         @Override
@@ -143,7 +160,8 @@ public sealed interface Operation {
     /// @param ttlMillis how long the lease lives unless it is renewed, 1 to [Lease#TTL_MILLIS_MAX]
     record Grant(long lease, long ttlMillis) implements Operation {
         public Grant {
-            checkGrant(lease, ttlMillis);
+            checkLease(lease);
+            checkTtl(ttlMillis);
         }
     }
 
@@ -177,8 +195,7 @@ public sealed interface Operation {
         }
     }
 
-    private static void checkGrant(long lease, long ttlMillis) {
-        checkLease(lease);
+    private static void checkTtl(long ttlMillis) {
         if (ttlMillis < 1 || ttlMillis > Lease.TTL_MILLIS_MAX) {
             throw new InvalidRequestException(
                     InvalidRequestException.Reason.TTL_OUT_OF_RANGE,

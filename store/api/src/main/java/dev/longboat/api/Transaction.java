@@ -97,13 +97,25 @@ public record Transaction(
         return new Transaction(List.of(conditions), List.of(), List.of());
     }
 
-    /// Returns this transaction with these operations for the case that all conditions hold.
+    /// Returns this transaction with these operations for the case that all conditions hold. They
+    /// **replace** earlier ones, also those of [#of], which logs a warning once. See [#andThen].
     public Transaction then(Operation... operations) {
-        return doing(List.of(operations), otherwise);
+        return doing(Branches.replaced(then, operations), otherwise);
+    }
+
+    /// Returns this transaction with more operations for the case that all conditions hold.
+    public Transaction andThen(Operation... operations) {
+        return doing(Branches.appended(then, operations), otherwise);
     }
 
     /// Returns this transaction with these operations for the case that a condition does not hold.
+    /// They **replace** earlier ones, which logs a warning once. See [#andOtherwise].
     public Transaction otherwise(Operation... operations) {
-        return doing(then, List.of(operations));
+        return doing(then, Branches.replaced(otherwise, operations));
+    }
+
+    /// Returns this transaction with more operations for the case that a condition does not hold.
+    public Transaction andOtherwise(Operation... operations) {
+        return doing(then, Branches.appended(otherwise, operations));
     }
 }

@@ -8,8 +8,19 @@ import java.nio.charset.StandardCharsets;
 /// closed, or until its version is removed or falls below the horizon. A snapshot that sees the
 /// version keeps it readable.
 ///
-/// Only a store makes values. To put one, use a [NewValue]. Immutable.
+/// Values are equal if their bytes are, so `equals` and `hashCode` may read the disk, and fail as
+/// [#pieces()] does. Immutable.
 public interface Value {
+    /// Returns the value whose bytes are this text in UTF-8.
+    static Value of(String text) {
+        return new HeapValue(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /// Returns the value with a copy of these bytes.
+    static Value of(byte[] bytes) {
+        return new HeapValue(bytes.clone());
+    }
+
     /// The length of the value in bytes.
     long size();
 

@@ -4,6 +4,7 @@ import dev.longboat.api.KeyVersion;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.Value;
+import dev.longboat.api.internal.ValueContent;
 import dev.longboat.engine.internal.lsm.StoredValue;
 import dev.longboat.rows.Stored;
 import java.io.InputStream;
@@ -68,5 +69,15 @@ final class NamedValue implements Value {
     @Override
     public InputStream open() {
         return find().open();
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Value value && (this == other || ValueContent.same(this, value));
+    }
+
+    @Override
+    public int hashCode() {
+        return ValueContent.hash(this);
     }
 }

@@ -1,11 +1,18 @@
 package dev.longboat.engine;
 
+import dev.longboat.api.CorruptionException;
 import dev.longboat.api.KeyCursor;
-import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.Order;
+import dev.longboat.api.RangeQuery;
+import dev.longboat.api.RevisionException;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
+import java.util.Optional;
+import java.util.Spliterators;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /// Walks the keys and values of a range as they were at one moment. They are read when they are
@@ -21,12 +28,18 @@ public final class RangeCursor implements Iterator<KeyValue>, AutoCloseable {
     private final long revision;
     private final KeyCursor keys;
     private @Nullable KeyValue next;
+    private long pairsLeft;
 
-    RangeCursor(Store store, KeyRange range) {
-        try (Snapshot now = store.snapshot()) {
-            this.revision = now.revision();
-            this.keys = now.range(range, Order.ASCENDING);
-        }
+    /// Whether keys lie beyond the limit; empty until that is known.
+    private Optional<Boolean> more = Optional.empty();
+
+    RangeCursor(Snapshot snapshot, RangeQuery query) {
+        Order order = query.reverse() ? Order.DESCENDING : Order.ASCENDING;
+        this.revision = snapshot.revision();
+        this.pairsLeft = query.limit() == 0 ? Long.MAX_VALUE : query.limit();
+        this.keys = query.keysOnly() || query.limit() == 1
+                ? snapshot.keys(query.selector(), order)
+                : snapshot.range(query.selector(), order);
     }
 
     /// The revision of the store at the moment that the cursor shows.
@@ -37,7 +50,8 @@ public final class RangeCursor implements Iterator<KeyValue>, AutoCloseable {
     /// Whether there is another key. May block on disk.
     @Override
     public boolean hasNext() {
-        if (next == null && keys.next()) {
+        if (next == null && pairsLeft > 0 && keys.next()) {
+            pairsLeft--;
             next = keys.current();
         }
         return next != null;
@@ -51,6 +65,53 @@ public final class RangeCursor implements Iterator<KeyValue>, AutoCloseable {
         KeyValue given = next;
         next = null;
         return given;
+    }
+
+    /// Returns whether there are more pairs beyond the limit of the query.
+    ///
+    /// @throws IllegalStateException if there are still pairs to read
+    public boolean more() {
+        if (more.isEmpty()) {
+            if (hasNext()) {
+                throw new IllegalStateException("the range has not ended yet");
+            }
+            more = Optional.of(pairsLeft == 0 && mayHaveAnother());
+            pairsLeft = 0;
+        }
+        return more.get();
+    }
+
+    /// A key that cannot be read fails only a caller who asks for it.
+    private boolean mayHaveAnother() {
+        try {
+            return keys.next();
+        } catch (CorruptionException | RevisionException _) {
+            return true;
+        }
+    }
+
+    /// Returns the remaining pairs as a stream. The cursor is closed when the stream is closed or
+    /// read to its end.
+    public Stream<KeyValue> stream() {
+        return StreamSupport.stream(new Pairs(), false).onClose(this::close);
+    }
+
+    /// The source of a [#stream]. Confined to one thread at a time.
+    private final class Pairs extends Spliterators.AbstractSpliterator<KeyValue> {
+        Pairs() {
+            super(Long.MAX_VALUE, ORDERED | NONNULL);
+        }
+
+        @Override
+        public boolean tryAdvance(Consumer<? super KeyValue> action) {
+            if (hasNext()) {
+                action.accept(next());
+                return true;
+            }
+            more(); // It cannot be found out after the close.
+            close();
+            return false;
+        }
     }
 
     @Override

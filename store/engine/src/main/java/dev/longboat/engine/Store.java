@@ -17,6 +17,7 @@ import dev.longboat.api.Lookup;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
+import dev.longboat.api.RangeQuery;
 import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.api.Revert;
 import dev.longboat.api.Reverted;
@@ -32,6 +33,7 @@ import dev.longboat.api.Transaction;
 import dev.longboat.api.TrimSettings;
 import dev.longboat.api.Undo;
 import dev.longboat.api.Undone;
+import dev.longboat.api.Value;
 import dev.longboat.api.View;
 import dev.longboat.api.WatchQuery;
 import dev.longboat.backup.BackupCatalogue;
@@ -48,6 +50,7 @@ import dev.longboat.engine.internal.commit.Copies;
 import dev.longboat.engine.internal.commit.Intake;
 import dev.longboat.engine.internal.commit.LargeCommit;
 import dev.longboat.engine.internal.commit.LargeValues;
+import dev.longboat.engine.internal.commit.LeaseDraw;
 import dev.longboat.engine.internal.commit.Replicator;
 import dev.longboat.engine.internal.commit.RevertAttempt;
 import dev.longboat.engine.internal.commit.Reverts;
@@ -55,6 +58,8 @@ import dev.longboat.engine.internal.commit.SoloReplicator;
 import dev.longboat.engine.internal.commit.TransactionSize;
 import dev.longboat.engine.internal.commit.TrimChange;
 import dev.longboat.engine.internal.compaction.FileWalk;
+import dev.longboat.optimistic.KeyRenewal;
+import dev.longboat.optimistic.Transactor;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -98,13 +103,14 @@ import java.util.function.Supplier;
 /// commits. [StoreOptions.Builder#callbacksBlock] tells how to do without these threads.
 ///
 /// Safe for concurrent use.
-public final class Store implements AutoCloseable {
+public final class Store implements AtomicOperations, AutoCloseable {
     /// How far [#advanceRevision] goes. It stays well below 2^53, which readers of JSON need.
     public static final long ADVANCE_MAX = 8_000_000_000_000_000L;
 
     /// The parts of the store. [StoreRestore] and tests also use them directly.
     final OpenStore parts;
     private final Intake intake;
+    private final Transactor transactor = new Transactor();
     private final Compressor compressor;
     private final AtomicLong nextUpload;
     final int segmentBytes;
@@ -138,7 +144,8 @@ public final class Store implements AutoCloseable {
                         caller -> upload(caller).asTarget(),
                         options.extentBytes(),
                         options.frameBytesMax() / 2,
-                        compressor));
+                        compressor),
+                new LeaseDraw(this::drawLease));
         this.compressor = compressor;
         this.segmentBytes = options.segmentBytes();
         this.ports = ports;
@@ -199,6 +206,11 @@ public final class Store implements AutoCloseable {
         return intake.commitAsync(transaction, caller);
     }
 
+    @Override
+    public <T> Transacted<T> transactAndReport(TransactionFunction<T> function) {
+        return new StoreBackend(this).run(transactor, function);
+    }
+
     /// Begins a sequence, which does everything it is asked for in the order of the calls.
     public Sequence sequence() {
         return new Sequence(intake);
@@ -214,6 +226,21 @@ public final class Store implements AutoCloseable {
     /// Writes a new version of a key. Key and value are text, stored as UTF-8.
     public KeyVersion put(String key, String value) {
         return put(Key.of(key), value.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /// Writes a new version of a key.
+    public KeyVersion put(Key key, Value value) {
+        return put(key, value.bytes());
+    }
+
+    @Override
+    public OperationResult.Put put(Operation.Put put) {
+        return (OperationResult.Put) commit(Transaction.of(put)).results().getFirst();
+    }
+
+    /// Writes different keys at one revision, or none of them.
+    public Commit putAll(List<Operation.Put> puts) {
+        return commit(Transaction.of(puts.toArray(Operation[]::new)));
     }
 
     /// Like [#put], without waiting.
@@ -284,6 +311,12 @@ public final class Store implements AutoCloseable {
             parts.writer().checkMayWait();
         }
         return parts.writer().await(renewed);
+    }
+
+    @Override
+    public Optional<Duration> renew(Key key) {
+        return KeyRenewal.renew(
+                () -> get(key).map(pair -> pair.version().lease()).orElse(0L), this::renew);
     }
 
     /// Like [#renew], without waiting. A lease that the rights do not allow counts as missing.
@@ -603,7 +636,23 @@ public final class Store implements AutoCloseable {
 
     /// Returns the newest pairs whose keys begin with this text in UTF-8, in order.
     public RangeCursor prefix(String prefix) {
-        return new RangeCursor(this, KeyRange.prefix(prefix));
+        return range(RangeQuery.prefix(prefix));
+    }
+
+    /// Returns the pairs that a query selects. The caller must close the cursor.
+    ///
+    /// @throws RevisionException when the revision of the query's view cannot be read
+    public RangeCursor range(RangeQuery query) {
+        try (Snapshot snapshot = snapshot(query.view())) {
+            return new RangeCursor(snapshot, query);
+        }
+    }
+
+    /// Returns the number of keys that a query selects. The limit of the query is ignored.
+    public long count(RangeQuery query) {
+        try (Snapshot snapshot = snapshot(query.view())) {
+            return snapshot.count(query.selector());
+        }
     }
 
     /// Returns a snapshot of the store as it is now.

@@ -12,6 +12,7 @@ import dev.longboat.api.View;
 import dev.longboat.engine.internal.commit.Compressor;
 import dev.longboat.engine.internal.commit.Intake;
 import dev.longboat.engine.internal.commit.LargeValues;
+import dev.longboat.engine.internal.commit.LeaseDraw;
 import dev.longboat.engine.internal.commit.Prefetcher;
 import dev.longboat.engine.internal.commit.Proposal;
 import dev.longboat.engine.internal.commit.Writer;
@@ -61,7 +62,8 @@ final class IntakeTest {
             store.parts.writeBudget(),
             ThreadLocal.withInitial(Caller::new),
             store.parts.callers(),
-            new LargeValues(caller -> store.upload(caller).asTarget(), MIB, MIB, compressor));
+            new LargeValues(caller -> store.upload(caller).asTarget(), MIB, MIB, compressor),
+            new LeaseDraw(() -> 1));
 
     @AfterEach
     void close() {

@@ -6,6 +6,7 @@ import dev.longboat.api.Commit;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.KeyValue;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
@@ -81,6 +82,24 @@ final class PresentCostTest {
         long gets = blocks(() -> left.forEach(store::get));
         list.run();
         assertThat(blocks(list)).isLessThan(2 * gets);
+    }
+
+    @Test
+    void rangeCheckAndTakeFirst_costWhatIsAlive() {
+        put(jobs(0, ALIVE + DEAD));
+        delete(jobs(ALIVE, ALIVE + DEAD));
+        reopen(16 << 20);
+        List<Key> left = jobs(0, ALIVE);
+        Runnable recount = () ->
+                store.transact(tx -> tx.put("count", "" + tx.prefix("job/").count()));
+        long gets = blocks(() -> left.forEach(store::get));
+        assertThat(blocks(recount)).as("the first scan").isGreaterThan(10 * gets);
+
+        assertThat(blocks(recount)).isLessThan(6 * gets);
+        assertThat(blocks(() -> left.forEach(key ->
+                        assertThat(store.takeFirst(JOBS).map(KeyValue::key)).contains(key))))
+                .isLessThan(12 * gets);
+        assertThat(blocks(() -> assertThat(store.takeFirst(JOBS)).isEmpty())).isZero();
     }
 
     @Test

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 record Repository(Path root, List<String> directories) {
     /// The modules that an embedded store consists of. They need nothing but the JDK when they run.
     static final Set<String> ENGINE_MODULES =
-            Set.of("disk", "journal", "table", "api", "rows", "manifest", "upgrade", "backup", "engine");
+            Set.of("disk", "journal", "table", "api", "rows", "manifest", "upgrade", "backup", "optimistic", "engine");
 
     /// The modules that assemble a program. They may write to the terminal, and read configuration,
     /// clocks and files.

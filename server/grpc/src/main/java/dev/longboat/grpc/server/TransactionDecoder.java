@@ -1,7 +1,6 @@
 package dev.longboat.grpc.server;
 
 import dev.longboat.api.Condition;
-import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
@@ -24,31 +23,30 @@ import java.util.function.LongSupplier;
 /// not know about. Confined to the call that it decodes.
 public final class TransactionDecoder {
     private final LongSupplier leaseIds;
-    private final int stepsMax;
+    private final boolean bulk;
     private int steps;
 
     /// Whether the answer has values that this transaction or a later one may remove.
     private boolean answersValues;
 
-    private TransactionDecoder(LongSupplier leaseIds, int stepsMax) {
+    private TransactionDecoder(LongSupplier leaseIds, boolean bulk) {
         this.leaseIds = leaseIds;
-        this.stepsMax = stepsMax;
+        this.bulk = bulk;
     }
 
     /// @param leaseIds draws ids that no lease has
     /// @throws RefusedException when the transaction is too large or too deep, or has an invalid
     ///     step
     public static Transaction decode(dev.longboat.proto.v1.Transaction transaction, LongSupplier leaseIds) {
-        int stepsMax = isBulk(transaction) ? Limits.BULK_PUTS_MAX : Limits.TRANSACTION_STEPS_MAX;
-        return new TransactionDecoder(leaseIds, stepsMax).transaction(transaction, 1);
+        return new TransactionDecoder(leaseIds, isBulk(transaction)).transaction(transaction, 1);
     }
 
     private static boolean isBulk(dev.longboat.proto.v1.Transaction transaction) {
         return transaction.getBulk()
-                && transaction.getConditionsCount() == 0
                 && transaction.getOtherwiseCount() == 0
                 && transaction.getThenList().stream()
-                        .allMatch(step -> step.hasSet() && !step.getSet().getReturnPrevious());
+                        .allMatch(step -> (step.hasSet() && !step.getSet().getReturnPrevious())
+                                || (step.hasDelete() && !step.getDelete().getReturnPrevious()));
     }
 
     private Transaction transaction(dev.longboat.proto.v1.Transaction transaction, int depth) {
@@ -59,16 +57,12 @@ public final class TransactionDecoder {
                     "depth_max",
                     Transaction.DEPTH_MAX));
         }
-        steps += transaction.getConditionsCount() + transaction.getThenCount() + transaction.getOtherwiseCount();
-        if (steps > stepsMax) {
-            throw new RefusedException(Failure.of(
-                    ErrorReason.TRANSACTION_TOO_LARGE,
-                    "the transaction has " + steps + " or more conditions and operations, at most " + stepsMax
-                            + " are allowed",
-                    "count",
-                    steps,
-                    "count_max",
-                    stepsMax));
+        if (bulk) {
+            checkCount(transaction.getConditionsCount(), Limits.BULK_CONDITIONS_MAX, "conditions");
+            checkCount(transaction.getThenCount(), Limits.BULK_PUTS_MAX, "operations");
+        } else {
+            steps += transaction.getConditionsCount() + transaction.getThenCount() + transaction.getOtherwiseCount();
+            checkCount(steps, Limits.TRANSACTION_STEPS_MAX, "or more conditions and operations");
         }
         List<Condition> conditions = transaction.getConditionsList().stream()
                 .map(TransactionDecoder::condition)
@@ -76,6 +70,18 @@ public final class TransactionDecoder {
         List<Operation> then = operations(transaction.getThenList(), depth);
         List<Operation> otherwise = operations(transaction.getOtherwiseList(), depth);
         return new Transaction(conditions, then, otherwise, answersValues, "");
+    }
+
+    private static void checkCount(int count, int countMax, String what) {
+        if (count > countMax) {
+            throw new RefusedException(Failure.of(
+                    ErrorReason.TRANSACTION_TOO_LARGE,
+                    "the transaction has " + count + " " + what + ", at most " + countMax + " are allowed",
+                    "count",
+                    count,
+                    "count_max",
+                    countMax));
+        }
     }
 
     private List<Operation> operations(List<dev.longboat.proto.v1.Operation> operations, int depth) {
@@ -142,7 +148,11 @@ public final class TransactionDecoder {
     }
 
     private static Condition condition(dev.longboat.proto.v1.Condition condition) {
-        Key key = Keys.of(condition.getKey());
+        if (condition.hasRange() && !condition.getKey().isEmpty()) {
+            throw conditionInvalid("has both a key and a range");
+        }
+        KeyRange keys =
+                condition.hasRange() ? Keys.range(condition.getRange()) : KeyRange.only(Keys.of(condition.getKey()));
         Condition.Is relation = switch (condition.getComparison()) {
             case EQUAL -> Condition.Is.EQUAL;
             case NOT_EQUAL -> Condition.Is.NOT_EQUAL;
@@ -151,31 +161,30 @@ public final class TransactionDecoder {
             case COMPARISON_UNSPECIFIED, UNRECOGNIZED -> throw conditionInvalid("has no known comparison");
         };
         return switch (condition.getOperandCase()) {
-            case EXISTS -> exists(key, relation, condition.getExists());
-            case VERSION -> number(key, Condition.Field.VERSION, relation, condition.getVersion());
+            case EXISTS -> exists(keys, relation, condition.getExists());
+            case VERSION -> number(keys, Condition.Field.VERSION, relation, condition.getVersion());
             case CREATE_REVISION ->
-                number(key, Condition.Field.CREATE_REVISION, relation, condition.getCreateRevision());
-            case REVISION -> number(key, Condition.Field.REVISION, relation, condition.getRevision());
-            case LEASE -> number(key, Condition.Field.LEASE, relation, condition.getLease());
-            case ORDINAL -> number(key, Condition.Field.ORDINAL, relation, condition.getOrdinal());
-            case VALUE -> new Condition.Content(KeyRange.only(key), relation, SharedBytes.of(condition.getValue()));
-            case AUTHOR -> new Condition.WrittenBy(KeyRange.only(key), relation, condition.getAuthor());
+                number(keys, Condition.Field.CREATE_REVISION, relation, condition.getCreateRevision());
+            case REVISION -> number(keys, Condition.Field.REVISION, relation, condition.getRevision());
+            case LEASE -> number(keys, Condition.Field.LEASE, relation, condition.getLease());
+            case ORDINAL -> number(keys, Condition.Field.ORDINAL, relation, condition.getOrdinal());
+            case VALUE -> new Condition.Content(keys, relation, SharedBytes.of(condition.getValue()));
+            case AUTHOR -> new Condition.WrittenBy(keys, relation, condition.getAuthor());
             case OPERAND_NOT_SET -> throw conditionInvalid("has no operand");
         };
     }
 
-    private static Condition exists(Key key, Condition.Is relation, boolean exists) {
-        return switch (relation) {
-            case EQUAL ->
-                exists ? Condition.on(key).exists() : Condition.on(key).isAbsent();
-            case NOT_EQUAL ->
-                exists ? Condition.on(key).isAbsent() : Condition.on(key).exists();
+    private static Condition exists(KeyRange keys, Condition.Is relation, boolean exists) {
+        boolean wanted = switch (relation) {
+            case EQUAL -> exists;
+            case NOT_EQUAL -> !exists;
             case LESS, GREATER -> throw conditionInvalid("compares `exists` by order");
         };
+        return number(keys, Condition.Field.VERSION, wanted ? Condition.Is.GREATER : Condition.Is.EQUAL, 0);
     }
 
-    private static Condition number(Key key, Condition.Field field, Condition.Is relation, long operand) {
-        return new Condition.Numeric(KeyRange.only(key), field, relation, Numbers.notNegative("operand", operand));
+    private static Condition number(KeyRange keys, Condition.Field field, Condition.Is relation, long operand) {
+        return new Condition.Numeric(keys, field, relation, Numbers.notNegative("operand", operand));
     }
 
     private static RefusedException conditionInvalid(String what) {

@@ -215,7 +215,33 @@ final class TransactTest {
     }
 
     @Test
-    void bulk_allowsTenThousandSets_andNoOtherSteps() {
+    void conditionOnARange_mustHoldForEachOfItsKeys() {
+        service.set("a", "one");
+        service.set("b", "two");
+        Condition.Builder older = condition("", Comparison.LESS).setRevision(3);
+        older.getRangeBuilder().setTo(bytes("b"));
+        assertThat(transact(Transaction.newBuilder().addConditions(older)).getSucceeded())
+                .isTrue();
+        older.getRangeBuilder().clearTo();
+        assertThat(transact(Transaction.newBuilder().addConditions(older)).getSucceeded())
+                .isFalse();
+        assertThat(refused(Transaction.newBuilder().addConditions(older.setKey(bytes("a")))))
+                .contains("CONDITION_INVALID");
+    }
+
+    @Test
+    void bulk_allowsConditionsAndDeletes_butNoReads() {
+        Condition absent = condition("k", Comparison.EQUAL).setExists(false).build();
+        Transaction.Builder bulk =
+                Transaction.newBuilder().setBulk(true).addAllConditions(Collections.nCopies(25_000, absent));
+        bulk.addThenBuilder().getDeleteBuilder().setKey(bytes("k"));
+        assertThat(refused(bulk.clone().addConditions(absent))).contains("count=25001, count_max=25000");
+        assertThat(refused(bulk.clone().addThen(get("k")))).contains("count_max=128");
+        assertThat(transact(bulk).getSucceeded()).isTrue();
+    }
+
+    @Test
+    void bulk_allowsTenThousandSets_andNoOtherwise() {
         Transaction.Builder bulk = Transaction.newBuilder().setBulk(true);
         for (int i = 0; i < 10_000; i++) {
             bulk.addThen(set("k" + i, "v"));

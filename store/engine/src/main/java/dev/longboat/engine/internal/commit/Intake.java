@@ -24,7 +24,8 @@ public record Intake(
         WriteBudget writeBudget,
         ThreadLocal<Caller> threads,
         CallerDriver callers,
-        LargeValues largeValues) {
+        LargeValues largeValues,
+        LeaseDraw leases) {
     /// How much [WriteBudget] a trim takes while it waits.
     private static final int TRIM_BYTES = 512;
 
@@ -135,7 +136,7 @@ public record Intake(
         CompletableFuture<Commit> done = new CompletableFuture<>();
         // This is asked first, because the proposal makes the writer busy.
         boolean mustWait = !writer.isIdle();
-        proposing.accept(new Proposal.Transact(transaction, caller, bytes, done));
+        proposing.accept(new Proposal.Transact(leases.completed(transaction), caller, bytes, done));
         if (mustWait) {
             prefetcher.look(transaction, done);
         }

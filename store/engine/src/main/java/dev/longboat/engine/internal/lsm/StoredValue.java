@@ -5,6 +5,7 @@ import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.Value;
+import dev.longboat.api.internal.ValueContent;
 import dev.longboat.journal.Pointer;
 import dev.longboat.rows.Piece;
 import dev.longboat.rows.Stored;
@@ -21,7 +22,6 @@ import java.util.Set;
 /// to their new place. Immutable.
 public final class StoredValue implements Value {
     private static final byte[] NO_KEY = {};
-    private static final int SHOWN_BYTES_MAX = 256;
 
     private final Stored stored;
     private final ValueReader reader;
@@ -204,19 +204,25 @@ public final class StoredValue implements Value {
         return all.array();
     }
 
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Value value && (this == other || ValueContent.same(this, value));
+    }
+
+    @Override
+    public int hashCode() {
+        return ValueContent.hash(this);
+    }
+
     /// Shows a short value that is in the row as the Java client does: printable ASCII as it is,
     /// and every other byte as `\xNN`. Of others it shows the length, so that it never reads the
     /// disk and never fails.
     @Override
     public String toString() {
-        if (!(stored instanceof Stored.Inline inline) || size() > SHOWN_BYTES_MAX) {
+        if (!(stored instanceof Stored.Inline inline) || size() > ValueContent.SHOWN_BYTES_MAX) {
             return "(" + size() + " bytes" + (isLoaded() ? ")" : " on disk)");
         }
-        StringBuilder text = new StringBuilder();
-        for (byte b : inline.bytes()) {
-            text.append(b >= 0x20 && b < 0x7f && b != '\\' ? Character.toString(b) : "\\x%02x".formatted(b));
-        }
-        return text.toString();
+        return ValueContent.shown(inline.bytes());
     }
 
     /// Reads one extent after another. Confined to one thread at a time.

@@ -1,0 +1,132 @@
+package dev.longboat.optimistic;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+
+/// One run of a transaction's function. It notes what is read, and buffers what is written.
+/// Confined to the thread that runs the function.
+///
+/// @param <P> as in [Backend]
+public final class Attempt<P> {
+    private final Backend<P> backend;
+    private final Thread owner = Thread.currentThread();
+    private final ReadSet reads = new ReadSet();
+    private final NavigableMap<byte[], Write> writes = new TreeMap<>(Arrays::compareUnsigned);
+    private final List<RangeScan<P>> scans = new ArrayList<>();
+    private boolean stale;
+    private boolean ended;
+
+    Attempt(Backend<P> backend) {
+        this.backend = backend;
+    }
+
+    /// Returns a key as the attempt sees it.
+    public Optional<P> get(byte[] key) {
+        checkUsable();
+        Write own = writes.get(key);
+        if (own != null) {
+            return shown(own);
+        }
+        Optional<P> found = read(() -> backend.get(key));
+        reads.add(key, found.map(pair -> backend.version(pair).revision()).orElse(0L));
+        return found;
+    }
+
+    /// Returns the keys of a span, overlaid with the writes so far. Only what is taken from the
+    /// stream counts as read.
+    ///
+    /// @param limit the most keys; 0 for all
+    public Stream<P> range(Span span, boolean reverse, boolean keysOnly, long limit) {
+        checkUsable();
+        if (span.isEmpty()) {
+            return Stream.empty();
+        }
+        RangeScan<P> scan = new RangeScan<>(this, span, reverse, keysOnly, limit == 0 ? Long.MAX_VALUE : limit);
+        scans.add(scan);
+        return StreamSupport.stream(scan, false);
+    }
+
+    /// Buffers a write, in place of an earlier one of its key.
+    public void write(Write write) {
+        checkUsable();
+        writes.put(write.key(), write);
+    }
+
+    /// Buffers a put unless its key exists, and returns whether it has done so.
+    public boolean putIfAbsent(Write.Put put) {
+        boolean absent = get(put.key()).isEmpty();
+        if (absent) {
+            write(put);
+        }
+        return absent;
+    }
+
+    /// Replaces a value by a function of it, and returns the new one. The key keeps its lease.
+    public byte[] update(byte[] key, Function<Optional<byte[]>, byte[]> change) {
+        Optional<P> old = get(key);
+        long lease = old.map(pair -> backend.version(pair).lease()).orElse(0L);
+        long ttlMillis = writes.get(key) instanceof Write.Put own ? own.ttlMillis() : 0;
+        byte[] value = change.apply(old.map(backend::value));
+        write(new Write.Put(key, value, lease, ttlMillis));
+        return value;
+    }
+
+    /// Deletes the first key of a span, and returns it.
+    public Optional<P> takeFirst(Span span) {
+        Optional<P> first = range(span, false, false, 1).findFirst();
+        first.ifPresent(pair -> write(new Write.Delete(backend.version(pair).key())));
+        return first;
+    }
+
+    Optional<P> shown(Write write) {
+        return write instanceof Write.Put put ? Optional.of(backend.pending(put)) : Optional.empty();
+    }
+
+    /// Runs a read of the backend. A lost revision is noted here, because the function may catch
+    /// or wrap the exception.
+    <T> T read(Supplier<T> reading) {
+        try {
+            return reading.get();
+        } catch (RuntimeException e) {
+            stale |= backend.isStale(e);
+            throw e;
+        }
+    }
+
+    void checkUsable() {
+        if (!Thread.currentThread().equals(owner) || ended) {
+            throw new IllegalStateException(
+                    "a transaction and its streams can be used only inside its function, and on its thread");
+        }
+    }
+
+    /// Completes the read set, and refuses all later calls.
+    void end() {
+        ended = true;
+        scans.forEach(scan -> scan.covered().ifPresent(reads::add));
+    }
+
+    Backend<P> backend() {
+        return backend;
+    }
+
+    ReadSet reads() {
+        return reads;
+    }
+
+    NavigableMap<byte[], Write> writes() {
+        return writes;
+    }
+
+    boolean isStale() {
+        return stale;
+    }
+}

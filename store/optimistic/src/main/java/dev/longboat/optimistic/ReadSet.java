@@ -1,0 +1,62 @@
+package dev.longboat.optimistic;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/// What an attempt has read. Confined to the attempt's thread; once that has ended, nothing changes
+/// it, and other threads may read it.
+///
+/// The reads still hold if each of the [#keys] has its revision, which excludes deletes, and no key
+/// in the [#spans] is newer than the attempt's revision, which excludes inserts. Neither check
+/// looks at deleted keys or old versions.
+public final class ReadSet {
+    /// The most keys and spans that a commit checks.
+    static final int CHECKS_MAX = 25_000;
+
+    private final NavigableMap<byte[], Long> keys = new TreeMap<>(Arrays::compareUnsigned);
+
+    /// The widest span that begins at each key.
+    private final NavigableMap<byte[], Span> spans = new TreeMap<>(Arrays::compareUnsigned);
+
+    ReadSet() {}
+
+    /// Beyond the limit nothing is kept, so an attempt that only reads may read any number of keys.
+    void add(byte[] key, long revision) {
+        if (keys.size() <= CHECKS_MAX) {
+            keys.putIfAbsent(key, revision);
+        }
+    }
+
+    void add(Span span) {
+        spans.merge(span.from(), span, (old, given) -> old.contains(given) ? old : given);
+    }
+
+    /// The revision of each key that was read; 0 for a key that did not exist.
+    public NavigableMap<byte[], Long> keys() {
+        return Collections.unmodifiableNavigableMap(keys);
+    }
+
+    /// Returns the parts of ranges that were read, without those that lie inside another.
+    public List<Span> spans() {
+        List<Span> widest = new ArrayList<>();
+        for (Span span : spans.values()) {
+            if (widest.isEmpty() || !widest.getLast().contains(span)) {
+                widest.add(span);
+            }
+        }
+        return widest;
+    }
+
+    boolean isTooLarge() {
+        return keys.size() + spans().size() > CHECKS_MAX;
+    }
+
+    boolean conflictsWith(NavigableMap<byte[], Write> writes) {
+        return writes.keySet().stream().anyMatch(keys::containsKey)
+                || spans.values().stream().anyMatch(span -> !span.slice(writes).isEmpty());
+    }
+}
