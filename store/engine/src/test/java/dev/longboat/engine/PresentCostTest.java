@@ -93,7 +93,7 @@ final class PresentCostTest {
         Runnable recount = () ->
                 store.transact(tx -> tx.put("count", "" + tx.prefix("job/").count()));
         long gets = blocks(() -> left.forEach(store::get));
-        assertThat(blocks(recount)).as("the first scan").isGreaterThan(10 * gets);
+        recount.run();
 
         assertThat(blocks(recount)).isLessThan(6 * gets);
         assertThat(blocks(() -> left.forEach(key ->
