@@ -20,7 +20,7 @@ public sealed interface AtomicOperations permits LongboatClient {
     /// ```
     ///
     /// If a key or a range that the function has read changes before the commit, the function runs
-    /// again after a pause. So it should have no effects except through `tx`. If it throws, nothing
+    /// again. So it should have no effects except through `tx`. If it throws, nothing
     /// is written. It never runs again after a commit whose outcome is unknown: the caller gets
     /// the [LongboatException.OutcomeUnknown].
     ///
@@ -28,7 +28,7 @@ public sealed interface AtomicOperations permits LongboatClient {
     /// commit must fit into a request of 8 MiB. Reads are linearizable, whatever the [Freshness].
     ///
     /// @throws LongboatException.Conflict after 30 seconds of conflicts
-    /// @throws LongboatException.Cancelled if it is interrupted in a pause
+    /// @throws LongboatException.Cancelled if it is interrupted while it waits
     @SuppressWarnings({"overloads", "FunctionalInterfaceClash"}) // This form is the more specific.
     default <T> T transact(TransactionFunction<T> function) {
         return transactAndReport(function).result();

@@ -28,7 +28,7 @@ public sealed interface AtomicOperations permits Store {
     /// ```
     ///
     /// If a key or a range that the function has read changes before the commit, the function runs
-    /// again after a pause. So it should have no effects except through `tx`. If it throws, nothing
+    /// again. So it should have no effects except through `tx`. If it throws, nothing
     /// is written. It never runs again after a commit whose outcome is unknown: the caller gets
     /// the `StoreFailedException` or `NotLeadingException`.
     ///
@@ -36,7 +36,7 @@ public sealed interface AtomicOperations permits Store {
     ///
     /// @throws dev.longboat.api.InvalidRequestException with the reason `CONFLICT` after 30 seconds
     ///     of conflicts
-    /// @throws java.util.concurrent.CancellationException if it is interrupted in a pause
+    /// @throws java.util.concurrent.CancellationException if it is interrupted while it waits
     @SuppressWarnings({"overloads", "FunctionalInterfaceClash"}) // This form is the more specific.
     default <T> T transact(TransactionFunction<T> function) {
         return transactAndReport(function).result();

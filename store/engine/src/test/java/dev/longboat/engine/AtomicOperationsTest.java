@@ -25,7 +25,6 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -166,23 +165,6 @@ final class AtomicOperationsTest {
                         e -> assertThat(e.reason()).isEqualTo(InvalidRequestException.Reason.CONFLICT));
         assertThat(Duration.ofNanos(pacing.nanos()).toSeconds()).isBetween(30L, 31L);
         assertThat(text("n")).isEqualTo("5");
-    }
-
-    /// The rival is interrupted, so it ends as soon as it has to back off.
-    @Test
-    void transactionThatKeepsLosing_makesYoungerOnesBackOff() {
-        store.transact(tx -> {
-            tx.increment("n", 100);
-            if (runs.incrementAndGet() <= 3) {
-                store.increment("n");
-            } else {
-                Thread.currentThread().interrupt();
-                store.increment("other");
-                assertThatThrownBy(() -> store.increment("n")).isInstanceOf(CancellationException.class);
-                assertThat(Thread.interrupted()).isTrue();
-            }
-        });
-        assertThat(store.increment("n")).isEqualTo(104);
     }
 
     @Test

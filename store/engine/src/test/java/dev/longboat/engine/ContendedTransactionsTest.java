@@ -1,6 +1,7 @@
 package dev.longboat.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.Operation;
@@ -9,11 +10,14 @@ import java.util.Collections;
 import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -41,9 +45,16 @@ final class ContendedTransactionsTest {
     }
 
     @Test
-    void increments_giveEachNumberOnce() {
+    void increments_giveEachNumberOnce_withFewRetries() {
+        AtomicInteger runs = new AtomicInteger();
         Queue<Long> numbers = new ConcurrentLinkedQueue<>();
-        onAllThreads(100, _ -> numbers.add(store.increment("n")));
+        onAllThreads(
+                100,
+                _ -> numbers.add(store.transact(tx -> {
+                    runs.incrementAndGet();
+                    return tx.increment("n");
+                })));
+        assertThat(runs).hasValueLessThanOrEqualTo(1600);
         assertThat(numbers.stream().sorted().toList())
                 .isEqualTo(LongStream.rangeClosed(1, 800).boxed().toList());
     }
@@ -72,6 +83,38 @@ final class ContendedTransactionsTest {
         Set<Key> taken = ConcurrentHashMap.newKeySet();
         onAllThreads(20, _ -> taken.add(store.takeFirst("job/").orElseThrow().key()));
         assertThat(taken).hasSize(THREADS * 20);
+    }
+
+    @Test
+    void functionThatWaitsForARival_losesItsTurn_andRunsAgain() {
+        AtomicBoolean first = new AtomicBoolean(true);
+        store.transact(tx -> {
+            tx.increment("n", 100);
+            if (first.getAndSet(false)) {
+                onAllThreads(1, _ -> store.increment("n"));
+            }
+        });
+        assertThat(store.increment("n", 0)).isEqualTo(100 + THREADS);
+    }
+
+    /// The rivals are interrupted, so they end as soon as they have to wait.
+    @Test
+    void transactionThatHasLost_keepsLaterOnesOutOfItsRange() {
+        AtomicBoolean first = new AtomicBoolean(true);
+        store.transact(tx -> {
+            tx.put("count", "" + tx.prefix("job/").count());
+            if (first.getAndSet(false)) {
+                store.put("job/1", "");
+                return;
+            }
+            onAllThreads(1, random -> {
+                Thread.currentThread().interrupt();
+                assertThat(store.putIfAbsent("other/" + random.nextLong(), "")).isTrue();
+                assertThatThrownBy(() -> store.putIfAbsent("job/2", "")).isInstanceOf(CancellationException.class);
+                assertThat(Thread.interrupted()).isTrue();
+            });
+        });
+        assertThat(store.increment("count", 0)).isEqualTo(1);
     }
 
     private static void onAllThreads(int times, Consumer<Random> step) {

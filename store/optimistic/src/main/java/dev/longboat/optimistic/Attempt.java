@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -17,14 +18,18 @@ import java.util.stream.StreamSupport;
 /// @param <P> as in [Backend]
 public final class Attempt<P> {
     private final Backend<P> backend;
+    private final Consumer<byte[]> claiming;
     private final Thread owner = Thread.currentThread();
     private final ReadSet reads = new ReadSet();
     private final NavigableMap<byte[], Write> writes = new TreeMap<>(Arrays::compareUnsigned);
     private final List<RangeScan<P>> scans = new ArrayList<>();
+    private boolean hasRead;
     private boolean stale;
     private boolean ended;
 
-    Attempt(Backend<P> backend) {
+    /// @param claiming is told the key if the first read is that of an update
+    Attempt(Backend<P> backend, Consumer<byte[]> claiming) {
+        this.claiming = claiming;
         this.backend = backend;
     }
 
@@ -71,6 +76,10 @@ public final class Attempt<P> {
 
     /// Replaces a value by a function of it, and returns the new one. The key keeps its lease.
     public byte[] update(byte[] key, Function<Optional<byte[]>, byte[]> change) {
+        checkUsable();
+        if (!hasRead) {
+            claiming.accept(key);
+        }
         Optional<P> old = get(key);
         long lease = old.map(pair -> backend.version(pair).lease()).orElse(0L);
         long ttlMillis = writes.get(key) instanceof Write.Put own ? own.ttlMillis() : 0;
@@ -93,6 +102,7 @@ public final class Attempt<P> {
     /// Runs a read of the backend. A lost revision is noted here, because the function may catch
     /// or wrap the exception.
     <T> T read(Supplier<T> reading) {
+        hasRead = true;
         try {
             return reading.get();
         } catch (RuntimeException e) {
@@ -124,6 +134,11 @@ public final class Attempt<P> {
 
     NavigableMap<byte[], Write> writes() {
         return writes;
+    }
+
+    /// Returns what an attempt that has ended has read and written.
+    Footprint footprint() {
+        return new Footprint(reads, writes);
     }
 
     boolean isStale() {

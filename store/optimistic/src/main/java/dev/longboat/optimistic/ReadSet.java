@@ -55,7 +55,7 @@ public final class ReadSet {
         return keys.size() + spans().size() > CHECKS_MAX;
     }
 
-    boolean conflictsWith(NavigableMap<byte[], Write> writes) {
+    boolean conflictsWith(NavigableMap<byte[], ?> writes) {
         return writes.keySet().stream().anyMatch(keys::containsKey)
                 || spans.values().stream().anyMatch(span -> !span.slice(writes).isEmpty());
     }

@@ -1,33 +1,29 @@
 package dev.longboat.optimistic;
 
 import java.time.Duration;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// Runs the transactions of one store or client, each until it commits. Safe for concurrent use.
 ///
-/// The backoff is a multiple of the time that the failed attempt took, so it fits a local disk and
-/// a distant cluster alike. Backoff alone would starve the losers, because the winner never pauses.
-/// So a transaction that keeps losing *claims* what it has read while it tries again, and younger
-/// ones that would overwrite that back off without a commit. Claims only serve fairness: nobody
-/// waits for one, and it is always the store that decides about a conflict.
+/// Among themselves they take turns in a [ClaimQueue], as soon as their keys are known. After a
+/// conflict at the store they back off. The pause is a multiple of the time that the attempt took,
+/// so it fits a local disk and a distant cluster alike.
 public final class Transactor {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final long PAUSE_NANOS_MIN = Duration.ofMillis(1).toNanos();
+
+    /// The first pause is up to this many times an attempt. Each later stage has four times that.
+    private static final long PAUSE_FACTOR = 8;
+
+    /// The bound of the first pause, which doubles with each stage.
     private static final long PAUSE_NANOS_MAX = Duration.ofSeconds(1).toNanos();
 
-    /// The longest pause after each loss, in times of an attempt. Claims begin after the last.
-    private static final List<Integer> PAUSE_FACTORS = List.of(8, 32, 128);
+    private static final int STAGES = 3;
 
     private final Pacing pacing;
-    private final AtomicLong tickets = new AtomicLong();
-
-    /// What is claimed, by the tickets of the transactions. A lower ticket is older.
-    private final Map<Long, ReadSet> claims = new ConcurrentHashMap<>();
+    private final ClaimQueue queue = new ClaimQueue();
 
     public Transactor() {
         this(new PacingDriver());
@@ -50,11 +46,13 @@ public final class Transactor {
     private final class Run<P, T> {
         private final Backend<P> backend;
         private final Function<Attempt<P>, T> function;
-        private final long ticket = tickets.incrementAndGet();
         private final long beganNanos = pacing.nanos();
-        private ReadSet lastReads = new ReadSet();
-        private long attemptNanosMax;
-        private int attempts;
+        private ClaimQueue.@Nullable Claim claim;
+
+        /// When the attempt began, moved on by the time that it has waited in the queue.
+        private long attemptBeganNanos;
+
+        private int conflicts;
 
         Run(Backend<P> backend, Function<Attempt<P>, T> function) {
             this.backend = backend;
@@ -62,101 +60,123 @@ public final class Transactor {
         }
 
         Result<T> untilCommitted() {
-            Optional<Result<T>> result = attempt();
-            while (result.isEmpty()) {
-                backOff();
-                result = attempts < PAUSE_FACTORS.size() ? attempt() : attemptWithClaim();
-            }
-            return result.get();
-        }
-
-        /// Tries twice, because the first attempt may lose to a commit that was under way already.
-        private Optional<Result<T>> attemptWithClaim() {
             try {
-                claims.put(ticket, lastReads);
-                return attempt().or(() -> {
-                    claims.put(ticket, lastReads);
-                    return attempt();
-                });
+                Optional<Result<T>> result = Optional.empty();
+                while (result.isEmpty()) {
+                    result = attempt();
+                }
+                return result.get();
             } finally {
-                claims.remove(ticket);
+                leaveQueue();
             }
         }
 
+        /// Runs the function once. Without a result, it returns when it is time for the next run.
         private Optional<Result<T>> attempt() {
-            long startNanos = pacing.nanos();
-            Attempt<P> attempt = new Attempt<>(backend);
-            attempts++;
-            lastReads = attempt.reads();
+            attemptBeganNanos = pacing.nanos();
+            Attempt<P> attempt = new Attempt<>(backend, this::claimFirstKey);
             try {
-                T value = apply(attempt);
-                return commit(attempt).map(revision -> new Result<>(value, revision));
+                Optional<Result<T>> result = apply(attempt);
+                if (result.isPresent()) {
+                    if (attempt.writes().isEmpty()) {
+                        return result;
+                    }
+                    checkSize(attempt.reads());
+                    if (awaitTurn(attempt.footprint())) {
+                        return Optional.empty();
+                    }
+                    Optional<Long> revision =
+                            backend.commit(attempt.reads(), attempt.writes().values());
+                    if (revision.isPresent()) {
+                        return Optional.of(new Result<>(result.get().value(), revision.get()));
+                    }
+                }
+            } finally {
+                backend.release();
+            }
+            backOff();
+            awaitTurn(attempt.footprint());
+            return Optional.empty();
+        }
+
+        /// Returns what the function returns, or nothing if it has lost its revision.
+        private Optional<Result<T>> apply(Attempt<P> attempt) {
+            try {
+                T value = function.apply(attempt);
+                return attempt.isStale() ? Optional.empty() : Optional.of(new Result<>(value, 0));
             } catch (RuntimeException e) {
-                if (attempt.isStale()) { // A stale attempt has sent no commit.
+                if (attempt.isStale()) {
                     return Optional.empty();
                 }
                 throw e;
-            } finally {
-                backend.release();
-                attemptNanosMax = Math.max(attemptNanosMax, pacing.nanos() - startNanos);
-            }
-        }
-
-        private T apply(Attempt<P> attempt) {
-            try {
-                return function.apply(attempt);
             } finally {
                 attempt.end();
             }
         }
 
-        private Optional<Long> commit(Attempt<P> attempt) {
-            if (attempt.isStale()) {
-                return Optional.empty();
-            }
-            if (attempt.writes().isEmpty()) {
-                return Optional.of(0L);
-            }
-            if (attempt.reads().isTooLarge()) {
+        private void checkSize(ReadSet reads) {
+            if (reads.isTooLarge()) {
                 throw backend.failure(
                         Backend.Reason.TOO_LARGE,
                         "a transaction that writes may read at most " + ReadSet.CHECKS_MAX
                                 + " keys and ranges: give its ranges a limit, and do the work in several");
             }
-            return mustYield(attempt)
-                    ? Optional.empty()
-                    : backend.commit(attempt.reads(), attempt.writes().values());
         }
 
-        /// Late in its time a transaction ignores claims, so a function that hangs fails no other.
-        private boolean mustYield(Attempt<P> attempt) {
-            return elapsedNanos() < TIMEOUT.toNanos() / 2
-                    && claims.entrySet().stream()
-                            .anyMatch(claim ->
-                                    claim.getKey() < ticket && claim.getValue().conflictsWith(attempt.writes()));
+        private void claimFirstKey(byte[] key) {
+            if (claim == null) {
+                awaitTurn(Footprint.of(key));
+            }
+        }
+
+        /// Returns whether what was read before the wait is likely to have changed.
+        private boolean awaitTurn(Footprint footprint) {
+            long beforeNanos = pacing.nanos();
+            if (claim == null) {
+                claim = queue.add(footprint);
+            }
+            try {
+                return claim.awaitTurn(footprint);
+            } catch (InterruptedException e) {
+                throw interrupted();
+            } finally {
+                attemptBeganNanos += pacing.nanos() - beforeNanos;
+            }
+        }
+
+        private void leaveQueue() {
+            if (claim != null) {
+                claim.release();
+                claim = null;
+            }
         }
 
         private void backOff() {
-            if (elapsedNanos() >= TIMEOUT.toNanos()) {
+            conflicts++;
+            if (pacing.nanos() - beganNanos >= TIMEOUT.toNanos()) {
                 throw backend.failure(
                         Backend.Reason.CONFLICT,
                         "the transaction has written nothing, because what it read kept changing for "
-                                + TIMEOUT.toSeconds() + " s (attempts: " + attempts
+                                + TIMEOUT.toSeconds() + " s (conflicts: " + conflicts
                                 + "): read fewer keys, and write only through the function's argument");
             }
-            int factor = PAUSE_FACTORS.get(Math.min(attempts, PAUSE_FACTORS.size()) - 1);
+            if (conflicts > STAGES && conflicts % 2 == 0) {
+                return; // Against a rival who never pauses, the best moment is just after its commit.
+            }
+            leaveQueue();
+            int stage = Math.min(conflicts, STAGES) - 1;
+            long nanos = (pacing.nanos() - attemptBeganNanos) * (PAUSE_FACTOR << (2 * stage));
             try {
-                pacing.pause(Math.clamp(attemptNanosMax * factor, PAUSE_NANOS_MIN, PAUSE_NANOS_MAX));
+                pacing.pause(Math.clamp(nanos, PAUSE_NANOS_MIN, PAUSE_NANOS_MAX << stage));
             } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw backend.failure(
-                        Backend.Reason.INTERRUPTED,
-                        "interrupted after a conflict; the transaction has written nothing");
+                throw interrupted();
             }
         }
 
-        private long elapsedNanos() {
-            return pacing.nanos() - beganNanos;
+        private RuntimeException interrupted() {
+            Thread.currentThread().interrupt();
+            return backend.failure(
+                    Backend.Reason.INTERRUPTED, "interrupted while waiting; the transaction has written nothing");
         }
     }
 }

@@ -9,7 +9,8 @@
 ///
 /// **Files.** None.
 ///
-/// **Threads.** None. Everything runs on the caller's thread, which holds no lock meanwhile.
+/// **Threads.** None. Everything runs on the caller's thread. It holds no lock, but may wait in
+/// the [ClaimQueue] for transactions whose [Footprint] overlaps its own.
 ///
 /// **Invariants.**
 /// - OC1. An attempt sees one revision, overlaid with its own writes.
