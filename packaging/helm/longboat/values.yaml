@@ -31,6 +31,20 @@ settings: {}
 extraEnv: []
 extraEnvFrom: []
 
+# Further volumes of each pod, such as a CA, a broker's login or a shared directory for backups.
+extraVolumes: []
+extraVolumeMounts: []
+
+# The pods' identity, as for the role of a bucket. It needs no rights in Kubernetes.
+serviceAccount:
+  create: false
+  # If empty, the name of the client service with `create`, and the namespace's default without.
+  name: ""
+  annotations: {}
+
+# An upgrade is refused while a pod is not ready. The refusal names the number that forces it.
+forceRevision: 0
+
 etcd:
   # Serves the etcd API on port 2379.
   enabled: false
@@ -62,6 +76,7 @@ priorityClassName: ""
 podAnnotations: {}
 podLabels: {}
 
+# On OpenShift, set runAsUser, runAsGroup and fsGroup to null.
 podSecurityContext:
   runAsNonRoot: true
   runAsUser: 10001

@@ -47,3 +47,33 @@ helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version }}
   value: {{ kindIs "float64" $value | ternary (int64 $value) $value | quote }}
 {{- end }}
 {{- end -}}
+
+{{/* The pods' service account; empty for the default one. Values reused from an older chart lack this section. */}}
+{{- define "longboat.serviceAccount" -}}
+{{- $account := .Values.serviceAccount | default dict -}}
+{{- $account.name | default (empty $account.create | ternary "" (include "longboat.fullname" .)) -}}
+{{- end -}}
+
+{{/*
+Kubernetes begins an update with the last pod, even if another one is down. So only the last may be unready, as it is
+after a wrong setting. Forcing names one revision, so that --reuse-values does not force the next upgrade too.
+*/}}
+{{- define "longboat.requireReadyPods" -}}
+{{- $name := include "longboat.fullname" . -}}
+{{- $replicas := lookup "apps/v1" "StatefulSet" .Release.Namespace $name | dig "spec" "replicas" 0 -}}
+{{- $unready := list -}}
+{{- range sub $replicas 1 | max 0 | int | until -}}
+{{- $podName := printf "%s-%d" $name . -}}
+{{- $pod := lookup "v1" "Pod" $.Release.Namespace $podName -}}
+{{- $ready := false -}}
+{{- range dig "status" "conditions" list $pod -}}
+{{- $ready = or $ready (and (eq .type "Ready") (eq .status "True")) -}}
+{{- end -}}
+{{- if or (not $ready) (dig "metadata" "deletionTimestamp" "" $pod) -}}
+{{- $unready = append $unready $podName -}}
+{{- end -}}
+{{- end -}}
+{{- if and $unready (ne (int .Values.forceRevision) .Release.Revision) -}}
+{{- fail (printf "not ready: %s. An upgrade restarts another pod, which can take the majority away. Repair that first, or add --set forceRevision=%d" (join ", " $unready) .Release.Revision) -}}
+{{- end -}}
+{{- end -}}

@@ -11,6 +11,7 @@
 {{- $addresses = append $addresses $address }}
 {{- $members = append $members (printf "%s-%d=%s" $name . $address) }}
 {{- end }}
+{{- include "longboat.requireReadyPods" . }}
 {{- $installed := lookup "apps/v1" "StatefulSet" .Release.Namespace $name | dig "metadata" "annotations" "longboat/founders" "" }}
 {{- if and $installed (ne $installed (toString $founders)) }}
 {{- fail "replicas cannot change between 1 and more. Install another release, and bring the data over as docs/containers.md says" }}
@@ -45,6 +46,9 @@ spec:
         {{- toYaml . | nindent 8 }}
       {{- end }}
     spec:
+      {{- with include "longboat.serviceAccount" . }}
+      serviceAccountName: {{ quote . }}
+      {{- end }}
       automountServiceAccountToken: false
       # A service named lb or lb-http would add variables that look like settings.
       enableServiceLinks: false
@@ -158,6 +162,9 @@ spec:
             {{- if .Values.tls.existingSecret }}
             - {name: tls, mountPath: /tls, readOnly: true}
             {{- end }}
+            {{- with .Values.extraVolumeMounts }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
       # The files of a Secret belong to root and to the group fsGroup; 288 is the mode 0440.
       volumes:
         - {name: tmp, emptyDir: {}}
@@ -171,6 +178,9 @@ spec:
         {{- with .Values.tls.existingSecret }}
         - name: tls
           secret: {secretName: {{ quote . }}, defaultMode: 288}
+        {{- end }}
+        {{- with .Values.extraVolumes }}
+        {{- toYaml . | nindent 8 }}
         {{- end }}
   # This part cannot change in an upgrade, so it has no label with a version.
   volumeClaimTemplates:

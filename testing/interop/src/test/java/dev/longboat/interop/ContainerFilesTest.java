@@ -66,6 +66,16 @@ final class ContainerFilesTest {
                 .containsPattern("LB_LOG_FORMAT\\s+value: \"json\"");
     }
 
+    @Test
+    void accountAndVolumes_reachThePod_andItsIdsCanBeLeftOut() throws IOException {
+        assertThat(
+                        render(
+                                "serviceAccount.name=backup,extraVolumes[0].name=ca,extraVolumes[0].configMap.name=trust,"
+                                        + "extraVolumeMounts[0].name=ca,extraVolumeMounts[0].mountPath=/ca,podSecurityContext.runAsUser=null"))
+                .contains("serviceAccountName: \"backup\"", "name: trust", "- mountPath: /ca")
+                .doesNotContain("kind: ServiceAccount", "runAsUser");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "replicas=2, replicas",

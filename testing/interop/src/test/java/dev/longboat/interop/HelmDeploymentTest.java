@@ -86,8 +86,8 @@ final class HelmDeploymentTest {
         helm.run("install", "kept", CHART);
         String secrets = kubectl.run("get", "secret", "kept-longboat", "--output=jsonpath={.data}");
 
-        helm.run("upgrade", "kept", CHART, "--set=settings.retention=30d");
-        assertThatThrownBy(() -> helm.run("upgrade", "kept", CHART, "--set=replicas=1"))
+        helm.run("upgrade", "kept", CHART, "--set=settings.retention=30d,forceRevision=2");
+        assertThatThrownBy(() -> helm.run("upgrade", "kept", CHART, "--set=replicas=1,forceRevision=3"))
                 .hasMessageContaining("replicas cannot change between 1 and more");
         helm.run("uninstall", "kept");
         helm.run("install", "kept", CHART);
@@ -113,7 +113,7 @@ final class HelmDeploymentTest {
             pods.get(0).awaitVerdict(ONE_MAY_FAIL);
             pods.get(0).shell("lbclient set greeting hello");
 
-            helm.run("upgrade", "db", CHART, "--set=etcd.enabled=true");
+            helm.run("upgrade", "db", CHART, "--set=etcd.enabled=true,forceRevision=2");
             for (int ordinal = 2; ordinal >= 0; ordinal--) {
                 assertThat(kubelet.stop(pods.get(ordinal))).isZero();
                 pods.set(ordinal, ready(kubelet, ordinal));
@@ -129,7 +129,7 @@ final class HelmDeploymentTest {
                     .contains("true");
 
             JsonNode template = kubelet.get("statefulset", "db-longboat").at("/spec/template");
-            helm.run("upgrade", "db", CHART, "--set=etcd.enabled=true,replicas=5");
+            helm.run("upgrade", "db", CHART, "--set=etcd.enabled=true,replicas=5,forceRevision=3");
             assertThat(kubelet.get("statefulset", "db-longboat").at("/spec/template"))
                     .isEqualTo(template);
             Container fourth = ready(kubelet, 3);
@@ -171,6 +171,29 @@ final class HelmDeploymentTest {
                             curl -fsS --cacert /tls/ca.crt --oauth2-bearer "$token" https://own.shop.svc:8080/metrics
                             """)).contains("\nlongboat_node_ready 1");
         }
+    }
+
+    @Test
+    void upgrade_whileAPodIsDown_mustBeForcedEachTime() throws IOException {
+        Program guarded = helm.with("--namespace=default");
+        Program pods = kubectl.with("--namespace=default");
+        guarded.run("install", "up", CHART, "--set=serviceAccount.create=true");
+        for (String pod : List.of("up-longboat-0", "up-longboat-1")) {
+            pods.run("run", pod, "--image=none", "--overrides={\"spec\": {\"serviceAccountName\": \"up-longboat\"}}");
+        }
+        Program makeReady = pods.with(
+                "patch",
+                "pod",
+                "--subresource=status",
+                "--patch={\"status\": {\"conditions\": [{\"type\": \"Ready\", \"status\": \"True\"}]}}");
+        Program upgrade = guarded.with("upgrade", "up", CHART, "--reuse-values");
+        makeReady.run("up-longboat-1");
+
+        assertThatThrownBy(upgrade::run).hasMessageContainingAll("not ready: up-longboat-0.", "forceRevision=2");
+        upgrade.run("--set=forceRevision=2");
+        assertThatThrownBy(upgrade::run).hasMessageContaining("forceRevision=3");
+        makeReady.run("up-longboat-0");
+        assertThat(upgrade.run()).contains("REVISION: 3");
     }
 
     private String dryRun(Path file) throws IOException {
