@@ -1,5 +1,6 @@
 package dev.longboat.peers;
 
+import dev.longboat.calls.PeerTraffic;
 import dev.longboat.proto.v1.ClusterStatus;
 import dev.longboat.proto.v1.NodeState;
 import dev.longboat.raft.Network;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 /// The nodes that answer where this node has dialled them. They are the network of its Raft node.
 /// Safe for concurrent use.
@@ -20,6 +22,8 @@ final class ConnectedPeers implements Network {
 
     /// The URL of the etcd API that each node has last announced, by its id.
     private final Map<String, String> etcdUrls = new ConcurrentHashMap<>();
+
+    private final Map<NodeId, PeerTraffic> traffic = new ConcurrentHashMap<>();
 
     /// A node with its last hello. Immutable.
     ///
@@ -67,6 +71,15 @@ final class ConnectedPeers implements Network {
         return List.copyOf(answering.values());
     }
 
+    PeerTraffic traffic(NodeId node) {
+        return traffic.computeIfAbsent(node, _ -> new PeerTraffic());
+    }
+
+    Map<String, PeerTraffic> traffic() {
+        return traffic.entrySet().stream()
+                .collect(Collectors.toMap(each -> each.getKey().toString(), Map.Entry::getValue));
+    }
+
     List<PeerHello> peerHellos() {
         return answering.values().stream().map(ConnectedPeer::peerHello).toList();
     }
@@ -81,6 +94,9 @@ final class ConnectedPeers implements Network {
         ConnectedPeer connectedPeer = answering.get(to);
         if (connectedPeer != null) {
             connectedPeer.outbound().send(message);
+            traffic(to).sentBytes().add(message.length);
+        } else {
+            traffic(to).sendFailures().increment();
         }
     }
 }

@@ -14,6 +14,7 @@ import java.util.Optional;
 /// Brings messages to the node, and questions to those who answer them. Immutable.
 record Dispatcher(
         NodeHealth nodeHealth,
+        ConnectedPeers connectedPeers,
         Handshaker handshaker,
         TicketIssuer ticketIssuer,
         MembershipAdmin membershipAdmin,
@@ -21,6 +22,7 @@ record Dispatcher(
         implements InboundConnection.Handler {
     @Override
     public void take(NodeId from, byte[] message) {
+        connectedPeers.traffic(from).receivedBytes().add(message.length);
         nodeHealth.node().ifPresent(node -> node.receive(from, message));
     }
 

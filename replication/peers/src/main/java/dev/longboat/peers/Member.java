@@ -2,6 +2,7 @@ package dev.longboat.peers;
 
 import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.StoreClosedException;
+import dev.longboat.calls.PeerTraffic;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.LinuxDisk;
@@ -22,6 +23,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -91,7 +93,8 @@ public final class Member implements Membership, Closeable {
                 driver);
         this.membershipAdmin = new MembershipAdmin(book, nodeHealth, connectedPeers, driver);
         transport.onDistrust(handshaker::noteDistrust);
-        transport.serve(new Dispatcher(nodeHealth, handshaker, ticketIssuer, membershipAdmin, transport.secret()));
+        transport.serve(new Dispatcher(
+                nodeHealth, connectedPeers, handshaker, ticketIssuer, membershipAdmin, transport.secret()));
         MemberTasks memberTasks = new MemberTasks(memberDirectory, book, transport, handshaker, nodeHealth, dialers);
         ClusterJoin clusterJoin = new ClusterJoin(
                 memberDirectory,
@@ -267,6 +270,11 @@ public final class Member implements Membership, Closeable {
             }
         }
         return commands;
+    }
+
+    @Override
+    public Map<String, PeerTraffic> traffic() {
+        return connectedPeers.traffic();
     }
 
     @Override

@@ -112,7 +112,9 @@ final class PeerDialer implements Runnable, AutoCloseable {
     private Optional<PeerHello> greet(OutboundConnection outbound) throws IOException {
         long probe = duplicateGuard.beginProbe();
         long askedMillis = clock.wallMillis();
+        long askedNanos = clock.monotonicNanos();
         Answer answer = handshaker.greet(outbound);
+        long tripNanos = clock.monotonicNanos() - askedNanos;
         long tripMillis = clock.wallMillis() - askedMillis;
         connectedPeers.noteRefusal(address, Optional.of(answer.getRefusal()).filter(_ -> !answer.hasHello()));
         if (!answer.hasHello()) {
@@ -126,6 +128,7 @@ final class PeerDialer implements Runnable, AutoCloseable {
             return heard;
         }
         PeerHello peerHello = heard.get();
+        connectedPeers.traffic(peerHello.id()).roundTrips().record(tripNanos);
         OptionalLong ahead = tripMillis >= 0 && tripMillis <= ROUND_TRIP_MILLIS_MAX
                 ? OptionalLong.of(answer.getHello().getWallMillis() - askedMillis - tripMillis / 2)
                 : OptionalLong.empty();

@@ -49,11 +49,11 @@ final class ElectionService implements BindableService {
                 .method(
                         ElectionGrpc.getCampaignMethod(),
                         context.requests(CampaignRequest.parser()),
-                        context.unary(this::campaign))
+                        context.write(this::campaign))
                 .method(
                         ElectionGrpc.getProclaimMethod(),
                         context.requests(ProclaimRequest.parser()),
-                        context.unary(this::proclaim))
+                        context.write(this::proclaim))
                 .method(
                         ElectionGrpc.getLeaderMethod(),
                         context.requests(LeaderRequest.parser()),

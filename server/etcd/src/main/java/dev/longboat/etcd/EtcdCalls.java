@@ -8,10 +8,13 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
+import java.util.function.BiConsumer;
 
 /// Stands between etcd's clients and the handlers that all our APIs share: whichever of them ends a
-/// call with a failure, the client gets etcd's error for it. Holds no state.
-final class EtcdCalls implements ServerInterceptor {
+/// call with a failure, the client gets etcd's error for it. Immutable.
+///
+/// @param failures is told the method and the failure
+record EtcdCalls(BiConsumer<String, Failure> failures) implements ServerInterceptor {
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
@@ -20,7 +23,7 @@ final class EtcdCalls implements ServerInterceptor {
     }
 
     /// A call whose failure is translated. Safe for concurrent use as far as the call is.
-    private static final class Translated<Q, R> extends ForwardingServerCall.SimpleForwardingServerCall<Q, R> {
+    private final class Translated<Q, R> extends ForwardingServerCall.SimpleForwardingServerCall<Q, R> {
         private final Credentials credentials;
         private final boolean requiresLeader;
 
@@ -42,6 +45,7 @@ final class EtcdCalls implements ServerInterceptor {
         }
 
         private Status translated(Failure failure) {
+            failures.accept(getMethodDescriptor().getFullMethodName(), failure);
             if (failure.reason() == ErrorReason.UNAUTHENTICATED) {
                 return credentials.refusal().status();
             }

@@ -1,6 +1,7 @@
 package dev.longboat.etcd;
 
 import dev.longboat.calls.CallResources;
+import dev.longboat.etcd.metrics.EtcdMetrics;
 import io.grpc.BindableService;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
@@ -16,7 +17,9 @@ public final class EtcdServices {
 
     /// @param storeId tells the id of the store, from which the id of the cluster is made
     public EtcdServices(CallResources resources, Supplier<UUID> storeId, LocalMember local, EtcdOptions options) {
-        this.context = new EtcdContext(resources, options, Headers.following(resources, storeId));
+        EtcdMetrics metrics = new EtcdMetrics(
+                resources, options.version().server(), options.version().minor());
+        this.context = new EtcdContext(resources, options, Headers.following(resources, storeId), metrics);
         List<BindableService> services = new ArrayList<>();
         services.add(new KvService(context));
         services.add(new AuthService(context));
@@ -29,7 +32,8 @@ public final class EtcdServices {
         services.add(cluster);
         services.add(new MaintenanceService(context, local, cluster));
         this.definitions = services.stream()
-                .map(service -> ServerInterceptors.intercept(service, leader, new EtcdCalls()))
+                .map(service -> ServerInterceptors.intercept(service, leader, new EtcdCalls(metrics.refusals()::note)))
+                .map(metrics.calls()::around)
                 .toList();
     }
 

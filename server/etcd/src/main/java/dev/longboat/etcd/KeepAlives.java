@@ -57,7 +57,11 @@ final class KeepAlives implements DuplexSource {
                 .setHeader(context.headers().at(store.revision()))
                 .setID(request.getID());
         CompletableFuture<Optional<Duration>> ttl = request.getID() > 0
-                ? store.renewAsync(request.getID())
+                ? store.withWriteOnly()
+                        .sharedLeases()
+                        .renew(
+                                request.getID(),
+                                work -> context.resources().readers().execute(requests.budget(), work))
                 : CompletableFuture.completedFuture(Optional.empty());
         CompletableFuture<LeaseKeepAliveResponse> renewed = ttl.thenApply(found ->
                 response.setTTL(found.map(LeaseService::seconds).orElse(0L)).build());

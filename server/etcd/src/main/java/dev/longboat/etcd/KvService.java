@@ -47,7 +47,7 @@ final class KvService implements BindableService {
                 .method(
                         KVGrpc.getCompactMethod(),
                         context.requests(CompactionRequest.parser()),
-                        context.unary(this::compact))
+                        context.write(this::compact))
                 .build();
     }
 

@@ -3,8 +3,6 @@ package dev.longboat.etcd;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.longboat.access.GuardedStore;
 import dev.longboat.access.Right;
-import dev.longboat.api.HeldKeys;
-import dev.longboat.api.Key;
 import dev.longboat.api.Lease;
 import dev.longboat.api.LeaseStatus;
 import dev.longboat.api.Operation;
@@ -42,6 +40,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /// The service `etcdserverpb.Lease`, on the leases of the store. Safe for concurrent use.
 final class LeaseService implements BindableService {
@@ -169,7 +168,10 @@ final class LeaseService implements BindableService {
     private void timeToLive(LeaseTimeToLiveRequest request, Responder responder) {
         GuardedStore store = responder.store();
         CompletableFuture<Optional<LeaseStatus>> asked = request.getID() > 0
-                ? store.leaseAsync(request.getID())
+                ? store.sharedLeases()
+                        .status(
+                                request.getID(),
+                                work -> context.resources().readers().execute(responder.connectionBudget(), work))
                 : CompletableFuture.completedFuture(Optional.empty());
         Reading.when(asked, responder, found -> {
             LeaseTimeToLiveResponse.Builder response = LeaseTimeToLiveResponse.newBuilder()
@@ -191,18 +193,11 @@ final class LeaseService implements BindableService {
     }
 
     private static void addKeys(Lease lease, LeaseTimeToLiveResponse.Builder response, Responder responder) {
-        long bytes = 0;
-        byte[] after = {};
-        for (boolean more = true; more; ) {
-            HeldKeys page = responder.store().heldKeys(lease, after, PAGE_MAX);
-            for (Key key : page.keys()) {
-                after = key.bytes();
-                response.addKeys(UnsafeByteOperations.unsafeWrap(after));
-                bytes += ITEM_BYTES + after.length;
-            }
-            requireRoom(bytes, responder);
-            more = page.more();
-        }
+        AtomicLong bytes = new AtomicLong();
+        responder.store().sharedLeases().forEachKey(lease, key -> {
+            requireRoom(bytes.addAndGet(ITEM_BYTES + key.size()), responder);
+            response.addKeys(UnsafeByteOperations.unsafeWrap(key.bytes()));
+        });
     }
 
     /// A lease in a list. Immutable.

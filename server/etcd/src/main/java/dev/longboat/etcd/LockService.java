@@ -29,7 +29,7 @@ final class LockService implements BindableService {
     @Override
     public ServerServiceDefinition bindService() {
         return new ServiceAssembly(LockGrpc.getServiceDescriptor())
-                .method(LockGrpc.getLockMethod(), context.requests(LockRequest.parser()), context.unary(this::lock))
+                .method(LockGrpc.getLockMethod(), context.requests(LockRequest.parser()), context.write(this::lock))
                 .method(
                         LockGrpc.getUnlockMethod(),
                         context.requests(UnlockRequest.parser()),

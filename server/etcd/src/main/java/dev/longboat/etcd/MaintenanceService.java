@@ -1,5 +1,7 @@
 package dev.longboat.etcd;
 
+import dev.longboat.access.Alarms;
+import dev.longboat.access.Principal;
 import dev.longboat.api.SpaceAlarm;
 import dev.longboat.api.StoreStatistics;
 import dev.longboat.calls.CallResources;
@@ -30,11 +32,11 @@ import dev.longboat.proto.v1.ClusterStatus;
 import dev.longboat.proto.v1.NodeState;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
+import io.grpc.Status;
 
 /// Implements etcd's service `Maintenance`. Its handlers never block. Safe for concurrent use.
 final class MaintenanceService implements BindableService {
-    private static final String NO_ACTIVATING =
-            "Longboat raises and ends its alarms by itself, by the free space of" + " the disk and by lbserver --quota";
+
     private static final String NO_DOWNGRADING = "Longboat has no downgrade to another version of etcd. To go back to"
             + " an earlier release of Longboat, run lbclient restore with a backup from that release";
 
@@ -96,7 +98,7 @@ final class MaintenanceService implements BindableService {
         long index = node.getRole() == NodeState.Role.ALONE ? store.revision() : node.getAppliedIndex();
         StatusResponse.Builder status = StatusResponse.newBuilder()
                 .setHeader(header)
-                .setVersion(EtcdVersion.SERVER)
+                .setVersion(context.options().version().server())
                 .setDbSize(store.space().usedBytes())
                 .setDbSizeInUse(store.space().usedBytes())
                 .setDbSizeQuota(store.space().quotaBytes())
@@ -114,10 +116,12 @@ final class MaintenanceService implements BindableService {
         if (store.space().alarm() != SpaceAlarm.NONE) {
             status.addErrors("memberID:" + Long.toUnsignedString(header.getMemberId()) + " alarm:NOSPACE ");
         }
+        RaisedAlarms.of(resources.access().alarms())
+                .forEach(alarm -> status.addErrors(
+                        "memberID:" + Long.toUnsignedString(alarm.getMemberID()) + " alarm:" + alarm.getAlarm() + " "));
         responder.answer(Reply.of(status.build()));
     }
 
-    /// Our alarms end by themselves, so there is never one to deactivate.
     private void alarm(AlarmRequest request, Responder responder) {
         responder.store().requireLogin();
         switch (request.getAction()) {
@@ -126,13 +130,33 @@ final class MaintenanceService implements BindableService {
                         resources.membership().status(),
                         responder,
                         status -> responder.answer(Reply.of(alarms(status, request.getAlarm()))));
-            case DEACTIVATE -> {
-                requireAdmin(responder, "end an alarm");
-                responder.answer(
-                        Reply.of(AlarmResponse.newBuilder().setHeader(header()).build()));
+            case ACTIVATE, DEACTIVATE -> {
+                requireAdmin(responder, "change alarms");
+                resources.readers().write(responder, () -> changeAlarm(request, responder));
             }
-            case ACTIVATE, UNRECOGNIZED -> ClusterService.refuse(responder, NO_ACTIVATING);
+            case UNRECOGNIZED ->
+                responder.fail(EtcdFailures.verbatim(Status.Code.INVALID_ARGUMENT, "unknown action for an alarm"));
         }
+    }
+
+    /// The alarm of a full store is not changed by this. It ends by itself.
+    private void changeAlarm(AlarmRequest request, Responder responder) {
+        AlarmResponse.Builder changed = AlarmResponse.newBuilder();
+        if (request.getAlarm() == AlarmType.NOSPACE || request.getAlarm() == AlarmType.CORRUPT) {
+            AlarmMember alarm = AlarmMember.newBuilder()
+                    .setMemberID(request.getMemberID())
+                    .setAlarm(request.getAlarm())
+                    .build();
+            Alarms alarms = resources.access().alarms();
+            Principal by = responder.store().principal();
+            if (request.getAction() == AlarmRequest.AlarmAction.ACTIVATE) {
+                alarms.raise(by, RaisedAlarms.name(alarm));
+                changed.addAlarms(alarm);
+            } else if (alarms.disarm(by, RaisedAlarms.name(alarm))) {
+                changed.addAlarms(alarm);
+            }
+        }
+        responder.done(Reply.of(changed.setHeader(header()).build()));
     }
 
     /// @param wanted the kind of alarms to list; `NONE` for all
@@ -147,6 +171,10 @@ final class MaintenanceService implements BindableService {
                         .setAlarm(AlarmType.NOSPACE));
             }
         }
+        RaisedAlarms.of(resources.access().alarms())
+                .filter(alarm -> wanted == AlarmType.NONE || wanted == alarm.getAlarm())
+                .filter(alarm -> !alarms.getAlarmsList().contains(alarm))
+                .forEach(alarms::addAlarms);
         return alarms.build();
     }
 

@@ -67,6 +67,15 @@ final class PendingResponse implements PacedSender.Source {
     ///
     /// @return whether there is room
     boolean tryHold(long bytes) {
+        if (tryHoldSpare(bytes)) {
+            return true;
+        }
+        boolean fits = budget.tryTake(bytes);
+        takenBytes += fits ? bytes : 0;
+        return fits;
+    }
+
+    private boolean tryHoldSpare(long bytes) {
         if (takenBytes + bytes <= LOADED_BYTES_MIN) {
             budget.take(bytes);
         } else if (overdrawnBytes > 0 || budget.room() - bytes < budget.roomMax() / 4 || !budget.tryTake(bytes)) {
@@ -89,7 +98,7 @@ final class PendingResponse implements PacedSender.Source {
         if (overdrawnBytes + bytes > OVERDRAFT_BYTES_MAX) {
             throw new RefusedException(AnswerSender.tooLarge(overdrawnBytes + bytes, OVERDRAFT_BYTES_MAX));
         }
-        if (!tryHold(bytes)) {
+        if (!tryHoldSpare(bytes)) {
             throw new RefusedException(Failure.overloaded("bytes of responses", budget.roomMax()));
         }
     }
@@ -161,6 +170,7 @@ final class PendingResponse implements PacedSender.Source {
             if (laterBytes > 0) {
 
                 waits = true;
+                responses.context().metrics().calls().countSent(reply);
                 responses
                         .sender()
                         .send(

@@ -8,6 +8,7 @@ import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
 import dev.longboat.calls.ConnectionBudget;
 import dev.longboat.engine.Watch;
+import dev.longboat.etcd.metrics.SizeRefusals;
 import dev.longboat.etcdproto.Event;
 import dev.longboat.etcdproto.WatchCreateRequest;
 import dev.longboat.etcdproto.WatchResponse;
@@ -220,20 +221,25 @@ final class Watcher implements AutoCloseable {
                 return;
             }
             if (!isLoadable(each)) {
-                endBefore(each.revision(), "a value has more than " + KeyValues.LOADED_BYTES_MAX + " bytes");
+                endAsTooLarge(each.revision(), "a value has more than " + KeyValues.LOADED_BYTES_MAX + " bytes");
                 return;
             }
             Event event = event(each);
             unsent.add(event);
             unsentBytes += bytes(event);
             if (!mayFragment && unsentHeapBytes() > responseBytesMax) {
-                endBefore(
+                endAsTooLarge(
                         each.revision(), "the events of a revision are too large for one response; ask for fragments");
                 return;
             }
             partial = each.revision() > batch.revision();
         }
         read = batch.revision();
+    }
+
+    private void endAsTooLarge(long revision, String why) {
+        context.metrics().refusals().note(SizeRefusals.Limit.RESPONSE, "a watcher", why);
+        endBefore(revision, why);
     }
 
     private static boolean isLoadable(WatchEvent event) {

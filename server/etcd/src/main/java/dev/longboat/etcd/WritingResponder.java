@@ -8,19 +8,14 @@ import dev.longboat.calls.Responder;
 import dev.longboat.grpc.Failure;
 import java.util.function.BooleanSupplier;
 
-/// The responder of a write, whose store also counts the permissions that only write. A handler
-/// that gets one must call [GuardedStore#requireReading] before it returns previous versions. Safe
-/// for concurrent use.
+/// The responder of a write, whose store has etcd's rules: it counts the permissions that only
+/// write, and shares leases by their keys. A handler that gets one must call
+/// [GuardedStore#requireReading] before it returns previous versions. Safe for concurrent use.
 record WritingResponder(Responder responder) implements Responder {
-    /// Returns the same responder if its caller has no such permissions.
-    static Responder of(Responder responder) {
-        GuardedStore store = responder.store();
-        return store.withWriteOnly() == store ? responder : new WritingResponder(responder);
-    }
 
     @Override
     public GuardedStore store() {
-        return responder.store().withWriteOnly();
+        return responder.store().withWriteOnly().withSharedLeases();
     }
 
     @Override

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.longboat.etcdproto.AlarmRequest;
+import dev.longboat.etcdproto.AlarmType;
 import dev.longboat.etcdproto.AuthDisableRequest;
 import dev.longboat.etcdproto.AuthEnableRequest;
 import dev.longboat.etcdproto.AuthGrpc;
@@ -25,7 +27,10 @@ import dev.longboat.etcdproto.DeleteRangeRequest;
 import dev.longboat.etcdproto.KVGrpc;
 import dev.longboat.etcdproto.LeaseGrantRequest;
 import dev.longboat.etcdproto.LeaseGrpc;
+import dev.longboat.etcdproto.LeaseKeepAliveRequest;
 import dev.longboat.etcdproto.LeaseRevokeRequest;
+import dev.longboat.etcdproto.LeaseTimeToLiveRequest;
+import dev.longboat.etcdproto.MaintenanceGrpc;
 import dev.longboat.etcdproto.Permission;
 import dev.longboat.etcdproto.PutRequest;
 import dev.longboat.etcdproto.RangeRequest;
@@ -33,10 +38,13 @@ import dev.longboat.etcdproto.RequestOp;
 import dev.longboat.etcdproto.TxnRequest;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
+import io.grpc.CallOptions;
 import io.grpc.ClientInterceptor;
+import io.grpc.ClientInterceptors;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.AfterEach;
@@ -319,5 +327,77 @@ final class AuthTest {
         assertRefused(
                 EtcdError.PERMISSION_DENIED,
                 () -> kv.compact(CompactionRequest.newBuilder().setRevision(2).build()));
+    }
+
+    private long leaseWith(String... keys) {
+        long id = LeaseGrpc.newBlockingStub(etcd.channel)
+                .leaseGrant(LeaseGrantRequest.newBuilder().setTTL(60).build())
+                .getID();
+        for (String key : keys) {
+            etcd.kv.put(put(key).setLease(id).build());
+        }
+        return id;
+    }
+
+    private long renew(ClientInterceptor user, long id) {
+        var channel = ClientInterceptors.intercept(etcd.channel, user);
+        return ClientCalls.blockingUnaryCall(
+                        channel.newCall(LeaseGrpc.getLeaseKeepAliveMethod(), CallOptions.DEFAULT),
+                        LeaseKeepAliveRequest.newBuilder().setID(id).build())
+                .getTTL();
+    }
+
+    @Test
+    void leaseOfAnother_followsTheRightsToAllItsKeys() {
+        long writable = leaseWith("a1", "a2");
+        long readable = leaseWith("a3", "b");
+        long hidden = leaseWith("a4", "c");
+        long empty = leaseWith();
+        ClientInterceptor ada =
+                ada(permission(Permission.Type.READWRITE, "a", "b"), permission(Permission.Type.READ, "b", ""));
+        var leases = LeaseGrpc.newBlockingStub(etcd.channel).withInterceptors(ada);
+        var ask = LeaseTimeToLiveRequest.newBuilder().setKeys(true);
+
+        for (long id : new long[] {readable, hidden, empty}) {
+            assertRefused(EtcdError.PERMISSION_DENIED, () -> renew(ada, id));
+            assertRefused(
+                    EtcdError.PERMISSION_DENIED,
+                    () -> etcd.kv
+                            .withInterceptors(ada)
+                            .put(put("a5").setLease(id).build()));
+            assertRefused(
+                    EtcdError.PERMISSION_DENIED,
+                    () -> leases.leaseRevoke(
+                            LeaseRevokeRequest.newBuilder().setID(id).build()));
+        }
+        assertRefused(
+                EtcdError.PERMISSION_DENIED,
+                () -> leases.leaseTimeToLive(ask.setID(hidden).build()));
+        assertThat(leases.leaseTimeToLive(ask.setID(readable).build()).getKeysList())
+                .containsExactly(bytes("a3"), bytes("b"));
+        assertThat(renew(ada, writable)).isEqualTo(60);
+        etcd.kv.withInterceptors(ada).put(put("a5").setLease(writable).build());
+        leases.leaseRevoke(LeaseRevokeRequest.newBuilder().setID(writable).build());
+        assertThat(renew(ada, writable)).isZero();
+        assertThat(etcd.store.statistics().keys()).isEqualTo(4);
+
+        etcd.store.put("c", "without a lease");
+        assertThat(renew(ada, hidden)).isEqualTo(60);
+        etcd.kv.withInterceptors(ada).put(put("a5").setLease(hidden).build());
+    }
+
+    @Test
+    void alarms_areOnlyForAdministrators() {
+        ClientInterceptor ada = ada(permission(Permission.Type.READWRITE, "a", "b"));
+        AlarmRequest raise = AlarmRequest.newBuilder()
+                .setAction(AlarmRequest.AlarmAction.ACTIVATE)
+                .setAlarm(AlarmType.NOSPACE)
+                .build();
+
+        assertRefused(
+                EtcdError.PERMISSION_DENIED,
+                () -> MaintenanceGrpc.newBlockingStub(etcd.channel)
+                        .withInterceptors(ada)
+                        .alarm(raise));
     }
 }

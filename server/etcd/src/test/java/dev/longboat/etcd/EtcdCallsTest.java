@@ -38,7 +38,7 @@ final class EtcdCallsTest {
 
     private static <Q, R> Status told(MethodDescriptor<Q, R> method, Metadata headers) {
         RecordedCall<Q, R> client = new RecordedCall<>(method);
-        var _ = new EtcdCalls().interceptCall(client, headers, (call, _) -> {
+        var _ = new EtcdCalls((_, _) -> {}).interceptCall(client, headers, (call, _) -> {
             call.close(CUT_OFF.status(), CUT_OFF.trailers());
             return new ServerCall.Listener<>() {};
         });

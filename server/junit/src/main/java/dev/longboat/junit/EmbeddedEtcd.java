@@ -127,9 +127,9 @@ public final class EmbeddedEtcd implements Closeable {
         EventLoopGroup loop = SocketTransport.loops(1, "lb-etcd-loop");
         parts.push(() -> loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly());
         LocalMember local = new LocalMember(() -> endpoint().toString(), store::statistics);
-        List<ServerServiceDefinition> services =
-                new EtcdServices(resources, store::id, local, EtcdOptions.DEFAULTS).definitions();
-        Pages pages = new Pages(resources, store::statistics, () -> "", _ -> Optional.empty());
+        EtcdServices etcd = new EtcdServices(resources, store::id, local, EtcdOptions.DEFAULTS);
+        List<ServerServiceDefinition> services = etcd.definitions();
+        Pages pages = new Pages(etcd.context(), store::statistics, () -> "", _ -> Optional.empty(), _ -> true);
         Gateway gateway = new Gateway(resources, services, EtcdOptions.DEFAULTS, pages, loop, Optional.empty());
         ConnectionSlots slots = new ConnectionSlots(CONNECTIONS_MAX, new TlsHandshakes(BUDGET_BYTES));
         ConnectionGate gate = new ConnectionGate(slots, BUDGET_BYTES, false).sharedWith(gateway::serve);

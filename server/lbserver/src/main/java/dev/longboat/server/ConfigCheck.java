@@ -42,6 +42,7 @@ final class ConfigCheck {
         } catch (ConfigException e) {
             faults.addAll(e.faults());
         }
+        dataOfEtcd(config).ifPresent(faults::add);
         notADirectory(Setting.DATA, config.data()).ifPresent(faults::add);
         config.site()
                 .flatMap(SiteConfig::keys)
@@ -51,6 +52,16 @@ final class ConfigCheck {
             throw new ConfigException(faults);
         }
         Listening.of(config).free().close();
+    }
+
+    /// Returns the fault of a data directory of etcd, with the steps that bring its keys over.
+    static Optional<String> dataOfEtcd(ServerConfig config) {
+        return Optional.of(config.data())
+                .filter(data -> Files.exists(data.resolve("member/snap/db"))
+                        && !Files.exists(data.resolve(DataDirectory.IDENTITY)))
+                .map(data -> data
+                        + " is a data directory of etcd, which Longboat cannot open. Nothing was changed. Leave etcd running on it,"
+                        + " give --data a new directory, and run: lbclient import etcd://HOST:2379");
     }
 
     /// Returns a warning if this user could not write to the data directory. It is no fault,

@@ -67,6 +67,11 @@ final class ServerRun {
         Signals.handle(end::complete);
         String version = Version.current();
         try {
+            Optional<String> foreign = ConfigCheck.dataOfEtcd(config);
+            if (foreign.isPresent()) {
+                tell(foreign.get());
+                return ExitCode.DATA_FOREIGN;
+            }
             return config.node().isPresent() ? runNode(version) : runAlone(version);
         } catch (UncheckedIOException e) {
             return told(e);

@@ -28,7 +28,9 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -191,5 +193,104 @@ final class EtcdGatewayTest {
         return KVGrpc.newBlockingStub(servers.connect(NettyChannelBuilder.forAddress(
                         "127.0.0.1", EtcdServers.port(server))
                 .sslContext(GrpcSslContexts.configure(tls, SslProvider.JDK).build())));
+    }
+
+    @Test
+    void raisedAlarms_refuseWritesOverARestart_untilTheyAreDisarmed() throws Exception {
+        String alarm = "/v3/maintenance/alarm";
+        String noSpace = "{\"action\":\"ACTIVATE\",\"memberID\":7,\"alarm\":\"NOSPACE\"}";
+        try (RunningServer first = servers.start(Map.of())) {
+            assertThat(post(first, alarm, noSpace)).contains("NOSPACE");
+        }
+        RunningServer server = servers.start(Map.of());
+
+        assertThat(post(server, alarm, "{}")).endsWith("[{\"memberID\":\"7\",\"alarm\":\"NOSPACE\"}]}");
+        assertThat(post(server, "/v3/kv/put", PUT)).contains("database space exceeded");
+        assertThat(post(server, "/v3/kv/deleterange", GET)).startsWith("HTTP/1.1 200");
+        assertThat(get(server, "/health")).contains("ALARM NOSPACE");
+        assertThat(post(server, alarm, noSpace.replace("ACT", "DEACT"))).contains("NOSPACE");
+        assertThat(post(server, "/v3/kv/put", PUT)).startsWith("HTTP/1.1 200");
+
+        post(server, alarm, noSpace.replace("NOSPACE", "CORRUPT"));
+        assertThat(post(server, "/v3/kv/deleterange", GET)).contains("corrupt cluster");
+        assertThat(post(server, "/v3/kv/range", GET)).startsWith("HTTP/1.1 200");
+        assertThat(get(server, "/readyz")).startsWith("HTTP/1.1 503");
+    }
+
+    @Test
+    void metricsOfEtcd_countWhatHappened() throws Exception {
+        RunningServer server = servers.start(Map.of(Setting.QUOTA, "1GiB", Setting.ETCD_VERSION, "3.6.5"));
+        String put = "grpc_method=\"Put\",grpc_service=\"etcdserverpb.KV\",grpc_type=\"unary\"} ";
+
+        post(server, "/v3/kv/put", PUT);
+        post(server, "/v3/kv/put", "{}");
+
+        assertThat(get(server, "/metrics").lines())
+                .contains(
+                        "etcd_server_quota_backend_bytes 1073741824",
+                        "etcd_cluster_version{cluster_version=\"3.6\"} 1",
+                        "etcd_server_leader_changes_seen_total 1",
+                        "etcd_server_is_learner 0",
+                        "etcd_server_proposals_pending 0",
+                        "etcd_network_client_grpc_received_bytes_total 6",
+                        "grpc_server_started_total{" + put + 2,
+                        "grpc_server_handled_total{grpc_code=\"OK\"," + put + 1,
+                        "grpc_server_handled_total{grpc_code=\"InvalidArgument\"," + put + 1)
+                .anyMatch(line -> line.matches("etcd_disk_wal_fsync_duration_seconds_count [1-9]"));
+        assertThat(get(server, "/version")).contains("\"3.6.5\"", "\"3.6.0\"");
+    }
+
+    @Test
+    void clientCertAuth_admitsEveryCertificate_andWithoutOneOnlyHealth() throws Exception {
+        Authority authority = Authority.create("Operator", Instant.now());
+        authority
+                .server(List.of("127.0.0.1"), Instant.now())
+                .write(folder.resolve("server.crt"), folder.resolve("server.key"));
+        authority.own().write(folder.resolve("ca.crt"), folder.resolve("ca.key"));
+        RunningServer server = servers.start(Map.of(
+                Setting.TLS_CERT,
+                folder + "/server.crt",
+                Setting.TLS_KEY,
+                folder + "/server.key",
+                Setting.TLS_CLIENT_CA,
+                folder + "/ca.crt",
+                Setting.TLS_CLIENT_CERT_AUTH,
+                "true",
+                Setting.HTTP_PORT,
+                "0"));
+        KeyedCertificate anna = authority.client("anna", Instant.now());
+        String etcd = server.etcd().orElseThrow().url();
+        String web =
+                "https://127.0.0.1:" + server.web().orElseThrow().listening().port();
+
+        assertThat(statuses(
+                        trusting(authority).keyManager(anna.key(), anna.chain()), etcd + "/metrics", web + "/metrics"))
+                .containsOnly(200);
+        assertThat(statuses(trusting(authority), etcd + "/health", etcd + "/readyz", web + "/health/ready"))
+                .containsOnly(200);
+        assertThat(statuses(
+                        trusting(authority),
+                        etcd + "/metrics",
+                        etcd + "/version",
+                        etcd + "/v3/kv/range",
+                        web + "/metrics",
+                        web + "/"))
+                .containsOnly(401);
+        assertThatThrownBy(() -> kv(server, trusting(authority)).range(RangeRequest.getDefaultInstance()))
+                .hasMessageStartingWith("UNAVAILABLE");
+    }
+
+    private static List<Integer> statuses(SslContextBuilder tls, String... urls) throws Exception {
+        List<Integer> statuses = new ArrayList<>();
+        try (HttpClient http = HttpClient.newBuilder()
+                .sslContext(((JdkSslContext) tls.build()).context())
+                .build()) {
+            for (String url : urls) {
+                statuses.add(http.send(
+                                HttpRequest.newBuilder(URI.create(url)).build(), HttpResponse.BodyHandlers.discarding())
+                        .statusCode());
+            }
+        }
+        return statuses;
     }
 }

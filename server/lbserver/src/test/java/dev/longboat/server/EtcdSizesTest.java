@@ -1,6 +1,7 @@
 package dev.longboat.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
@@ -105,6 +106,29 @@ final class EtcdSizesTest {
     }
 
     @Test
+    void longPutsBeyondTheBudget_wait() throws Exception {
+        PutRequest put = PutRequest.newBuilder()
+                .setKey(ALL.getKey())
+                .setValue(ByteString.copyFrom(value(0)))
+                .build();
+
+        for (var done : Stream.generate(() -> KVGrpc.newFutureStub(channel).put(put))
+                .limit(100)
+                .toList()) {
+            assertThat(done.get().hasHeader()).isTrue();
+        }
+
+        assertThat(server.store().revision()).isEqualTo(101);
+        assertThatThrownBy(() -> KVGrpc.newBlockingStub(channel)
+                        .put(put.toBuilder()
+                                .setValue(ByteString.copyFrom(new byte[2 << 20]))
+                                .build()))
+                .hasMessageContaining("request is too large");
+        assertThat(http("/metrics", "")).contains("longboat_etcd_refusals_total{limit=\"request\"} 1\n");
+        awaitNothingHeld();
+    }
+
+    @Test
     void clientsThatLeave_giveUpTheirTurns() throws Exception {
         fill();
         for (int i = 0; i < 5; i++) { // More than are sent at a time.
@@ -137,6 +161,7 @@ final class EtcdSizesTest {
     }
 
     @Test
+    @Tag("ci")
     void sortsBeyondTheBudget_takeTurns() throws Exception {
         fill();
         RangeRequest sorted =

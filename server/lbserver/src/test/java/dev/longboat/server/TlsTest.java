@@ -496,7 +496,7 @@ final class TlsTest {
     }
 
     @Test
-    void requiredCertificate_isNeededOnEveryPort() throws Exception {
+    void requiredCertificate_isNeededForAllButHealth() throws Exception {
         Authority authority = Authority.create("Operator", Instant.now());
         server(authority).write(folder.resolve("server.crt"), folder.resolve("server.key"));
         authority.own().write(folder.resolve("ca.crt"), folder.resolve("ca.key"));
@@ -526,7 +526,7 @@ final class TlsTest {
         assertThatThrownBy(() -> ask(nobody, textPort, "GET key\n")).isInstanceOf(IOException.class);
         URI live = URI.create(
                 "https://127.0.0.1:" + server.web().orElseThrow().listening().port() + "/health/live");
-        assertThatThrownBy(() -> fetch(nobody, live)).isInstanceOf(IOException.class);
+        assertThat(fetch(nobody, live).statusCode()).isEqualTo(200);
     }
 
     @Test

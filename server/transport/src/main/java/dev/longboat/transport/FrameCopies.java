@@ -10,6 +10,7 @@ import io.netty.handler.codec.http2.Http2FrameListener;
 import io.netty.handler.codec.http2.Http2FrameListenerDecorator;
 import io.netty.handler.codec.http2.Http2Stream;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntConsumer;
 
 /// Gives gRPC copies of the frames that it may keep. A frame is a slice of the buffer in which it
 /// has arrived, so a single byte would keep all of that in memory. Short copies are counted while
@@ -25,7 +26,7 @@ final class FrameCopies extends Http2FrameListenerDecorator {
     private final Http2Connection connection;
     private final Http2Connection.PropertyKey key;
 
-    /// Marks the streams whose calls wait for their first frame.
+    /// Marks the streams whose calls wait for their first frame, with whom to tell its length.
     private final Http2Connection.PropertyKey expected;
 
     FrameCopies(Http2Connection connection, Http2FrameListener next) {
@@ -36,10 +37,12 @@ final class FrameCopies extends Http2FrameListenerDecorator {
     }
 
     /// Notes that a call will take its first request at once. A refused call never does.
-    void expect(int id) {
+    ///
+    /// @param length is told how long the request is; one longer than a frame may then be left waiting
+    void expect(int id, IntConsumer length) {
         Http2Stream stream = connection.stream(id);
         if (stream != null) {
-            stream.setProperty(expected, true);
+            stream.setProperty(expected, length);
         }
     }
 
@@ -47,8 +50,12 @@ final class FrameCopies extends Http2FrameListenerDecorator {
     public int onDataRead(ChannelHandlerContext from, int id, ByteBuf data, int padding, boolean isLast)
             throws Http2Exception {
         int bytes = data.readableBytes();
-        boolean isExpected = connection.stream(id).removeProperty(expected) != null;
-        if (isExpected && bytes >= PREFIX_BYTES && data.getInt(data.readerIndex() + 1) == bytes - PREFIX_BYTES) {
+        IntConsumer waiting = connection.stream(id).removeProperty(expected);
+        int length = bytes >= PREFIX_BYTES ? data.getInt(data.readerIndex() + 1) : 0;
+        if (waiting != null) {
+            waiting.accept(length);
+        }
+        if (waiting != null && length == bytes - PREFIX_BYTES) {
             return super.onDataRead(from, id, data, padding, isLast); // A whole request, which is not kept.
         }
         ByteBuf copy = bytes < FRAME_BYTES

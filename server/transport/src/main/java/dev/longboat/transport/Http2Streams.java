@@ -23,10 +23,14 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntConsumer;
 import java.util.function.LongConsumer;
 
 /// The streams of one HTTP/2 connection in Netty. Safe for concurrent use.
 final class Http2Streams implements StreamControl {
+    /// gRPC gives a connection the window of one stream, which may be far too small for all of them.
+    private static final int CONNECTION_WINDOW_BYTES = 4 << 20;
+
     /// How many bytes may arrive before those that wait are counted again.
     private static final int UNCOUNTED_BYTES_MAX = 64 << 10;
 
@@ -221,6 +225,9 @@ final class Http2Streams implements StreamControl {
         connection.pipeline().addBefore(context.name(), null, streams.new Departures());
         var _ = connection.closeFuture().addListener(_ -> backlogs.note(streams, 0));
         streams.handler.connection().addListener(streams.new Answered());
+        Http2Connection all = streams.handler.connection();
+        streams.widenWindow(
+                0, CONNECTION_WINDOW_BYTES - all.local().flowController().initialWindowSize(all.connectionStream()));
         return streams;
     }
 
@@ -232,7 +239,25 @@ final class Http2Streams implements StreamControl {
     @Override
     public void admit(int stream) {
         ended.admit(stream);
-        copies.expect(stream);
+        copies.expect(stream, _ -> {});
+    }
+
+    @Override
+    public void onRequestLength(int stream, IntConsumer told) {
+        copies.expect(stream, told);
+    }
+
+    @Override
+    public void widenWindow(int stream, int bytes) {
+        Http2Stream open = handler.connection().stream(stream);
+        if (open != null && bytes > 0 && (stream == 0 || open.state().remoteSideOpen())) {
+            try {
+                handler.connection().local().flowController().incrementWindowSize(open, bytes);
+            } catch (Http2Exception e) {
+                handler.onError(context, false, e);
+            }
+            handler.flush(context);
+        }
     }
 
     @Override

@@ -199,6 +199,7 @@ final class Serving {
             if (monitoring.isAboutHealth(head)) {
                 return atOnce(monitoring.health(head), reply, body);
             }
+            visitors.requireAdmitted(connection.encryption());
             originCheck.check(head);
             if (!hasRoom) {
                 throw new RefusedException(connection.connectionBudget().refusal());

@@ -111,8 +111,8 @@ final class OpenWeb implements AutoCloseable {
         metrics.measureHistory(store.space()::historySince, Clock.system());
         port = freePort();
         WebNetwork network = new WebNetwork(loops, this::admit, budget, encryption, Set.of("db1"), Set.of());
-        WebContent content =
-                new WebContent(health, () -> metrics, () -> sites, new Visitors(access, _ -> Optional.empty()));
+        WebContent content = new WebContent(
+                health, () -> metrics, () -> sites, new Visitors(access, _ -> Optional.empty(), _ -> true));
         WebThreads threads = new WebThreads(requests, reading, longWork, longWork);
         service = WebServer.of(network, content, threads, Clock.system(), times);
         listener = HttpPort.open(

@@ -96,6 +96,11 @@ public final class Access implements Authenticator, AutoCloseable {
         return accounts;
     }
 
+    /// Returns the alarms that administrators raise.
+    public Alarms alarms() {
+        return new Alarms(this, store, register);
+    }
+
     /// Gives nobody any right from now on while there are no users, and enforces those that there
     /// are. For servers that others can reach: no change of users must open them to everybody.
     public void requireUsers() {

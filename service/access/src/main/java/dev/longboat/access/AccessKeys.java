@@ -14,6 +14,7 @@ import dev.longboat.api.Keyspace;
 /// | `who/role/NAME` | a role |
 /// | `who/token/USER/SLOT` | a token of a user |
 /// | `who/certificates/NAME` | when the certificates of a user were ended |
+/// | `who/alarm/NAME` | nothing; one of the [Alarms] is raised |
 /// | `audit/KIND/SLOT` | an event |
 ///
 /// Tokens and events come and go, and a store remembers for ever that a key has existed. So they
@@ -24,6 +25,7 @@ final class AccessKeys {
     static final KeyRange ROLES = range("who/role/");
     static final KeyRange TOKENS = range("who/token/");
     static final KeyRange CERTIFICATES = range("who/certificates/");
+    static final KeyRange ALARMS = range("who/alarm/");
     static final Key CHANGES = key("who/changes");
 
     private AccessKeys() {}
@@ -46,6 +48,10 @@ final class AccessKeys {
 
     static Key certificates(String user) {
         return key("who/certificates/" + user);
+    }
+
+    static Key alarm(String name) {
+        return key("who/alarm/" + name);
     }
 
     static KeyRange events(String kind) {

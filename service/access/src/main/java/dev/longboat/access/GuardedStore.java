@@ -75,9 +75,13 @@ public final class GuardedStore {
     }
 
     GuardedStore(Store store, Principal principal, BiConsumer<String, String> notes) {
+        this(store, principal, principal.leaseRights(), notes);
+    }
+
+    private GuardedStore(Store store, Principal principal, LeaseRights leaseRights, BiConsumer<String, String> notes) {
         this.store = store;
         this.principal = principal;
-        this.leaseRights = principal.leaseRights();
+        this.leaseRights = leaseRights;
         this.notes = notes;
     }
 
@@ -121,6 +125,17 @@ public final class GuardedStore {
                         notes);
     }
 
+    /// Returns this store with transactions that may use leases as [LeaseRights#sharedByKeys] says.
+    public GuardedStore withSharedLeases() {
+        return leaseRights.usesAll() ? this : new GuardedStore(store, principal, leaseRights.sharedByKeys(), notes);
+    }
+
+    /// Returns the leases as the rights to their keys let the principal use them.
+    public SharedLeases sharedLeases() {
+        requireAnyRight();
+        return new SharedLeases(store, this, leaseRights);
+    }
+
     /// Makes sure that the principal may read every key, and so see figures of the whole server.
     public void requireReadingAll() {
         requireOnAll(Right.READ, "see figures of the whole store");
@@ -143,6 +158,9 @@ public final class GuardedStore {
             return CompletableFuture.failedFuture(e);
         }
         CompletableFuture<Commit> done = store.commitAsync(admitted, caller);
+        if (leaseRights.isSharedByKeys()) {
+            done = sharedLeases().explained(transaction, done);
+        }
         return principal.name().isEmpty() ? done : done.thenApply(commit -> noted(transaction, commit));
     }
 
@@ -160,27 +178,7 @@ public final class GuardedStore {
     private Transaction admitted(Transaction transaction) {
         if (principal.rights() != Rights.ALL) {
             requireSomewhere(Right.READ);
-            Needs.of(transaction, new Needs.Sink() {
-                @Override
-                public void right(Right right, KeyRange keys) {
-                    require(right, keys);
-                }
-
-                @Override
-                public void somewhere(Right right) {
-                    requireSomewhere(right);
-                }
-
-                @Override
-                public void lease(long lease) {
-                    requireLease(lease);
-                }
-
-                @Override
-                public void revocation(long lease) {
-                    requireRevocation(lease);
-                }
-            });
+            Needs.of(transaction, new RightsCheck(store, this, leaseRights.isSharedByKeys()));
         }
         // Leases may change while the transaction waits, so the store asks about them again.
         return principal.name().isEmpty() ? transaction : transaction.by(principal.name(), leaseRights);
@@ -220,7 +218,7 @@ public final class GuardedStore {
     }
 
     /// Makes sure that the principal may use a lease, if this node has one with this id.
-    private void requireLease(long id) {
+    void requireLease(long id) {
         if (principal.rights() == Rights.ALL) {
             return;
         }
@@ -232,26 +230,6 @@ public final class GuardedStore {
         if (!leaseRights.mayUse(found.lease())) {
             throw refused(DeniedException.to(
                     principal, "use the lease " + found.lease().id() + " of somebody else"));
-        }
-    }
-
-    /// Makes sure that the principal may revoke a lease. The principal must be allowed to delete
-    /// the keys that one revocation deletes, because they may have lost this right since they
-    /// attached them.
-    private void requireRevocation(long id) {
-        requireLease(id);
-        requireSomewhere(Right.WRITE);
-        Optional<LeaseStatus> found = store.lease(id);
-        if (found.isEmpty() || principal.rights().allowOnAll(Right.WRITE)) {
-            return;
-        }
-        byte[] after = {};
-        int left = Operation.Revoke.KEYS_MAX;
-        while (left > 0) {
-            HeldKeys page = store.heldKeys(found.get().lease(), after, left);
-            page.keys().forEach(key -> require(Right.WRITE, key));
-            after = page.more() ? page.keys().getLast().bytes() : after;
-            left = page.more() ? left - page.keys().size() : 0;
         }
     }
 

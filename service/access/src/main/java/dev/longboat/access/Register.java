@@ -59,6 +59,7 @@ final class Register implements AutoCloseable {
     private volatile boolean isWhole = true;
 
     private volatile UserStores known;
+    private volatile List<String> alarms = List.of();
 
     /// @param reading reads all users and roles
     Register(Store store, AuditTrail trail, Clock clock, Function<Snapshot, People> reading) {
@@ -111,6 +112,8 @@ final class Register implements AutoCloseable {
     /// @param others whether everything else could be read
     private UserStores stores(Snapshot snapshot, boolean others) {
         People people = reading.apply(snapshot);
+        alarms = Found.of(snapshot, AccessKeys.ALARMS, pair -> AccessKeys.name(pair.key()))
+                .all();
         boolean all = others && people.isWhole();
         if (isWhole && !all) {
             LOGGER.log(
@@ -140,6 +143,11 @@ final class Register implements AutoCloseable {
     /// What is known about users now. Never blocks.
     UserStores known() {
         return known;
+    }
+
+    /// The names of the raised [Alarms]. Never blocks.
+    List<String> alarms() {
+        return alarms;
     }
 
     /// Returns a token by its hash, if its user still exists. Never blocks.

@@ -224,6 +224,11 @@ final class Matrix {
     private static void sweeps(List<Use> uses) {
         for (Span keys : BOTH) {
             uses.add(new Use(
+                    "withSharedLeases/0",
+                    keys + "",
+                    on(Right.WRITE, keys),
+                    store -> store.withSharedLeases().commit(Transaction.of(new Operation.Delete(keys.keys())))));
+            uses.add(new Use(
                     "commitLarge/3",
                     keys + "",
                     on(Right.WRITE, keys),
@@ -280,6 +285,11 @@ final class Matrix {
     private static void leases(List<Use> uses) {
         for (long lease : List.of(OWN_LEASE, FOREIGN_LEASE, NO_LEASE)) {
             Predicate<GrantedSpans> rule = forLease(lease);
+            uses.add(new Use(
+                    "sharedLeases/0",
+                    "lease " + lease,
+                    rule,
+                    store -> done(store.sharedLeases().renew(lease, Runnable::run))));
             uses.add(new Use(
                     "renewAsync/1",
                     "lease " + lease,

@@ -3,6 +3,7 @@ package dev.longboat.calls;
 import dev.longboat.disk.Clock;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -23,6 +24,8 @@ public final class CallStatistics {
     private final LongAdder errors = new LongAdder();
     private final LongAdder leaderChanges = new LongAdder();
     private final AtomicReference<String> leader = new AtomicReference<>("");
+    private final AtomicLong ledTerm = new AtomicLong(-1);
+    private final LongAdder elections = new LongAdder();
     private final Pulse pulse;
     private final SlowCalls slowCalls;
     private volatile CountedCall.Times times = (_, _, _) -> {};
@@ -35,6 +38,11 @@ public final class CallStatistics {
         this.startNanos = clock.monotonicNanos();
         this.pulse = new Pulse(clock);
         this.slowCalls = new SlowCalls(clock, pulse);
+    }
+
+    /// The clock by which calls are timed.
+    public Clock clock() {
+        return clock;
     }
 
     /// When the server started, in milliseconds since the epoch.
@@ -121,6 +129,18 @@ public final class CallStatistics {
         if (!before.isEmpty() && !before.equals(name)) {
             leaderChanges.increment();
         }
+    }
+
+    /// Notes that this term has a leader.
+    public void noteLedTerm(long term) {
+        if (ledTerm.getAndAccumulate(term, Math::max) < term) {
+            elections.increment();
+        }
+    }
+
+    /// How many leaders this node has seen elected, also the first, and the same one again.
+    public long elections() {
+        return elections.sum();
     }
 
     /// How often the lead has gone to another node.

@@ -1,6 +1,7 @@
 package dev.longboat.calls;
 
 import java.io.IOException;
+import java.util.function.IntConsumer;
 import java.util.function.LongConsumer;
 
 /// Controls the streams of one connection below gRPC, because gRPC cannot take back what it was
@@ -64,4 +65,13 @@ public interface StreamControl {
     default boolean sendPaced(int stream, Reply reply) throws IOException {
         return false;
     }
+
+    /// Tells how long the first request of a stream says it is, before its call gets any of it; 0 if
+    /// that is unknown. Both are called on the connection's event loop.
+    default void onRequestLength(int stream, IntConsumer told) {
+        told.accept(0);
+    }
+
+    /// Lets the client of a stream send this many more bytes. Called on the connection's event loop.
+    default void widenWindow(int stream, int bytes) {}
 }

@@ -1,11 +1,13 @@
 package dev.longboat.grpc;
 
+import dev.longboat.calls.PeerTraffic;
 import dev.longboat.proto.v1.ClusterChange;
 import dev.longboat.proto.v1.ClusterChanged;
 import dev.longboat.proto.v1.ClusterStatus;
 import dev.longboat.proto.v1.NodeState;
 import dev.longboat.proto.v1.NodeVacuum;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /// The place of a server in its cluster, as the APIs tell it. No method blocks, and none checks
@@ -25,5 +27,10 @@ public interface Membership {
     /// list is empty for a server that has no cluster.
     default CompletableFuture<List<NodeVacuum>> vacuum(long id) {
         return CompletableFuture.completedFuture(List.of());
+    }
+
+    /// Returns the traffic with each other node by its id, for the metrics of a server.
+    default Map<String, PeerTraffic> traffic() {
+        return Map.of();
     }
 }

@@ -14,6 +14,11 @@ import java.util.stream.Stream;
 /// @param since the revision from which on leases of this author count
 /// @param deletable the keys that a revocation may delete, as ranges in order that do not overlap
 public record LeaseRights(boolean usesAll, String holder, long since, List<KeyRange> deletable) {
+    /// Marks [#sharedByKeys] at the end of `deletable`. It has no keys, so a leader of an earlier
+    /// release allows nothing more for it.
+    private static final KeyRange SHARING =
+            KeyRange.ofStored(new byte[] {Keyspace.SITES.id()}, new byte[] {Keyspace.SITES.id()});
+
     /// Allows everything.
     public static final LeaseRights ALL = new LeaseRights(
             true,
@@ -36,10 +41,29 @@ public record LeaseRights(boolean usesAll, String holder, long since, List<KeyRa
         return usesAll || (!holder.isEmpty() && lease.author().equals(holder) && lease.revision() >= since);
     }
 
+    /// Returns rights by which a transaction may also use the lease of somebody else, if that holds
+    /// keys and all of them are deletable.
+    public LeaseRights sharedByKeys() {
+        return usesAll || isSharedByKeys()
+                ? this
+                : new LeaseRights(
+                        false,
+                        holder,
+                        since,
+                        Stream.concat(deletable.stream(), Stream.of(SHARING)).toList());
+    }
+
+    /// Whether these rights come from [#sharedByKeys].
+    public boolean isSharedByKeys() {
+        return !deletable.isEmpty() && deletable.getLast().equals(SHARING);
+    }
+
     /// Whether a revocation may delete a key. If not, it stops there, and the lease goes on.
     public boolean mayDelete(Key key) {
         int place = Collections.binarySearch(
-                deletable, KeyRange.only(key), Comparator.comparing(KeyRange::storedFrom, Arrays::compareUnsigned));
+                isSharedByKeys() ? deletable.subList(0, deletable.size() - 1) : deletable,
+                KeyRange.only(key),
+                Comparator.comparing(KeyRange::storedFrom, Arrays::compareUnsigned));
         int last = place >= 0 ? place : -place - 2;
         return last >= 0 && deletable.get(last).contains(key);
     }

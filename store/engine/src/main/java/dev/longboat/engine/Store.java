@@ -58,6 +58,7 @@ import dev.longboat.engine.internal.commit.SoloReplicator;
 import dev.longboat.engine.internal.commit.TransactionSize;
 import dev.longboat.engine.internal.commit.TrimChange;
 import dev.longboat.engine.internal.compaction.FileWalk;
+import dev.longboat.engine.internal.lsm.SyncTimer;
 import dev.longboat.optimistic.KeyRenewal;
 import dev.longboat.optimistic.Transactor;
 import java.io.IOException;
@@ -410,6 +411,12 @@ public final class Store implements AtomicOperations, AutoCloseable {
                     "so many keys can be deleted at once only when all nodes are upgraded and have been started");
         }
         return parts.leader().perform(new Request.DeleteAll(keys, afterOwn(author)), this);
+    }
+
+    /// Tells a listener, in place of any earlier one, the nanoseconds of each sync of commits. It runs
+    /// on the writing thread, and must neither block nor throw.
+    public void timeSyncs(LongConsumer nanos) {
+        parts.log().timeSyncs(new SyncTimer(ports.clock(), nanos));
     }
 
     /// Like [#deleteAll], for several deletes and puts that touch no key twice. A put has a value of

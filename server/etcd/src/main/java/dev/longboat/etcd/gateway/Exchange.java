@@ -13,13 +13,13 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.QueryStringDecoder;
-import io.netty.handler.ssl.SslHandler;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /// One request and its response. It gathers the whole body, and then starts a call or answers with
@@ -41,11 +41,18 @@ final class Exchange {
     private final QueryStringDecoder address;
     private final Optional<Routes.Route> route;
     private final Response response;
+    private final Optional<SSLSession> encryption;
     private ByteArrayOutputStream body = new ByteArrayOutputStream(0);
     private long heldBytes;
     private volatile @Nullable GatewayCall<?, ?> call;
 
-    Exchange(Channel channel, HttpRequest request, GatewayCall.Origin origin, Gateway.Content content) {
+    Exchange(
+            Channel channel,
+            HttpRequest request,
+            GatewayCall.Origin origin,
+            Gateway.Content content,
+            Optional<SSLSession> encryption) {
+        this.encryption = encryption;
         this.channel = channel;
         this.request = request;
         this.origin = origin;
@@ -66,7 +73,9 @@ final class Exchange {
 
     /// Refuses the request if its head is reason enough.
     void headCame() {
-        if (isFromPage(request.headers())) {
+        if (!content.pages().admits(address.rawPath(), encryption)) {
+            refuse(Status.UNAUTHENTICATED.withDescription("this server requires a client certificate"));
+        } else if (isFromPage(request.headers())) {
             refuse(Status.PERMISSION_DENIED.withDescription(
                     "web pages may not use this port: the request has the header Origin, or comes from another site"));
         } else if (route.isPresent() && !request.method().equals(HttpMethod.POST)) {
@@ -103,6 +112,7 @@ final class Exchange {
 
     /// Answers with an error, unless there is an answer already, and ends the connection.
     void refuse(Status why) {
+        content.pages().context().metrics().refusals().note("a request by HTTP", why);
         release();
         response.makeLast();
         if (!response.isBegun()) {
@@ -118,6 +128,7 @@ final class Exchange {
         try {
             route.ifPresentOrElse(this::call, this::page);
         } catch (StatusRuntimeException e) {
+            content.pages().context().metrics().refusals().note("a request by HTTP", e.getStatus());
             response.send(e.getStatus());
         } catch (IllegalArgumentException e) {
             response.send(Status.INVALID_ARGUMENT.withDescription(e.getMessage()));
@@ -155,8 +166,7 @@ final class Exchange {
                 address.rawPath(),
                 address.parameters(),
                 request.headers().get("authorization", ""),
-                Optional.ofNullable(channel.pipeline().get(SslHandler.class))
-                        .map(tls -> tls.engine().getSession()));
+                encryption);
         var _ = content.pages()
                 .answer(asked, origin.budget())
                 .thenAcceptAsync(page -> response.send(page.status(), page.type(), page.bytes()), origin.loop());

@@ -17,6 +17,7 @@ import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpRequestDecoder;
 import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.Future;
 import java.io.IOException;
 import java.time.Duration;
@@ -40,6 +41,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> imple
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private final Channel channel;
+    private final Optional<SslHandler> tls;
     private final Gateway.Content content;
     private final GatewayCall.Origin origin;
     private volatile @Nullable Exchange exchange;
@@ -54,6 +56,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> imple
 
     private HttpConnection(Channel channel, Gateway.Content content) {
         this.channel = channel;
+        this.tls = Optional.ofNullable(channel.pipeline().get(SslHandler.class));
         this.content = content;
         ConnectionBudget budget = content.resources().budget().open();
         Attributes ends = Attributes.newBuilder()
@@ -121,7 +124,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> imple
             exchange.response().makeLast();
             return;
         }
-        Exchange begun = new Exchange(channel, request, origin, content);
+        Exchange begun = new Exchange(
+                channel, request, origin, content, tls.map(it -> it.engine().getSession()));
         exchange = begun;
         isBodyArriving = true;
         closeAfter(PATIENCE);

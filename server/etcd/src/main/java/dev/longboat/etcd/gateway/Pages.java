@@ -6,11 +6,12 @@ import dev.longboat.access.CertifiedUser;
 import dev.longboat.access.GuardedStore;
 import dev.longboat.api.SpaceAlarm;
 import dev.longboat.api.StoreStatistics;
-import dev.longboat.calls.CallResources;
 import dev.longboat.calls.ConnectionBudget;
 import dev.longboat.calls.Failures;
+import dev.longboat.etcd.EtcdContext;
 import dev.longboat.etcd.EtcdVersion;
-import dev.longboat.proto.v1.NodeState;
+import dev.longboat.etcd.RaisedAlarms;
+import dev.longboat.etcdproto.AlarmType;
 import io.grpc.Status;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
@@ -20,7 +21,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLSession;
 
@@ -30,15 +33,19 @@ import javax.net.ssl.SSLSession;
 /// @param statistics reads the figures of the whole store; must not block
 /// @param metrics returns the server's own metrics, which follow those with etcd's names
 /// @param users returns the user that a verified certificate names
+/// @param admitted whether a client has shown a certificate, if it must
 public record Pages(
-        CallResources resources,
+        EtcdContext context,
         Supplier<StoreStatistics> statistics,
         Supplier<String> metrics,
-        Function<SSLSession, Optional<CertifiedUser>> users) {
+        Function<SSLSession, Optional<CertifiedUser>> users,
+        Predicate<SSLSession> admitted) {
     private static final String FIGURES = "text/plain; version=0.0.4; charset=utf-8";
+    private static final Pattern HEALTH = Pattern.compile("/health|/(livez|readyz)(/\\w+)?");
+    private static final String NEEDS_INTEGRITY = "data_corruption";
     private static final String NEEDS_LEADER = "linearizable_read";
     private static final List<String> LIVE_CHECKS = List.of("serializable_read");
-    private static final List<String> READY_CHECKS = List.of("data_corruption", "serializable_read", NEEDS_LEADER);
+    private static final List<String> READY_CHECKS = List.of(NEEDS_INTEGRITY, "serializable_read", NEEDS_LEADER);
 
     /// A request for a page. Immutable.
     ///
@@ -65,13 +72,19 @@ public record Pages(
         }
     }
 
+    /// Whether a client may ask for a path of this port. Only health needs no certificate.
+    boolean admits(String path, Optional<SSLSession> encryption) {
+        return encryption.map(admitted::test).orElse(true)
+                || HEALTH.matcher(path).matches();
+    }
+
     /// Returns the page, or why there is none. Never blocks.
     CompletableFuture<Page> answer(Asked asked, ConnectionBudget budget) {
         CompletableFuture<Page> page = new CompletableFuture<>();
         if (!asked.path().equals("/metrics")) {
             complete(page, asked);
-        } else if (!resources.readers().tryExecute(budget, () -> complete(page, asked))) {
-            page.complete(Page.of(resources.readers().refusal().status()));
+        } else if (!context.resources().readers().tryExecute(budget, () -> complete(page, asked))) {
+            page.complete(Page.of(context.resources().readers().refusal().status()));
         }
         return page;
     }
@@ -87,7 +100,7 @@ public record Pages(
     private Page page(Asked asked) {
         Optional<Supplier<Page>> page = Optional.<Supplier<Page>>ofNullable(
                         switch (asked.path()) {
-                            case "/version" -> Pages::version;
+                            case "/version" -> this::version;
                             case "/health" -> () -> health(asked);
                             case "/metrics" -> () -> metrics(asked);
                             default -> null;
@@ -102,16 +115,20 @@ public record Pages(
                 : new Page(HttpResponseStatus.METHOD_NOT_ALLOWED, Response.TEXT, "Method Not Allowed\n");
     }
 
-    private static Page version() {
+    private Page version() {
+        EtcdVersion version = context.options().version();
         return new Page(
                 HttpResponseStatus.OK,
                 Response.JSON,
-                "{\"etcdserver\":\"" + EtcdVersion.SERVER + "\",\"etcdcluster\":\"" + EtcdVersion.CLUSTER + "\"}");
+                "{\"etcdserver\":\"" + version.server() + "\",\"etcdcluster\":\"" + version.minor() + ".0\"}");
     }
 
     private Page health(Asked asked) {
         String reason = "";
-        if (statistics.get().space().alarm() != SpaceAlarm.NONE && !asked.has("exclude", "NOSPACE")) {
+        boolean isFull = statistics.get().space().alarm() != SpaceAlarm.NONE || isRaised(AlarmType.NOSPACE);
+        if (isRaised(AlarmType.CORRUPT) && !asked.has("exclude", "CORRUPT")) {
+            reason = "ALARM CORRUPT";
+        } else if (isFull && !asked.has("exclude", "NOSPACE")) {
             reason = "ALARM NOSPACE";
         } else if (!isReady() && !asked.has("serializable", "true")) {
             reason = "RAFT NO LEADER";
@@ -122,8 +139,13 @@ public record Pages(
                 "{\"health\":\"" + reason.isEmpty() + "\",\"reason\":\"" + reason + "\"}");
     }
 
+    private boolean isRaised(AlarmType type) {
+        return RaisedAlarms.of(context.resources().access().alarms()).anyMatch(alarm -> alarm.getAlarm() == type);
+    }
+
     private boolean isReady() {
-        return resources.node().getReady() && !resources.draining().begun();
+        return context.resources().node().getReady()
+                && !context.resources().draining().begun();
     }
 
     /// Finds the page of all these checks, or that of one of them below it.
@@ -134,18 +156,22 @@ public record Pages(
         return chosen.isEmpty() ? Optional.empty() : Optional.of(() -> verdict(asked, chosen));
     }
 
-    /// A server that answers at all passes every check but one, because it ends when its store
-    /// fails.
+    /// Returns the line of a check. A server that answers at all can read, because it ends when its
+    /// store fails.
+    private String line(String check) {
+        if (check.equals(NEEDS_LEADER) && !isReady()) {
+            return "[-]" + check + " failed: the node is not ready\n";
+        }
+        return check.equals(NEEDS_INTEGRITY) && isRaised(AlarmType.CORRUPT)
+                ? "[-]" + check + " failed: alarm activated: CORRUPT\n"
+                : "[+]" + check + " ok\n";
+    }
+
     private Page verdict(Asked asked, List<String> chosen) {
         List<String> checks =
                 chosen.stream().filter(check -> !asked.has("exclude", check)).toList();
-        boolean fails = checks.contains(NEEDS_LEADER) && !isReady();
-        String lines = checks.stream()
-                .map(check -> fails && check.equals(NEEDS_LEADER)
-                        ? "[-]" + check + " failed: the node is not ready\n"
-                        : "[+]" + check + " ok\n")
-                .collect(Collectors.joining());
-        return fails
+        String lines = checks.stream().map(this::line).collect(Collectors.joining());
+        return lines.contains("[-]")
                 ? new Page(HttpResponseStatus.SERVICE_UNAVAILABLE, Response.TEXT, lines)
                 : new Page(
                         HttpResponseStatus.OK,
@@ -155,27 +181,13 @@ public record Pages(
 
     private Page metrics(Asked asked) {
         storeOf(asked).requireReadingAll();
-        StoreStatistics store = statistics.get();
-        NodeState node = resources.node();
-        boolean leads = node.getRole() == NodeState.Role.LEADER || node.getRole() == NodeState.Role.ALONE;
-        String text = gauge("etcd_server_version{server_version=\"" + EtcdVersion.SERVER + "\"}", 1)
-                + gauge("etcd_cluster_version{cluster_version=\"" + EtcdVersion.MINOR + "\"}", 1)
-                + gauge("etcd_server_has_leader", node.getLeader().isEmpty() ? 0 : 1)
-                + gauge("etcd_server_is_leader", leads ? 1 : 0)
-                + gauge("etcd_mvcc_db_total_size_in_bytes", store.space().usedBytes())
-                + gauge("etcd_debugging_mvcc_keys_total", store.keys())
-                + gauge("etcd_debugging_mvcc_current_revision", store.revision())
-                + metrics.get();
-        return new Page(HttpResponseStatus.OK, FIGURES, text);
-    }
 
-    private static String gauge(String series, long value) {
-        return "# TYPE " + series.split("\\{", 2)[0] + " gauge\n" + series + " " + value + "\n";
+        return new Page(HttpResponseStatus.OK, FIGURES, context.metrics().text(statistics.get()) + metrics.get());
     }
 
     /// The rule is that of `/metrics` on the console's port, where a certificate counts.
     private GuardedStore storeOf(Asked asked) {
-        Authenticator access = resources.access().lastKnown();
+        Authenticator access = context.resources().access().lastKnown();
         String token = asked.authorization();
         if (!token.isEmpty()) {
             return access.by(Authorization.of(token.contains(" ") ? token : "Bearer " + token));

@@ -16,7 +16,9 @@ import io.grpc.ServerStreamTracer;
 import io.grpc.ServerTransportFilter;
 import io.grpc.Status;
 import java.util.Optional;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Counts what a call holds besides the messages that its handler has: the call itself while it is
@@ -29,6 +31,9 @@ public final class CallMeter extends ServerStreamTracer implements ActiveCall {
     /// The bytes of a message that may arrive before any are counted. Most messages are complete by
     /// then.
     private static final int BYTES_UNCOUNTED = 4 << 10;
+
+    /// A request that fits into one frame never waits for memory.
+    private static final int FRAME_BYTES = 16 << 10;
 
     /// The bytes that must leave before a caller counts as reading. Otherwise a caller that takes a
     /// byte now and then could keep the memory of an answer for ever.
@@ -81,10 +86,14 @@ public final class CallMeter extends ServerStreamTracer implements ActiveCall {
 
     private boolean over;
 
+    /// Whether its request waits for memory.
+    private volatile boolean isWaiting;
+
     /// The state that the calls of one connection share. Confined to its event loop.
     private static final class Connection {
         private final ConnectionBudget connectionBudget;
         private final StreamControl streams;
+        private final WaitingRequests waiting;
 
         /// The meter of the call that is just beginning. gRPC creates the meter immediately before
         /// it calls the handler.
@@ -100,6 +109,7 @@ public final class CallMeter extends ServerStreamTracer implements ActiveCall {
         Connection(ConnectionBudget connectionBudget, StreamControl streams) {
             this.connectionBudget = connectionBudget;
             this.streams = streams;
+            this.waiting = new WaitingRequests(connectionBudget, streams);
         }
 
         /// Counts a call that begins, or one that ends if the number is negative.
@@ -214,6 +224,39 @@ public final class CallMeter extends ServerStreamTracer implements ActiveCall {
         }
     }
 
+    /// Like [#begun], for a call whose request waits for memory instead of being refused.
+    ///
+    /// @param read asks for the request, and is told how many bytes of it have memory
+    static void begunWaiting(
+            ServerCall<?, ?> call, ActiveCall begun, ScheduledExecutorService timer, IntConsumer read) {
+        Connection connection = connection(call);
+        CallMeter meter = connection.beginning;
+        begun(call, begun);
+        if (meter == null) {
+            read.accept(0);
+        } else {
+            connection.streams.onRequestLength(meter.stream, bytes -> meter.reserve(connection, bytes, timer, read));
+        }
+    }
+
+    private void reserve(Connection from, int bytes, ScheduledExecutorService timer, IntConsumer read) {
+        if (over || bytes <= FRAME_BYTES || bytes > from.connectionBudget.roomMax() / 2) {
+            read.accept(0);
+            return;
+        }
+        isWaiting = true;
+        from.waiting.add(
+                this,
+                bytes,
+                () -> {
+                    isWaiting = false;
+                    counted = bytes;
+                    from.streams.widenWindow(stream, bytes);
+                    read.accept(bytes);
+                },
+                timer);
+    }
+
     @Override
     public void serverCallStarted(ServerCallInfo<?, ?> started) {
         begin(started.getAttributes());
@@ -235,7 +278,7 @@ public final class CallMeter extends ServerStreamTracer implements ActiveCall {
     public void inboundWireSize(long bytes) {
         arriving += bytes;
         ConnectionBudget from = connectionBudget;
-        if (from == null || arriving <= BYTES_UNCOUNTED || over) {
+        if (from == null || arriving <= Math.max(BYTES_UNCOUNTED, counted) || over) {
             return;
         }
         long more = arriving - counted - refused;
@@ -280,6 +323,9 @@ public final class CallMeter extends ServerStreamTracer implements ActiveCall {
         Connection from = connection;
         if (from != null) {
             var _ = from.tryCount(-callBytes);
+            if (isWaiting) {
+                from.waiting.remove(this);
+            }
         }
     }
 
@@ -290,7 +336,7 @@ public final class CallMeter extends ServerStreamTracer implements ActiveCall {
             return OVER;
         }
         long came = arriving;
-        if (came > 0 || handled == null) {
+        if (came > 0 || handled == null || isWaiting) {
             return came > 0 ? came : AT_REST;
         }
         long position = handled.position();

@@ -44,6 +44,7 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
 
     private final Callers callers;
     private final Authenticator authenticator;
+    private final boolean waitsForMemory;
 
     /// Whom a method serves.
     private enum Callers {
@@ -67,6 +68,16 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
     }
 
     private UnaryMethod(CallResources resources, Handler<Q> handler, FailureReply failures, Callers callers) {
+        this(resources, handler, failures, callers, false);
+    }
+
+    private UnaryMethod(
+            CallResources resources,
+            Handler<Q> handler,
+            FailureReply failures,
+            Callers callers,
+            boolean waitsForMemory) {
+        this.waitsForMemory = waitsForMemory;
         this.resources = resources;
         this.handler = handler;
         this.failures = failures;
@@ -98,6 +109,11 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
         return new UnaryMethod<>(resources, handler, FailureReply.NONE, Callers.STRANGERS);
     }
 
+    /// Returns this method with long requests that wait for memory instead of being refused.
+    public UnaryMethod<Q> waitingForMemory() {
+        return new UnaryMethod<>(resources, handler, failures, callers, true);
+    }
+
     /// Handles the requests of a method. Runs on an event loop and must not block.
     ///
     /// @param <Q> the request
@@ -114,6 +130,10 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
             Authorization shown = Admission.shown(authenticator, call, headers);
             GuardedStore store = admitted(call, shown);
             listener = new UnaryCall(call, shown, store, FreshnessHeader.of(headers, store));
+            if (waitsForMemory) {
+                CallMeter.begunWaiting(call, listener, resources.timer(), listener::read);
+                return listener;
+            }
             CallMeter.begun(call, listener);
         } catch (RuntimeException e) {
             return Admission.refuse(resources, call, e);
@@ -175,6 +195,9 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
         /// fails.
         private int requestBytes;
 
+        /// The bytes of the request for which it has waited, and which are not refused any more.
+        private int grantedBytes;
+
         /// The bytes that the answer takes from the connection's budget until it has left. Written
         /// before the answer is sent.
         private int answerBytes;
@@ -194,6 +217,11 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
             this.budget = CallMeter.connectionBudget(call);
         }
 
+        private void read(int granted) {
+            grantedBytes = granted;
+            call.request(2);
+        }
+
         /// Excludes [#cutOff], which would miss the bytes that are being taken.
         @Override
         public synchronized void onMessage(Received<Q> message) {
@@ -206,7 +234,9 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
                 return;
             }
             if (message instanceof Received.Message<Q>(Q _, int bytes)) {
-                if (!budget.tryTake(bytes + ConnectionBudget.WRITE_BYTES)) {
+                if (bytes < 2 * grantedBytes) { // Its objects take a little more than its bytes.
+                    budget.take(bytes + ConnectionBudget.WRITE_BYTES);
+                } else if (!budget.tryTake(bytes + ConnectionBudget.WRITE_BYTES)) {
                     fail(budget.refusal().notApplied());
                     return;
                 }

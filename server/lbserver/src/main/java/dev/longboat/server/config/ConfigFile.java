@@ -101,13 +101,14 @@ public final class ConfigFile {
         String place = place(name, parser);
         Setting setting = Setting.ofKey(key.toLowerCase(Locale.ROOT)).orElse(null);
         Optional<String> value = value(parser, setting != null && setting.isList(), name, faults);
-        if (value.isEmpty()) {
+        if (value.isEmpty() && (setting != null || EtcdFlags.hint(key).isEmpty())) {
             faults.add(place + ": " + key + " needs one value");
             return;
         }
         if (setting == null) {
-            faults.add(place + ": there is no setting " + key + Nearest.hint(key, Setting.keys()));
-        } else if (given.put(setting, new Given(value.get(), place)) != null) {
+            faults.add(place + ": there is no setting " + key
+                    + EtcdFlags.hint(key).orElseGet(() -> Nearest.hint(key, Setting.keys())));
+        } else if (given.put(setting, new Given(value.orElseThrow(), place)) != null) {
             faults.add(place + ": " + key + " stands here twice");
         }
     }

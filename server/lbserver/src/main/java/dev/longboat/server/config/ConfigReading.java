@@ -289,7 +289,8 @@ public final class ConfigReading {
         Optional<Path> certificate = file(Setting.TLS_CERT);
         Optional<Path> key = file(Setting.TLS_KEY);
         Optional<Path> clientAuthority = file(Setting.TLS_CLIENT_CA);
-        boolean isRequired = flag(Setting.TLS_REQUIRE_CLIENT_CERT);
+        boolean admitsAll = flag(Setting.TLS_CLIENT_CERT_AUTH);
+        boolean isRequired = flag(Setting.TLS_REQUIRE_CLIENT_CERT) || admitsAll;
         if (flag(Setting.SECURE) && (certificate.isPresent() || key.isPresent() || clientAuthority.isPresent())) {
             fault(Setting.SECURE, "makes its own certificates: leave it out, or all settings of --tls");
         } else if (certificate.isPresent() != key.isPresent()) {
@@ -300,7 +301,9 @@ public final class ConfigReading {
             fault(Setting.TLS_CLIENT_CA, "needs --tls-cert and --tls-key too");
         }
         if (isRequired && clientAuthority.isEmpty()) {
-            fault(Setting.TLS_REQUIRE_CLIENT_CERT, "needs --tls-client-ca too");
+            fault(
+                    admitsAll ? Setting.TLS_CLIENT_CERT_AUTH : Setting.TLS_REQUIRE_CLIENT_CERT,
+                    "needs --tls-client-ca too");
         }
         return certificate.isPresent() && key.isPresent()
                 ? Optional.of(new TlsFiles(certificate.get(), key.get(), clientAuthority, isRequired, true))

@@ -34,6 +34,9 @@ final class Environment {
     /// How two more variables of such a service begin. They are no misspelled settings.
     private static final String SERVICE_PREFIX = "LB_SERVICE_";
 
+    /// Matches the variables of etcd, but not those that Kubernetes sets for a service of that name.
+    private static final Pattern OF_ETCD = Pattern.compile("ETCD_(?!(.*_)?(PORT|SERVICE)(_|$)).+");
+
     private Environment() {}
 
     /// Returns the settings that the environment gives. An unknown name that begins with `LB_` is a
@@ -45,6 +48,11 @@ final class Environment {
                         Arrays.stream(Setting.values()).map(Setting::variable))
                 .toList();
         new TreeMap<>(variables).forEach((name, value) -> {
+            if (OF_ETCD.matcher(name).matches()) {
+                warnings.add("the variable " + name + " is passed over"
+                        + EtcdFlags.hint(name.substring("ETCD_".length()))
+                                .orElse(": Longboat's variables begin with LB_"));
+            }
             if (!name.startsWith("LB_") || name.equals(CONFIG_VARIABLE) || OF_OTHERS.contains(name)) {
                 return;
             }

@@ -1,6 +1,7 @@
 package dev.longboat.server.config;
 
 import dev.longboat.etcd.EtcdOptions;
+import dev.longboat.etcd.EtcdVersion;
 import dev.longboat.text.Durations;
 import dev.longboat.text.Sizes;
 import java.net.URI;
@@ -46,9 +47,18 @@ final class EtcdReading {
         }
     }
 
-    /// Returns these options with the settings that are sizes and times.
+    /// Returns these options with the settings that are sizes, times and versions.
     EtcdOptions limited(EtcdOptions options) {
-        return options.withRequestBytesMax(requestBytesMax()).withProgressInterval(progressInterval());
+        return options.withRequestBytesMax(requestBytesMax())
+                .withProgressInterval(progressInterval())
+                .withVersion(version());
+    }
+
+    private EtcdVersion version() {
+        if (!text(Setting.ETCD_VERSION).matches("3\\.[4-9]\\.(0|[1-9][0-9]{0,2})")) {
+            wrong(Setting.ETCD_VERSION, "a version from 3.4.0 on, such as 3.6.5");
+        }
+        return new EtcdVersion(text(Setting.ETCD_VERSION));
     }
 
     private int requestBytesMax() {

@@ -137,7 +137,7 @@ public final class ServerCommand {
                         || word.equals(unmatched.getUnmatched().getFirst()))
                 .map(word -> word.split("=", 2)[0])
                 .map(word -> "there is no " + (word.startsWith("-") ? "option " : "command ") + word
-                        + Nearest.hint(word, known))
+                        + EtcdFlags.hint(word).orElseGet(() -> Nearest.hint(word, known)))
                 .toList();
     }
 }

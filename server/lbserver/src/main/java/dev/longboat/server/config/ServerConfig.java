@@ -108,6 +108,12 @@ public record ServerConfig(
         return secure || tls.isPresent();
     }
 
+    /// Whether a certificate of the client CA is enough while there are no users.
+    public boolean admitsByCertificate() {
+        Given option = given.get(Setting.TLS_CLIENT_CERT_AUTH);
+        return option != null && Boolean.parseBoolean(option.text());
+    }
+
     /// The format of a line in the log.
     public enum LogFormat {
         TEXT,

@@ -144,6 +144,11 @@ public enum Setting {
             "CAs in a PEM file whose certificates log users in, by longboat:user/NAME or the common name"),
     TLS_REQUIRE_CLIENT_CERT(
             "tls-require-client-cert", "", "false", "refuse clients without a certificate of --tls-client-ca"),
+    TLS_CLIENT_CERT_AUTH(
+            "tls-client-cert-auth",
+            "",
+            "false",
+            "like --tls-require-client-cert, and the server needs no users: until it has some, every certificate of --tls-client-ca may do everything"),
     INSECURE("insecure", "", "false", "allow listening beyond the loopback without TLS, or without any users"),
     LOG_FORMAT("log-format", "FORMAT", "text", "text or json"),
     LOG_LEVEL("log-level", "LEVEL", "info", "error, warn, info, debug or trace"),
@@ -238,6 +243,11 @@ public enum Setting {
             "TIME",
             "10m",
             "how often an idle watcher of the etcd API is told the revision if it asks for that, 100ms to 1d"),
+    ETCD_VERSION(
+            "etcd-version",
+            "VERSION",
+            "3.5.24",
+            "the version that the etcd API claims, for clients that refuse an older one; it changes nothing else"),
     TEXT_PORT("text-port", "N", "off", "TCP port of the text protocol, 0 to 65535; 0 takes a free one, off is none"),
     TEXT_IDLE_SECONDS(
             "text-idle-seconds",

@@ -50,15 +50,17 @@ public record EtcdServer(Listening listening, String url, GrpcServer grpc, Gatew
             String url = etcd.url().orElseGet(() -> url(listening));
             backing.member().ifPresent(member -> member.servesEtcd(url));
             LocalMember local = new LocalMember(() -> url, store::statistics);
-            List<ServerServiceDefinition> services = new EtcdServices(resources, store::id, local, etcd.options())
-                    .definitions().stream()
-                            .map(service -> ServerInterceptors.intercept(service, around))
-                            .toList();
+            EtcdServices api = new EtcdServices(resources, store::id, local, etcd.options());
+            store.timeSyncs(api.context().metrics().syncs()::record);
+            List<ServerServiceDefinition> services = api.definitions().stream()
+                    .map(service -> ServerInterceptors.intercept(service, around))
+                    .toList();
             Pages pages = new Pages(
-                    resources,
+                    api.context(),
                     store::statistics,
-                    () -> metrics.get().text(),
-                    session -> tls.flatMap(it -> it.user(session)));
+                    () -> ProcessMetrics.text() + metrics.get().text(),
+                    session -> tls.flatMap(it -> it.user(session)),
+                    session -> tls.orElseThrow().admits(session));
             Gateway gateway = new Gateway(
                     resources,
                     services,

@@ -72,6 +72,9 @@ public final class GrpcServer implements Listener {
     /// next.
     private static final int ETCD_PING_SECONDS = 4;
 
+    /// How much of a request arrives before there is memory for all of it.
+    private static final int ETCD_WINDOW_BYTES = 64 << 10;
+
     private static final int CHANNELZ_PAGE = 100;
 
     /// How often a node of a cluster looks whether it is ready.
@@ -190,6 +193,7 @@ public final class GrpcServer implements Listener {
                 throws IOException {
             NettyServerBuilder etcd = GrpcServer.builder(config, listening, loops, shared)
                     .permitKeepAliveTime(ETCD_PING_SECONDS, TimeUnit.SECONDS)
+                    .flowControlWindow(ETCD_WINDOW_BYTES)
                     .addServices(services);
             List<ServiceDescriptor> reported = services.stream()
                     .map(ServerServiceDefinition::getServiceDescriptor)
@@ -240,6 +244,9 @@ public final class GrpcServer implements Listener {
             health.setStatus(HealthStatusManager.SERVICE_NAME_ALL_SERVICES, status);
             reported.forEach(service -> health.setStatus(service.getName(), status));
             resources.statistics().noteLeader(node.getLeader());
+            if (!node.getLeader().isEmpty()) {
+                resources.statistics().noteLedTerm(node.getTerm());
+            }
         }
     }
 

@@ -186,7 +186,12 @@ public final class WebSide implements Listener {
                 health,
                 parts.metrics()::get,
                 () -> ConsoleSites.of(parts.resources(), parts.store(), settings()),
-                new Visitors(parts.resources().access(), session -> parts.tls().flatMap(it -> it.user(session))));
+                new Visitors(
+                        parts.resources().access(),
+                        session -> parts.tls().flatMap(it -> it.user(session)),
+                        session -> parts.tls()
+                                .map(it -> session.filter(it::admits).isPresent())
+                                .orElse(true)));
     }
 
     private ServerSettings settings() {

@@ -86,7 +86,7 @@ public final class NodeOpening {
                     && RootUser.isExposed(config, listening)
                     && !rootUser.isWanted()
                     && !Member.hasCluster(config.data())) {
-                throw Protection.lackOfUsers(listening, "no users");
+                throw Protection.lackOfUsers(config, listening, "no users");
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

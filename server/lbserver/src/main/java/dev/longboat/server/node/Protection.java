@@ -123,7 +123,7 @@ public final class Protection implements AutoCloseable {
             tls = given(own.map(OwnCertificates::files).or(config::tls).orElseThrow());
         }
         if (RootUser.isExposed(config, listening) && lacksUsers && !rootUser.isWanted()) {
-            throw lackOfUsers(listening, access.isSuspended() ? "no enforced users" : "no users");
+            throw lackOfUsers(config, listening, access.isSuspended() ? "no enforced users" : "no users");
         }
         Optional<String> password = rootUser.protect(access, lacksUsers);
         if (RootUser.isExposed(config, listening)) {
@@ -133,7 +133,12 @@ public final class Protection implements AutoCloseable {
     }
 
     /// Returns the refusal to serve other machines without users.
-    static ConfigException lackOfUsers(Listening listening, String lack) {
+    static ConfigException lackOfUsers(ServerConfig config, Listening listening, String lack) {
+        if (config.tls().filter(TlsFiles::requiresClient).isPresent()) {
+            return fault(
+                    "listen: there are " + lack
+                            + ", so every certificate of --tls-client-ca could read and write everything. Allow that with --tls-client-cert-auth, or make the user root with --root-password-file");
+        }
         return fault("listen: other machines can reach " + String.join(" and ", listening.names()) + ", and there are "
                 + lack + ": everybody could read and write everything. Give --root-password-file, or start once with"
                 + " --secure instead of the settings of --tls; both make the user root. Or listen on localhost and make"

@@ -53,7 +53,7 @@ final class RootUser {
 
     /// Whether other machines reach a server that must not be open to everybody.
     static boolean isExposed(ServerConfig config, Listening listening) {
-        return !config.insecure() && !listening.isLoopback();
+        return !config.insecure() && !config.admitsByCertificate() && !listening.isLoopback();
     }
 
     /// Whether the configuration asks for `root` in a store without users.

@@ -149,8 +149,19 @@ public final class Tls {
         return offering(ApplicationProtocolNames.HTTP_1_1);
     }
 
+    /// Whether a client of HTTP may use more than the health routes. Probes have no certificate, so
+    /// the handshake of HTTP never requires one, and each other request must pass this.
+    public boolean admits(SSLSession session) {
+        try {
+            return !files.requiresClient() || session.getPeerCertificates().length > 0;
+        } catch (SSLPeerUnverifiedException _) {
+            return false;
+        }
+    }
+
     private SslContext offering(String... protocols) throws IOException {
         return builder()
+                .clientAuth(asksClients() ? ClientAuth.OPTIONAL : ClientAuth.NONE)
                 .ciphers(Http2SecurityUtil.CIPHERS, SupportedCipherSuiteFilter.INSTANCE)
                 .applicationProtocolConfig(new ApplicationProtocolConfig(
                         ApplicationProtocolConfig.Protocol.ALPN,

@@ -45,6 +45,7 @@ public final class EntryLog {
     private final SegmentPins pins;
     private final Manifest manifest;
     private final int extentBytes;
+    private volatile @Nullable SyncTimer syncTimer;
 
     /// Where the opening begins to look for entries.
     private final Position from;
@@ -307,7 +308,17 @@ public final class EntryLog {
 
     /// Makes durable what has been appended.
     public void sync() throws IOException {
-        journal().sync();
+        SyncTimer timer = syncTimer;
+        if (timer == null) {
+            journal().sync();
+        } else {
+            timer.sync(journal());
+        }
+    }
+
+    /// Times the syncs from now on. Safe for concurrent use.
+    public void timeSyncs(SyncTimer timer) {
+        syncTimer = timer;
     }
 
     /// Takes back the entries above an index. None of them may be committed.

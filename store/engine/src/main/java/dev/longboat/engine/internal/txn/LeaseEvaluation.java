@@ -290,10 +290,21 @@ final class LeaseEvaluation {
     }
 
     /// Refuses a lease that the transaction may not use. Does nothing when `lease` is 0.
-    void checkUsable(long lease) {
-        if (lease != 0 && !rights.mayUse(require(lease, Long.MAX_VALUE))) {
+    void checkUsable(long lease) throws IOException {
+        if (lease != 0 && !rights.mayUse(require(lease, Long.MAX_VALUE)) && !isShared(require(lease, Long.MAX_VALUE))) {
             throw notFound(lease);
         }
+    }
+
+    /// Whether the keys that a lease holds before the transaction let it use the lease.
+    private boolean isShared(Lease lease) throws IOException {
+        LeaseRows.Holding held = key -> view.state(key)
+                .live()
+                .filter(live -> lease.holds(live.version()))
+                .isPresent();
+        return rights.isSharedByKeys()
+                && view.holdsAny(lease, held)
+                && !view.holdsAny(lease, key -> !rights.mayDelete(key) && held.holds(key));
     }
 
     void end(long lease) {

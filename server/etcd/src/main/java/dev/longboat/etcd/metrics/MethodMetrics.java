@@ -1,0 +1,80 @@
+package dev.longboat.etcd.metrics;
+
+import dev.longboat.calls.LatencyHistogram;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status.Code;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Collectors;
+
+/// Counts and times the calls of one method, under the names of Go's gRPC. Safe for concurrent use.
+final class MethodMetrics {
+    /// These are shown from the start, because a rate misses the first value of a series.
+    private static final Set<Code> ALWAYS_SHOWN = EnumSet.of(
+            Code.OK,
+            Code.UNKNOWN,
+            Code.FAILED_PRECONDITION,
+            Code.RESOURCE_EXHAUSTED,
+            Code.INTERNAL,
+            Code.UNAVAILABLE,
+            Code.DATA_LOSS,
+            Code.DEADLINE_EXCEEDED);
+
+    private final String labels;
+    private final LongAdder started = new LongAdder();
+    private final AtomicLongArray handled = new AtomicLongArray(Code.values().length);
+    private final LatencyHistogram times = new LatencyHistogram();
+
+    MethodMetrics(MethodDescriptor<?, ?> method) {
+        String type = method.getType().name().toLowerCase(Locale.ROOT).replace("streaming", "stream");
+        this.labels = "grpc_method=\"%s\",grpc_service=\"%s\",grpc_type=\"%s\""
+                .formatted(method.getBareMethodName(), method.getServiceName(), type);
+    }
+
+    void start() {
+        started.increment();
+    }
+
+    void end(Code code, long nanos) {
+        handled.incrementAndGet(code.value());
+        times.record(nanos);
+    }
+
+    long handled(Code code) {
+        return handled.get(code.value());
+    }
+
+    long pending() {
+        long ended = Arrays.stream(Code.values()).mapToLong(this::handled).sum();
+        return started.sum() - ended;
+    }
+
+    void writeTo(Exposition out) {
+        for (Code code : Code.values()) {
+            if (ALWAYS_SHOWN.contains(code) || handled(code) > 0) {
+                out.counter(
+                        "grpc_server_handled_total{grpc_code=\"" + nameInGo(code) + "\"," + labels + "}",
+                        handled(code));
+            }
+        }
+        out.counter("grpc_server_started_total{" + labels + "}", started.sum());
+        if (started.sum() > 0) {
+            out.histogram("grpc_server_handling_seconds", labels, times);
+        }
+    }
+
+    private static String nameInGo(Code code) {
+        return switch (code) {
+            case OK -> "OK";
+            case CANCELLED -> "Canceled";
+            default ->
+                Arrays.stream(code.name().split("_", -1))
+                        .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
+                        .collect(Collectors.joining());
+        };
+    }
+}

@@ -1,0 +1,133 @@
+package dev.longboat.access;
+
+import dev.longboat.api.Commit;
+import dev.longboat.api.HeldKeys;
+import dev.longboat.api.InvalidRequestException;
+import dev.longboat.api.Key;
+import dev.longboat.api.Lease;
+import dev.longboat.api.LeaseRights;
+import dev.longboat.api.LeaseStatus;
+import dev.longboat.api.Operation;
+import dev.longboat.api.Transaction;
+import dev.longboat.engine.Store;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+/// Leases as the etcd API lets a principal use them. Owners and administrators may do everything.
+/// Others may renew a lease that has keys if they may write all of them, and look at it if they may
+/// read all of them. Safe for concurrent use.
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+public final class SharedLeases {
+    private static final int PAGE_KEYS = 1024;
+
+    private final Store store;
+    private final GuardedStore guarded;
+    private final LeaseRights own;
+
+    SharedLeases(Store store, GuardedStore guarded, LeaseRights own) {
+        this.store = store;
+        this.guarded = guarded;
+        this.own = own;
+    }
+
+    /// See [Store#renewAsync].
+    ///
+    /// @param readers looks at the keys, which may wait for the disk
+    public CompletableFuture<Optional<Duration>> renew(long id, Executor readers) {
+        if (own.usesAll()
+                || store.lease(id).filter(found -> own.mayUse(found.lease())).isPresent()) {
+            return store.renewAsync(id, own);
+        }
+        return guarded.barrier()
+                .thenComposeAsync(
+                        _ -> store.lease(id)
+                                .map(found -> {
+                                    require(Right.WRITE, found.lease());
+                                    return store.renewAsync(id, LeaseRights.ALL);
+                                })
+                                .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty())),
+                        readers);
+    }
+
+    /// Returns the state of a lease as the leader knows it; empty when there is no such lease.
+    ///
+    /// @param readers as for [#renew]
+    public CompletableFuture<Optional<LeaseStatus>> status(long id, Executor readers) {
+        return store.leasesAsync(id - 1, 1).thenCompose(page -> {
+            Optional<LeaseStatus> found =
+                    page.stream().filter(each -> each.lease().id() == id).findAny();
+            if (found.isEmpty() || own.mayUse(found.get().lease())) {
+                return CompletableFuture.completedFuture(found);
+            }
+            return guarded.barrier()
+                    .thenRunAsync(() -> require(Right.READ, found.get().lease()), readers)
+                    .thenApply(_ -> found);
+        });
+    }
+
+    /// Shows a visitor those keys of a lease that the principal may read. Blocks on disk.
+    public void forEachKey(Lease lease, Consumer<Key> visitor) {
+        var _ = visit(lease, key -> {
+            if (guarded.principal().rights().allow(Right.READ, key)) {
+                visitor.accept(key);
+            }
+        });
+    }
+
+    private void require(Right right, Lease lease) {
+        Consumer<Key> check = key -> {
+            if (!guarded.principal().rights().allow(right, key)) {
+                throw denied(lease.id());
+            }
+        };
+        if (!own.mayUse(lease) && store.locally(() -> visit(lease, check)) == 0) {
+            throw denied(lease.id());
+        }
+    }
+
+    /// Visits all keys of a lease, and returns their number.
+    private long visit(Lease lease, Consumer<Key> visitor) {
+        long count = 0;
+        byte[] after = {};
+        while (true) {
+            HeldKeys page = store.heldKeys(lease, after, PAGE_KEYS);
+            page.keys().forEach(visitor);
+            count += page.keys().size();
+            if (!page.more()) {
+                return count;
+            }
+            after = page.keys().getLast().bytes();
+        }
+    }
+
+    /// The store refuses a lease that may not be used as if there were none. This tells the two apart.
+    CompletableFuture<Commit> explained(Transaction transaction, CompletableFuture<Commit> commit) {
+        return commit.exceptionallyCompose(thrown -> {
+            Throwable cause = thrown instanceof CompletionException ? thrown.getCause() : thrown;
+            if (cause instanceof InvalidRequestException invalid
+                    && invalid.reason() == InvalidRequestException.Reason.LEASE_NOT_FOUND) {
+                leases(transaction).forEach(guarded::requireLease);
+            }
+            return CompletableFuture.failedFuture(thrown);
+        });
+    }
+
+    private static LongStream leases(Transaction transaction) {
+        return Stream.concat(transaction.then().stream(), transaction.otherwise().stream())
+                .flatMapToLong(operation -> switch (operation) {
+                    case Operation.Put put when put.lease() != 0 -> LongStream.of(put.lease());
+                    case Operation.Revoke revoke -> LongStream.of(revoke.lease());
+                    case Operation.Nested nested -> leases(nested.transaction());
+                    default -> LongStream.empty();
+                });
+    }
+
+    private DeniedException denied(long id) {
+        return guarded.refused(DeniedException.to(guarded.principal(), "use the lease " + id + " of somebody else"));
+    }
+}
