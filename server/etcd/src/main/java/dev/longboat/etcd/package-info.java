@@ -7,7 +7,8 @@
 ///
 /// In the [KvService], a [RangeQuery] is read into a [RangeResult], whose memory a
 /// [PendingResponse] counts. A Txn that keeps the [TxnRules] is committed as its [TxnTranslation],
-/// or else by a [TxnPlan], and its [TxnOutcome] becomes the response.
+/// or else by a [TxnPlan], and its [TxnOutcome] becomes the response. [LargeWrites] takes over
+/// what is too large for a transaction.
 ///
 /// A [WatchStream] has its [Watchers], and each [Watcher] turns one watch of the store into
 /// responses. [KeepAlives] renews leases for the [LeaseService]. A lock or an election has
@@ -17,7 +18,7 @@
 /// **Files.** None.
 ///
 /// **Threads.** None of its own. Handlers never block an event loop, and work that may touch the
-/// disk runs on the reader pool.
+/// disk runs on the reader pool. Long responses leave on the threads of a `PacedSender`.
 ///
 /// **Invariants.**
 /// - KV1. The response to a Range is complete and of one revision, or it is refused.

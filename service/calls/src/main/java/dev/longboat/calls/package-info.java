@@ -13,7 +13,7 @@
 ///
 /// **Files.** None.
 ///
-/// **Threads.** None of its own. The program that assembles a server provides those of the
+/// **Threads.** Those of a [PacedSender]. The program that assembles a server provides those of the
 /// [ReaderPool], and the timer.
 ///
 /// **Invariants.** None of its own. The APIs keep theirs with these types: see G1 to G8 in the

@@ -2,7 +2,9 @@ package dev.longboat.formats;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PushbackInputStream;
 import java.nio.ByteBuffer;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
@@ -38,7 +40,7 @@ public record PairReader(Optional<Format> format, ByteBuffer prefix, List<String
                 format.isPresent() ? format : columns.isEmpty() ? Format.ofName(name) : Optional.of(Format.CSV);
         byte[] before = new byte[prefix.remaining()];
         prefix.duplicate().get(before);
-        Input input = new Input(in, before, sink);
+        Input input = new Input(unlessSnapshot(in), before, sink);
         Format told = named.isPresent() ? named.get() : Format.ofContent(input.head());
         Format found = told == Format.JSON ? JsonPairs.formatOf(input.head()) : told;
         int linesSkipped = 0;
@@ -50,5 +52,16 @@ public record PairReader(Optional<Format> format, ByteBuffer prefix, List<String
             case JSON, JSON_TREE, NDJSON, CONSUL, ETCD -> JsonPairs.read(input, found);
         }
         return new Summary(found, linesSkipped);
+    }
+
+    /// Refuses a file of bbolt, whose first page has a header of 16 bytes and then a magic number.
+    private static InputStream unlessSnapshot(InputStream in) throws IOException {
+        byte[] first = in.readNBytes(20);
+        if (HexFormat.of().formatHex(first).matches("0{16}.{16}edda0ced")) {
+            throw new FormatException(0, Problem.ETCD_SNAPSHOT);
+        }
+        PushbackInputStream whole = new PushbackInputStream(in, first.length + 1);
+        whole.unread(first);
+        return whole;
     }
 }

@@ -5,6 +5,7 @@ package dev.longboat.formats;
 public enum Problem {
     FORMAT_UNKNOWN("neither the name nor the content tells the format; name it with --format"),
     WORKBOOK("a workbook cannot be read; save the sheet as CSV"),
+    ETCD_SNAPSHOT("this is a snapshot of etcd; restore it with etcdutl, start an etcd on it, and import etcd://HOST"),
     ENCODING("this line is not UTF-8; save the file as UTF-8"),
     SYNTAX("this is not %s: %s"),
     KEY_EMPTY("the key is empty"),

@@ -38,7 +38,10 @@ public final class VerifyVerb implements LocalVerb {
     @Option(names = "--data", paramLabel = "DIR", description = "A data directory that no server has open.")
     private @Nullable Path data;
 
-    @Option(names = "--backup", paramLabel = "DIR", description = "A backup's directory, or s3://BUCKET/PREFIX.")
+    @Option(
+            names = "--backup",
+            paramLabel = "DIR",
+            description = "A backup's directory, a file of etcdctl snapshot save, or s3://BUCKET/PREFIX.")
     private @Nullable String backup;
 
     @Mixin
