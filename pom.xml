@@ -142,6 +142,7 @@
       <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId><version>3.2.3</version></dependency>
       <dependency><groupId>tools.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId><version>3.2.3</version></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-csv</artifactId><version>1.14.1</version></dependency>
+      <dependency><groupId>org.tomlj</groupId><artifactId>tomlj</artifactId><version>2.2.0</version></dependency>
       <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId><version>3.0.1</version></dependency>
       <dependency>
         <groupId>io.projectreactor.netty</groupId>

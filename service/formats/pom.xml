@@ -10,12 +10,13 @@
   </parent>
   <artifactId>longboat-formats</artifactId>
   <name>Longboat formats</name>
-  <description>Reads and writes keys and values as files: .env, .properties, JSON, YAML, CSV and exports.</description>
+  <description>Reads and writes keys and values as files: .env, .properties, JSON, YAML, TOML, INI, CSV and exports.</description>
 
   <dependencies>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-text</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-csv</artifactId></dependency>
     <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId></dependency>
+    <dependency><groupId>org.tomlj</groupId><artifactId>tomlj</artifactId></dependency>
   </dependencies>
 </project>

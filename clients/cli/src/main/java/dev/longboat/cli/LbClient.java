@@ -445,6 +445,9 @@ public final class LbClient {
     private OutputFormat format(Verb verb) {
         OutputFormat chosen = options.output();
         if (chosen != null) {
+            if (chosen.isForExportOnly() && !(verb instanceof ExportVerb)) {
+                throw new UsageException("only export writes the format %s", chosen);
+            }
             return chosen;
         }
         return verb.isRawForPipes() && !here.outIsTerminal() ? OutputFormat.raw : OutputFormat.table;
@@ -459,7 +462,7 @@ public final class LbClient {
             case ndjson -> new JsonReport(stdout, here.zone(), JsonReport.Listing.LINES);
             case csv -> new CsvReport(stdout, here);
             case raw -> new RawReport(stdout, here.zone());
-            case table ->
+            case table, env, properties, yaml, json_tree ->
                 new TableReport(stdout, here.zone(), here.words(), ValueView.of(here.outIsTerminal(), here.env()));
         };
     }

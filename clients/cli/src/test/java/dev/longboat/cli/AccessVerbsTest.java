@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import dev.longboat.access.Access;
 import dev.longboat.access.CertifiedUser;
 import dev.longboat.access.Grant;
+import dev.longboat.access.Permission;
 import dev.longboat.access.Principal;
 import dev.longboat.access.Right;
 import dev.longboat.access.Role;
@@ -64,6 +65,19 @@ final class AccessVerbsTest {
                     .isEqualTo(2);
         }
         assertThat(access.roles(root)).extracting(Role::name).doesNotContain("tenant");
+    }
+
+    @Test
+    void writeOnlyPermissionOfEtcd_isShown_andNamedWhenItIsTaken() {
+        access.putRole(root, new Role("w", List.of()));
+        access.accounts()
+                .grantPermission(root, "w", new Permission(Permission.Kind.WRITE_ONLY, KeyRange.prefix("logs/")));
+
+        served.lbclient("role", "get", "w", "-o", "csv");
+        assertThat(served.out()).isEqualTo("role,right,keys\nw,write-only,prefix:logs/\n");
+        served.lbclient("role", "set", "w", "--read", "all");
+        assertThat(served.err()).contains("taken from the role w: write-only prefix:logs/");
+        assertThat(access.writeOnly(root)).containsEntry("w", List.of());
     }
 
     @Test

@@ -14,6 +14,7 @@ import com.sun.source.util.TreeScanner;
 import dev.longboat.cli.help.HelpTexts;
 import dev.longboat.cli.language.Words;
 import dev.longboat.formats.Problem;
+import dev.longboat.formats.Warning;
 import dev.longboat.kube.Notice;
 import dev.longboat.proto.v1.ErrorReason;
 import java.io.IOException;
@@ -64,6 +65,7 @@ final class Sentences extends TreeScanner<Void, Void> {
         Arrays.stream(ErrorReason.values())
                 .filter(reason -> reason != ErrorReason.UNRECOGNIZED && reason.getNumber() != 0)
                 .forEach(reason -> sentences.all.add(reason.name()));
+        Arrays.stream(Warning.Kind.values()).map(Warning.Kind::sentence).forEach(sentences.all::add);
         Arrays.stream(Problem.values()).map(Problem::sentence).forEach(sentences.all::add);
         Arrays.stream(Notice.Reason.values()).map(Notice.Reason::sentence).forEach(sentences.all::add);
         return sentences;

@@ -146,7 +146,7 @@ final class WrittenTextTest {
     @Test
     void transaction_namesTheLineOfAnError_andChangesNothing() throws IOException {
         Path file = home.resolve("t");
-        for (String wrong : List.of("then set b O'Brien", "then put b 1", "then set b 'x", "then set b ñ")) {
+        for (String wrong : List.of("then set b O'Brien", "then store b 1", "then set b 'x", "then set b ñ")) {
             Files.writeString(file, "then set a 1\r\n\r\n" + wrong + "\r\n", ISO_8859_1);
             assertThat(served.lbclient("txn", "--file", file.toString())).isEqualTo(2);
             assertThat(served.err()).startsWith("lbclient: " + file + ":3");
@@ -228,6 +228,30 @@ final class WrittenTextTest {
         assertThat(served.typing("yes\n").redirectingErr().lbclient("purge", "--prefix", ""))
                 .isZero();
         assertThat(stored("a")).isEmpty();
+    }
+
+    @Test
+    void emptyPrefixOfADelete_asksAPerson_andWarnsAScript() {
+        for (String line : List.of("del,--prefix,", "purge,--keep-history,--prefix,", "txn,then delprefix ''")) {
+            shell("set a 1");
+            assertThat(served.typing("no\n").lbclient(line.split(",", -1))).isEqualTo(2);
+            assertThat(stored("a")).isPresent();
+            assertThat(served.lbclient(line.split(",", -1))).isZero();
+            assertThat(served.err()).contains("warning", "every key");
+            assertThat(stored("a")).isEmpty();
+        }
+        shell("set a 1");
+        assertThat(served.typing("").lbclient("del", "--all")).isZero();
+        assertThat(stored("a")).isEmpty();
+    }
+
+    @Test
+    void txn_takesTheOtherNamesOfVerbs() {
+        shell("set b 1\nset c 1");
+        assertThat(served.lbclient("txn", "then PUT a 1", "then delete b", "then rm c"))
+                .isZero();
+        assertThat(stored("a")).contains("1");
+        assertThat(served.store().statistics().keys()).isOne();
     }
 
     @Test

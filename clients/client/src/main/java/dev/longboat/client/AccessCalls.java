@@ -16,7 +16,9 @@ import dev.longboat.proto.v1.RevokeTokenRequest;
 import dev.longboat.proto.v1.WhoAmIRequest;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// The calls about users, roles and tokens. While a server has no users, everybody may do
 /// everything. A refused call throws [LongboatException.NotPermitted]. Safe for concurrent use.
@@ -172,6 +174,21 @@ public final class AccessCalls {
                 Effect.READ,
                 ListRolesRequest.getDefaultInstance(),
                 wire -> wire.getRolesList().stream().map(AccessWire::role).toList()));
+    }
+
+    /// Returns the keys that each role may write without reading, by its name. Only the etcd API
+    /// gives and honours this permission. A server before 1.1.0 does not tell it.
+    public Map<String, List<KeyRange>> writeOnly() {
+        return calls.run(new UnaryCall<>(
+                AccessGrpc.getListRolesMethod(),
+                Effect.READ,
+                ListRolesRequest.getDefaultInstance(),
+                wire -> wire.getRolesList().stream()
+                        .collect(Collectors.toUnmodifiableMap(
+                                role -> role.getName(),
+                                role -> AccessWire.grants(role.getWriteOnlyList()).stream()
+                                        .map(Grant::keys)
+                                        .toList()))));
     }
 
     /// Makes a token for a program.

@@ -2,6 +2,7 @@ package dev.longboat.console;
 
 import dev.longboat.access.GuardedSnapshot;
 import dev.longboat.access.GuardedStore;
+import dev.longboat.api.Key;
 import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
@@ -11,9 +12,12 @@ import dev.longboat.formats.Format;
 import dev.longboat.formats.PairWriter;
 import dev.longboat.web.Answer;
 import dev.longboat.web.Visitor;
+import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
@@ -23,44 +27,109 @@ import java.util.function.BooleanSupplier;
 /// in a turn of its own, so a slow client holds no shared thread. Immutable.
 ///
 /// @param at the revision; 0 for the newest
-record Export(Question question, KeyRange range, long at, Format format) {
-    private static final List<Format> FORMATS = List.of(Format.NDJSON, Format.JSON, Format.CSV);
+/// @param stripped how many bytes of each key are left out
+record Export(Question question, KeyRange range, long at, Format format, int stripped, boolean asText) {
     private static final int PART_BYTES = 64 << 10;
+
+    private static Export of(Question question) {
+        Format format = question.format(PairWriter.FORMATS).orElse(Format.NDJSON);
+        int stripped = question.text("strip_prefix").isEmpty()
+                ? PairWriter.strippedByDefault(format, question.prefix())
+                : question.flag("strip_prefix") ? question.prefix().length : 0;
+        question.store().requireReading(question.keys());
+        return new Export(question, question.keys(), question.at(), format, stripped, question.flag("as_text"));
+    }
 
     /// Tells what an export would have, or why there can be none.
     static Object preview(Question question) {
-        try (GuardedSnapshot snapshot = question.store().snapshot(View.at(question.at()))) {
-            ExportSize size = ExportSize.of(snapshot, question.keys());
+        Export export = of(question);
+        try (GuardedSnapshot snapshot = question.store().snapshot(View.at(export.at))) {
+            ExportSize size = export.size(snapshot);
             size.checkCanFit(question.request().visitor().connectionBudget());
+            if (export.format.isConfiguration()) {
+                try (HeldExport held = export.held(OutputStream.nullOutputStream())) {
+                    held.read(snapshot, export.range, export.stripped);
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            }
             return size;
         }
     }
 
     static Answer download(Question question) {
-        Format format = question.format(FORMATS).orElse(Format.NDJSON);
-        question.store().requireReading(question.keys());
-        return new Answer.Download(new Export(question, question.keys(), question.at(), format)::send);
+        return new Answer.Download(of(question)::send);
+    }
+
+    private ExportSize size(GuardedSnapshot snapshot) {
+        byte[] prefix = question.prefix();
+        if (stripped > 0
+                && stripped == prefix.length
+                && snapshot.get(Key.of(prefix)).isPresent()) {
+            throw Json.malformed("a key is equal to the prefix, and has no name without it; keep the prefix");
+        }
+        return ExportSize.of(snapshot, range);
+    }
+
+    private HeldExport held(OutputStream out) throws IOException {
+        return new HeldExport(question.request().visitor().connectionBudget(), PairWriter.of(format, out));
     }
 
     private void send(Answer.Output output) throws IOException, InterruptedException {
         GuardedStore store = question.store();
         Visitor visitor = question.request().visitor();
         try (GuardedSnapshot snapshot = store.locally(() -> store.snapshot(View.at(at)))) {
-            ExportSize size = visitor.longWork().take(() -> ExportSize.of(snapshot, range));
+            ExportSize size = visitor.longWork().take(() -> size(snapshot));
+            BooleanSupplier mustEnd = () -> snapshot.isInTheWay() || !question.mayStillRead(List.of(range));
             long reserved = size.reserve(visitor.connectionBudget());
-            try (KeyCursor cursor = snapshot.range(range, Order.ASCENDING)) {
-                output.begin(type(), headers(size));
-                sendParts(cursor, output, () -> snapshot.isInTheWay() || !question.mayStillRead(List.of(range)));
+            try {
+                if (format.isConfiguration()) {
+                    try (HeldExport held = held(new BufferedOutputStream(new Body(output, mustEnd), PART_BYTES))) {
+                        PairWriter writer = visitor.longWork().take(() -> held.read(snapshot, range, stripped));
+                        output.begin(type(), headers(size));
+                        writer.finish();
+                    }
+                } else {
+                    try (KeyCursor cursor = snapshot.range(range, Order.ASCENDING)) {
+                        output.begin(type(), headers(size));
+                        sendParts(cursor, output, mustEnd);
+                    }
+                }
             } finally {
                 visitor.connectionBudget().give(reserved);
             }
         }
     }
 
+    /// The body of a response as a stream. Confined to one thread.
+    private static final class Body extends OutputStream {
+        private final Answer.Output output;
+        private final BooleanSupplier mustEnd;
+        private boolean isWanted = true;
+
+        Body(Answer.Output output, BooleanSupplier mustEnd) {
+            this.output = output;
+            this.mustEnd = mustEnd;
+        }
+
+        @Override
+        public void write(int oneByte) {
+            write(new byte[] {(byte) oneByte}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int length) {
+            if (mustEnd.getAsBoolean()) {
+                throw new CancellationException("the export may not go on");
+            }
+            isWanted = isWanted && output.write(Arrays.copyOfRange(bytes, offset, offset + length), mustEnd);
+        }
+    }
+
     private void sendParts(KeyCursor cursor, Answer.Output output, BooleanSupplier mustEnd)
             throws IOException, InterruptedException {
         ByteArrayOutputStream part = new ByteArrayOutputStream();
-        PairWriter writer = PairWriter.of(format, part);
+        PairWriter writer = PairWriter.of(format, part, asText);
         for (boolean hasMore = true; hasMore; ) {
             if (mustEnd.getAsBoolean()) {
                 throw new CancellationException("the export may not go on");
@@ -73,7 +142,7 @@ record Export(Question question, KeyRange range, long at, Format format) {
     }
 
     /// Writes pairs until there is enough for a part, and returns whether the export goes on.
-    private static boolean fill(ByteArrayOutputStream part, KeyCursor cursor, PairWriter writer) {
+    private boolean fill(ByteArrayOutputStream part, KeyCursor cursor, PairWriter writer) {
         try {
             while (part.size() < PART_BYTES) {
                 if (!cursor.next()) {
@@ -81,7 +150,9 @@ record Export(Question question, KeyRange range, long at, Format format) {
                     return false;
                 }
                 KeyValue pair = cursor.current();
-                writer.write(pair.key().bytes(), pair.value().bytes());
+                writer.write(
+                        PairWriter.stripped(pair.key().bytes(), stripped),
+                        pair.value().bytes());
             }
             cursor.dropAhead(); // No budget counts it while the client is waited for.
             return true;
@@ -91,15 +162,20 @@ record Export(Question question, KeyRange range, long at, Format format) {
     }
 
     private String type() {
-        return format == Format.CSV
-                ? "text/csv; charset=utf-8"
-                : format == Format.JSON ? Answers.JSON : "application/x-ndjson";
+        return switch (format) {
+            case CSV -> "text/csv; charset=utf-8";
+            case JSON, JSON_TREE -> Answers.JSON;
+            case NDJSON -> "application/x-ndjson";
+            case YAML -> "application/yaml";
+            default -> "text/plain; charset=utf-8";
+        };
     }
 
     private Map<String, String> headers(ExportSize size) {
         return Map.of(
                 "Content-Disposition",
-                "attachment; filename=export-r" + size.revision() + "." + format,
+                "attachment; filename=export-r" + size.revision() + "."
+                        + (format == Format.JSON_TREE ? Format.JSON : format),
                 Answers.REVISION,
                 String.valueOf(size.revision()),
                 "Longboat-Leased-Keys",

@@ -5,52 +5,31 @@ import dev.longboat.access.GuardedSnapshot;
 import dev.longboat.api.Commit;
 import dev.longboat.api.Condition;
 import dev.longboat.api.Key;
-import dev.longboat.api.KeyValue;
+import dev.longboat.api.KeyRange;
 import dev.longboat.api.Transaction;
-import dev.longboat.formats.Pair;
+import dev.longboat.console.ImportDifference.Effect;
+import dev.longboat.console.ImportDifference.Step;
 import dev.longboat.grpc.Failure;
 import dev.longboat.grpc.RefusedException;
 import dev.longboat.proto.v1.ErrorReason;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// Stores the pairs of a file at one revision, and first tells what that would do. Immutable; holds
 /// no state.
 final class ImportCalls {
     private static final int ITEMS_MAX = 200;
+    private static final int LEFT_OVER_MAX = 5;
 
     private ImportCalls() {}
-
-    /// What an import does to a key. A preview lists keys in this order, so that it shows first
-    /// what would be overwritten.
-    private enum Effect {
-        CHANGED,
-        CREATED,
-        UNCHANGED
-    }
-
-    /// A pair of the file, and what its key has now.
-    private record Step(Pair pair, Optional<KeyValue> now, Effect effect) {
-        /// A key that would lose its lease counts as changed. May block on disk.
-        static Step of(Pair pair, GuardedSnapshot snapshot) {
-            Optional<KeyValue> now = snapshot.get(Key.of(pair.key()));
-            Effect effect = now.map(found -> found.version().lease() == 0
-                                    && found.value().size() == pair.value().length
-                                    && Arrays.equals(found.value().bytes(), pair.value())
-                            ? Effect.UNCHANGED
-                            : Effect.CHANGED)
-                    .orElse(Effect.CREATED);
-            return new Step(pair, now, effect);
-        }
-    }
 
     /// What an import would do.
     ///
     /// @param linesSkipped the lines with text above the header of a table
     /// @param atRevision the revision at which the keys were read, for `unchanged_since`
+    /// @param leftOver the first keys of the prefix that the file lacks, and that would stay
     /// @param items the first of the keys
     private record Plan(
             String format,
@@ -59,25 +38,27 @@ final class ImportCalls {
             long created,
             long changed,
             long unchanged,
+            Optional<Long> deleted,
+            Optional<List<KeyName>> leftOver,
+            Optional<List<String>> warnings,
             Rows items) {}
 
-    /// A key of the file, with the beginning of its value.
+    /// A key, with the beginning of its value if the file has it.
     private record Item(
             @JsonUnwrapped KeyName name,
             String kind,
-            @JsonUnwrapped ShownValue content,
+            @JsonUnwrapped @Nullable ShownValue content,
             Optional<ShownEvent> now) {}
 
     static Object preview(Question question) {
         ImportFile file = ImportFile.read(question);
         question.store().requireAllowed(new Transaction(List.of(), file.puts(), List.of()));
         try (GuardedSnapshot snapshot = question.store().snapshot()) {
-            List<Step> steps = new ArrayList<>();
-            file.pairs().forEach(pair -> steps.add(Step.of(pair, snapshot)));
-            steps.sort(Comparator.comparing(Step::effect));
+            Optional<KeyRange> replaced = question.flag("replace") ? Optional.of(question.keys()) : Optional.empty();
+            ImportDifference difference = ImportDifference.of(file, snapshot, replaced);
             ValueReading values = ValueReading.cut();
             Rows items = Rows.main();
-            boolean _ = steps.stream()
+            boolean _ = difference.steps().stream()
                     .limit(ITEMS_MAX)
                     .map(step -> item(step, values))
                     .allMatch(items::add);
@@ -85,32 +66,58 @@ final class ImportCalls {
                     file.summary().format().toString(),
                     Json.ifNotZero(file.summary().linesSkipped()),
                     snapshot.revision(),
-                    count(steps, Effect.CREATED),
-                    count(steps, Effect.CHANGED),
-                    count(steps, Effect.UNCHANGED),
+                    difference.count(Effect.CREATED),
+                    difference.count(Effect.CHANGED),
+                    difference.count(Effect.UNCHANGED),
+                    replaced.map(_ -> difference.count(Effect.DELETED)),
+                    replaced.isPresent() ? Optional.empty() : leftOver(question, file, snapshot),
+                    file.warnings(),
                     items);
         }
     }
 
-    private static Item item(Step step, ValueReading values) {
-        return new Item(
-                KeyName.of(Key.of(step.pair().key())),
-                Json.word(step.effect()),
-                ValueReading.beginning(step.pair().value()),
-                step.now().map(pair -> ShownEvent.of(pair, values::read)));
+    private static Optional<List<KeyName>> leftOver(Question question, ImportFile file, GuardedSnapshot snapshot) {
+        if (!question.mayStillRead(List.of(question.keys()))) {
+            return Optional.empty();
+        }
+        List<Key> keys = ImportDifference.lacking(file, snapshot, question.keys(), LEFT_OVER_MAX);
+        return keys.isEmpty()
+                ? Optional.empty()
+                : Optional.of(keys.stream().map(KeyName::of).toList());
     }
 
-    private static long count(List<Step> steps, Effect effect) {
-        return steps.stream().filter(step -> step.effect() == effect).count();
+    private static Item item(Step step, ValueReading values) {
+        return new Item(
+                KeyName.of(step.key()),
+                Json.word(step.effect()),
+                step.pair().map(pair -> ValueReading.beginning(pair.value())).orElse(null),
+                step.now().map(pair -> ShownEvent.of(pair, values::read)));
     }
 
     /// What an import has done.
     ///
-    /// @param revision that of the change; empty if the file has no keys (I5)
-    private record Imported(Optional<Long> revision, long keys, String format) {}
+    /// @param revision that of the change; empty if nothing was written (I5)
+    private record Imported(
+            Optional<Long> revision,
+            long keys,
+            String format,
+            Optional<Long> deleted,
+            Optional<List<String>> warnings) {
+        static Imported of(ImportFile file, Commit commit, Optional<Long> deleted) {
+            return new Imported(
+                    commit.changed() ? Optional.of(commit.revision()) : Optional.empty(),
+                    file.pairs().size(),
+                    file.summary().format().toString(),
+                    deleted,
+                    file.warnings());
+        }
+    }
 
     static Object store(Question question) {
         ImportFile file = ImportFile.read(question);
+        if (question.flag("replace")) {
+            return replace(question, file);
+        }
         List<Condition> conditions = new ArrayList<>();
         question.condition("unchanged_since").ifPresent(seen -> {
             long next = Math.max(seen, seen + 1); // Does not overflow.
@@ -123,9 +130,30 @@ final class ImportCalls {
             throw new RefusedException(Failure.of(
                     ErrorReason.CONFLICT, "nothing was imported, because a key of the file was written meanwhile"));
         }
-        return new Imported(
-                commit.changed() ? Optional.of(commit.revision()) : Optional.empty(),
-                file.pairs().size(),
-                file.summary().format().toString());
+        return Imported.of(file, commit, Optional.empty());
+    }
+
+    private static Imported replace(Question question, ImportFile file) {
+        byte[] prefix = question.prefix();
+        boolean isFolder = prefix.length > 0 && prefix[prefix.length - 1] == '/';
+        if (!question.flag("yes") && (!isFolder || file.pairs().isEmpty())) {
+            throw Json.malformed((isFolder
+                            ? "the file has no keys, so replace deletes the whole folder"
+                            : "the prefix does not end with /, so replace also deletes in other folders")
+                    + "; give yes=true if that is meant");
+        }
+        ImportDifference difference;
+        long seen;
+        try (GuardedSnapshot snapshot = question.store().snapshot()) {
+            difference = ImportDifference.of(file, snapshot, Optional.of(question.keys()));
+            seen = Math.min(
+                    snapshot.revision(), question.condition("unchanged_since").orElse(Long.MAX_VALUE));
+        }
+        Commit commit = question.commit(difference.replacing(question.keys(), seen));
+        if (!commit.succeeded()) {
+            throw new RefusedException(
+                    Failure.of(ErrorReason.CONFLICT, "nothing was imported, because the folder was written meanwhile"));
+        }
+        return Imported.of(file, commit, Optional.of(difference.count(Effect.DELETED)));
     }
 }

@@ -10,6 +10,7 @@ import dev.longboat.formats.FormatException;
 import dev.longboat.formats.Pair;
 import dev.longboat.formats.PairReader;
 import dev.longboat.formats.PairSink;
+import dev.longboat.formats.ReadOptions;
 import dev.longboat.grpc.Failure;
 import dev.longboat.grpc.RefusedException;
 import dev.longboat.proto.v1.ErrorReason;
@@ -17,14 +18,21 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// The pairs in the body of a request, all of them checked, and few enough for one revision.
 /// Immutable.
 record ImportFile(PairReader.Summary summary, List<Pair> pairs) {
     /// What the keys and values of an import may have together.
     static final int BYTES_MAX = 4 << 20;
+
+    private static final int MEMORY_BYTES_MAX = 32 << 20;
+    private static final Pattern OPTION = Pattern.compile("--(columns|encoding|document|profile) ");
 
     /// @throws RefusedException at the first bad line, or when the file has too much
     static ImportFile read(Question question) {
@@ -34,8 +42,11 @@ record ImportFile(PairReader.Summary summary, List<Pair> pairs) {
         if (!columns.isEmpty() && columns.size() != 2) {
             throw Json.malformed("columns names the column of keys and that of values, as in sku,price");
         }
-        PairReader reader =
-                new PairReader(question.format(List.of(Format.values())), ByteBuffer.wrap(question.prefix()), columns);
+        PairReader reader = new PairReader(
+                question.format(List.of(Format.values())),
+                ByteBuffer.wrap(question.prefix()),
+                columns,
+                options(question));
         Collector collector = new Collector();
         try {
             PairReader.Summary summary = reader.read(
@@ -44,20 +55,51 @@ record ImportFile(PairReader.Summary summary, List<Pair> pairs) {
                     collector);
             return new ImportFile(summary, List.copyOf(collector.pairs));
         } catch (FormatException e) {
-            throw Json.malformed(withParameters(e));
+            throw Json.malformed((e.line() > 0 ? "line " + e.line() + ": " : "")
+                    + withParameters(e.problem().sentence(), e.arguments()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /// Returns what is wrong. Two sentences name options of `lbclient`, which are parameters here.
-    private static String withParameters(FormatException e) {
-        String message = String.valueOf(e.getMessage());
-        return switch (e.problem()) {
-            case FORMAT_UNKNOWN -> message.replace("--format", "the parameter format");
-            case NO_HEADER -> message.replace("--columns ", "columns=");
-            default -> message;
-        };
+    private static ReadOptions options(Question question) {
+        Optional<Charset> encoding;
+        try {
+            encoding = question.text("encoding").map(Charset::forName);
+        } catch (IllegalArgumentException _) {
+            throw Json.malformed("the encoding is unknown; usual ones are windows-1252, iso-8859-1 and utf-16le");
+        }
+        int document = (int) question.number("document", 0, 0, Integer.MAX_VALUE);
+        List<String> profiles = question.text("profile")
+                .map(names -> List.of(names.split(",", -1)))
+                .orElse(List.of());
+        if (document > 0 && !profiles.isEmpty()) {
+            throw Json.malformed("give document or profile, not both");
+        }
+        return new ReadOptions(
+                encoding,
+                document,
+                profiles,
+                question.flag("last_wins"),
+                question.flag("allow_partial"),
+                MEMORY_BYTES_MAX);
+    }
+
+    /// Fills a sentence in. It may name options of `lbclient`, which are parameters here.
+    private static String withParameters(String sentence, List<Object> arguments) {
+        String ours = OPTION.matcher(sentence)
+                .replaceAll("$1=")
+                .replace("--format", "the parameter format")
+                .replace("--last-wins", "last_wins=true")
+                .replace("--allow-partial", "allow_partial=true");
+        return String.format(Locale.ROOT, ours, arguments.toArray());
+    }
+
+    Optional<List<String>> warnings() {
+        return Optional.of(summary.warnings().stream()
+                        .map(warning -> withParameters(warning.kind().sentence(), warning.arguments()))
+                        .toList())
+                .filter(all -> !all.isEmpty());
     }
 
     /// Keeps pairs as long as they fit into one revision. Confined to one thread.

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /// What a caller asks the API for. Immutable.
 ///
@@ -30,6 +31,20 @@ import java.util.OptionalLong;
 record Question(Request request, Map<String, String> parameters) {
     private static final String BASE64 = "_base64";
     private static final int MANY_FOLDERS = 20;
+    private static final List<String> IMPORT = List.of(
+            "prefix",
+            "prefix_base64",
+            "name",
+            "format",
+            "columns",
+            "encoding",
+            "document",
+            "profile",
+            "last_wins",
+            "allow_partial",
+            "replace");
+    private static final List<String> EXPORT =
+            List.of("prefix", "prefix_base64", "at", "format", "strip_prefix", "as_text");
 
     /// The fields of each call that has a JSON body.
     static final Map<String, List<String>> FIELDS = Map.ofEntries(
@@ -76,10 +91,12 @@ record Question(Request request, Map<String, String> parameters) {
             Map.entry("PUT /value/raw", List.of("key", "key_base64", "lease", "ttl", "if_revision")),
             Map.entry("DELETE /value/raw", List.of("key", "key_base64", "if_revision")),
             Map.entry(
-                    "POST /import", List.of("prefix", "prefix_base64", "name", "format", "columns", "unchanged_since")),
-            Map.entry("POST /import/preview", List.of("prefix", "prefix_base64", "name", "format", "columns")),
-            Map.entry("GET /export", List.of("prefix", "prefix_base64", "at", "format")),
-            Map.entry("GET /export/preview", List.of("prefix", "prefix_base64", "at")),
+                    "POST /import",
+                    Stream.concat(IMPORT.stream(), Stream.of("yes", "unchanged_since"))
+                            .toList()),
+            Map.entry("POST /import/preview", IMPORT),
+            Map.entry("GET /export", EXPORT),
+            Map.entry("GET /export/preview", EXPORT),
             Map.entry("GET /history", List.of("key", "key_base64", "at", "before", "limit")),
             Map.entry("GET /revert", List.of("key", "key_base64", "prefix", "prefix_base64", "at", "keep_newer")),
             Map.entry("GET /undo", List.of("revisions", "prefix", "prefix_base64")),

@@ -333,11 +333,18 @@ paths:
         - $ref: '#/components/parameters/file_name'
         - $ref: '#/components/parameters/import_format'
         - $ref: '#/components/parameters/columns'
+        - $ref: '#/components/parameters/encoding'
+        - $ref: '#/components/parameters/document'
+        - $ref: '#/components/parameters/profile'
+        - $ref: '#/components/parameters/last_wins'
+        - $ref: '#/components/parameters/allow_partial'
+        - $ref: '#/components/parameters/replace'
+        - {name: 'yes', in: query, description: Allows `replace` with an empty file or a prefix without a final slash., schema: {type: boolean}}
         - name: unchanged_since
           in: query
           description: |
             The `at_revision` of a preview. If a key of the file exists and was written since, nothing is done, and the
-            answer is 409. With 0, no key is overwritten.
+            answer is 409. With 0, no key is overwritten. With `replace`, this holds for every key of the prefix.
           schema: {type: integer}
       requestBody:
         required: true
@@ -359,6 +366,12 @@ paths:
         - $ref: '#/components/parameters/file_name'
         - $ref: '#/components/parameters/import_format'
         - $ref: '#/components/parameters/columns'
+        - $ref: '#/components/parameters/encoding'
+        - $ref: '#/components/parameters/document'
+        - $ref: '#/components/parameters/profile'
+        - $ref: '#/components/parameters/last_wins'
+        - $ref: '#/components/parameters/allow_partial'
+        - $ref: '#/components/parameters/replace'
       requestBody:
         required: true
         description: The file, in UTF-8 or UTF-16. Its `Content-Type` does not count.
@@ -377,14 +390,16 @@ paths:
         - $ref: '#/components/parameters/prefix'
         - $ref: '#/components/parameters/prefix_base64'
         - $ref: '#/components/parameters/at'
-        - {name: format, in: query, schema: {type: string, enum: [ndjson, json, csv], default: ndjson}}
+        - $ref: '#/components/parameters/export_format'
+        - $ref: '#/components/parameters/strip_prefix'
+        - $ref: '#/components/parameters/as_text'
       responses:
         '200':
           description: the file
           headers:
             Longboat-Revision: {description: The revision that was read., schema: {type: integer}}
             Longboat-Leased-Keys: {description: How many keys lose their lease in the file., schema: {type: integer}}
-          content: {application/x-ndjson: {}, application/json: {}, text/csv: {}}
+          content: {application/x-ndjson: {}, application/json: {}, text/csv: {}, application/yaml: {}, text/plain: {}}
         default: {$ref: '#/components/responses/Refusal'}
 
   /export/preview:
@@ -394,6 +409,9 @@ paths:
         - $ref: '#/components/parameters/prefix'
         - $ref: '#/components/parameters/prefix_base64'
         - $ref: '#/components/parameters/at'
+        - $ref: '#/components/parameters/export_format'
+        - $ref: '#/components/parameters/strip_prefix'
+        - $ref: '#/components/parameters/as_text'
       responses:
         '200':
           description: the counts
@@ -805,12 +823,57 @@ components:
       name: format
       in: query
       description: Without it, the name tells the format, or else the content.
-      schema: {type: string, enum: [env, properties, csv, yaml, json, json-tree, ndjson, consul, etcd]}
+      schema: {type: string, enum: [env, properties, csv, yaml, toml, ini, json, json-tree, ndjson, consul, etcd]}
     columns:
       name: columns
       in: query
-      description: The columns of keys and of values in a table, such as `sku,price`, or `1,2` if it has no header.
+      description: The columns of keys and of values in a table or in JSON records, such as `sku,price`, or `1,2` if it has no header.
       schema: {type: string}
+    encoding:
+      name: encoding
+      in: query
+      description: That of a file without a byte order mark, such as `windows-1252`.
+      schema: {type: string}
+    document:
+      name: document
+      in: query
+      description: The one document of the file to read, counted from 1.
+      schema: {type: integer}
+    profile:
+      name: profile
+      in: query
+      description: Spring's active profiles, with commas. Their documents are merged.
+      schema: {type: string}
+    last_wins:
+      name: last_wins
+      in: query
+      description: Takes the later value of a key that comes twice.
+      schema: {type: boolean}
+    allow_partial:
+      name: allow_partial
+      in: query
+      description: Takes a dump of etcd that lacks keys or all values.
+      schema: {type: boolean}
+    replace:
+      name: replace
+      in: query
+      description: Also deletes the keys of the prefix that the file lacks, and leaves equal ones unwritten.
+      schema: {type: boolean}
+    export_format:
+      name: format
+      in: query
+      description: The last four hold at most 10,000 keys and 4 MiB, and refuse what they cannot express.
+      schema: {type: string, enum: [ndjson, json, csv, env, properties, yaml, json-tree], default: ndjson}
+    strip_prefix:
+      name: strip_prefix
+      in: query
+      description: Leaves the prefix out of the keys. Without it, the last four formats leave out its folder.
+      schema: {type: boolean}
+    as_text:
+      name: as_text
+      in: query
+      description: In CSV, puts an apostrophe before what a spreadsheet would rewrite, such as `007`.
+      schema: {type: boolean}
     own:
       name: X-Longboat
       in: header
@@ -1021,6 +1084,7 @@ components:
       required: [succeeded, results]
       properties:
         succeeded: {type: boolean, description: Whether all conditions held.}
+        warnings: {type: array, items: {type: string}, description: Tells of a delete with an empty prefix.}
         revision: {type: integer, description: The revision of the change. Missing if nothing changed.}
         results:
           type: array
@@ -1061,7 +1125,13 @@ components:
         at_revision: {type: integer}
         created: {type: integer}
         changed: {type: integer, description: Keys that would get another value or lose their lease.}
-        unchanged: {type: integer, description: Keys that would be written again with the same value.}
+        unchanged: {type: integer, description: Keys that have the same value already.}
+        deleted: {type: integer, description: Keys that `replace` would delete.}
+        left_over:
+          type: array
+          description: The first keys of the prefix that the file lacks and that would stay.
+          items: {$ref: '#/components/schemas/KeyName'}
+        warnings: {type: array, items: {type: string}, description: What was assumed or skipped in the file.}
         items:
           type: array
           items:
@@ -1070,7 +1140,7 @@ components:
               - type: object
                 required: [kind]
                 properties:
-                  kind: {type: string, enum: [changed, created, unchanged]}
+                  kind: {type: string, enum: [deleted, changed, created, unchanged]}
                   value: {type: string}
                   value_base64: {type: string}
                   value_cut: {type: boolean}
@@ -1080,7 +1150,9 @@ components:
       type: object
       required: [keys, format]
       properties:
-        revision: {type: integer, description: The revision to undo. Missing if the file has no keys.}
+        revision: {type: integer, description: The revision to undo. Missing if nothing was written.}
+        deleted: {type: integer, description: Keys that `replace` has deleted.}
+        warnings: {type: array, items: {type: string}, description: What was assumed or skipped in the file.}
         keys: {type: integer}
         format: {type: string}
 

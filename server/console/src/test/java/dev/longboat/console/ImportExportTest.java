@@ -87,6 +87,63 @@ final class ImportExportTest {
     }
 
     @Test
+    void replace_deletesWhatItsPreviewShows_andNothingThatCameLater() {
+        curl.upload("POST", "/import", "allow: [a, b]", "prefix", "app/");
+        String file = "allow: [a]";
+        assertThat(curl.upload("POST", "/import/preview", file, "prefix", "app/")
+                        .at("/left_over/0/key"))
+                .isEqualTo("app/allow/1");
+        Told plan = curl.upload("POST", "/import/preview", file, "prefix", "app/", "replace", true);
+        assertThat(plan.document().findValuesAsString("kind")).containsExactly("deleted", "unchanged");
+        long seen = plan.number("/at_revision");
+        console.store.put("app/later", "1");
+
+        assertThatThrownBy(() -> curl.upload(
+                        "POST", "/import", file, "prefix", "app/", "replace", true, "unchanged_since", seen))
+                .hasMessageContaining("meanwhile");
+        assertThatThrownBy(() -> curl.upload("POST", "/import", file, "prefix", "app", "replace", true))
+                .hasMessageContaining("yes=true");
+        assertThatThrownBy(() -> curl.upload("POST", "/import", "", "prefix", "app/", "replace", true))
+                .hasMessageContaining("yes=true");
+        assertThatThrownBy(() -> curl.upload("POST", "/import", lines(9998), "prefix", "app/", "replace", true))
+                .hasMessageContaining("deletes included");
+        Told done = curl.upload("POST", "/import", file, "prefix", "app/", "replace", true);
+
+        assertThat(done.number("/revision")).isEqualTo(seen + 2);
+        assertThat(done.number("/deleted")).isEqualTo(2);
+        assertThat(console.store.statistics().keys()).isOne();
+    }
+
+    @Test
+    void configuration_isExportedWithoutItsFolder_orRefusedBeforeItBegins() {
+        curl.upload("POST", "/import", "A: 0\n---\nA: 1\nA: a b", "prefix", "app/", "document", 2, "last_wins", true);
+        assertThat(curl.get("/export", "prefix", "app/", "format", "env").body())
+                .asString(UTF_8)
+                .isEqualTo("A='a b'\n");
+        assertThat(curl.get("/export", "prefix", "app/", "strip_prefix", true).body())
+                .asString(UTF_8)
+                .contains("\"key\":\"A\"");
+        console.store.put("app/A/b", "2");
+        for (String path : List.of("/export", "/export/preview")) {
+            assertThatThrownBy(() -> curl.get(path, "prefix", "app/", "format", "yaml"))
+                    .hasMessageContaining("'A' has a value and keys below it");
+        }
+        assertThat(curl.connectionBudget().bytesHeld()).isZero();
+    }
+
+    @Test
+    void deleteWithAnEmptyPrefix_isDone_withAWarning() {
+        console.store.put("a", "1");
+        assertThat(curl.transact("{'else': [{'op': 'delete', 'prefix': ''}]}")
+                        .document()
+                        .has("warnings"))
+                .isFalse();
+        assertThat(curl.transact("{'then': [{'op': 'delete', 'prefix': ''}]}").at("/warnings/0"))
+                .contains("every key", "revision " + console.store.revision());
+        assertThat(console.store.get("a")).isEmpty();
+    }
+
+    @Test
     void form_isRefused_andNotStoredWithItsBoundaries() {
         Caller form = curl.with("content-type", "multipart/form-data; boundary=b");
         String body = "--b\r\n\r\na=1\r\n--b--\r\n";

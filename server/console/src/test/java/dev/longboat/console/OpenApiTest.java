@@ -97,6 +97,7 @@ final class OpenApiTest {
     @Test
     void everyAnswer_hasExactlyTheFieldsOfItsSchema() throws Exception {
         Caller root = console.root();
+        checked("POST", "/transaction", root.transact("{'then': [{'op': 'delete', 'prefix': ''}]}"));
         fill();
         long then = console.store.revision();
         change(root, then);
@@ -215,6 +216,10 @@ final class OpenApiTest {
         for (String file : List.of(table, "{\"key\": \"p/b\", \"value_base64\": \"/w==\"}")) {
             checked("POST", "/import/preview", root.upload("POST", "/import/preview", file));
             checked("POST", "/import", root.upload("POST", "/import", file));
+        }
+        for (String path : List.of("/import/preview", "/import")) {
+            console.store.put("q/old", "1");
+            checked("POST", path, root.upload("POST", path, "A=1\nB", "name", ".env", "prefix", "q/", "replace", true));
         }
         get(root, "/export/preview");
         checked("DELETE", "/value/raw", root.upload("DELETE", "/value/raw", "", "key", "p/a"));

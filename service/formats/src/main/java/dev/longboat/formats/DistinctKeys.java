@@ -1,7 +1,6 @@
 package dev.longboat.formats;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -12,8 +11,6 @@ public final class DistinctKeys implements PairSink {
     /// About the heap that a key takes beyond its own bytes.
     public static final int OVERHEAD_BYTES = 120;
 
-    private static final int SHOWN_BYTES_MAX = 200;
-
     /// ISO 8859-1 gives each byte a character of its own.
     private final Map<String, Long> lines = new HashMap<>();
 
@@ -23,8 +20,7 @@ public final class DistinctKeys implements PairSink {
     public void accept(Pair pair) throws FormatException {
         Long earlier = lines.putIfAbsent(new String(pair.key(), ISO_8859_1), pair.line());
         if (earlier != null) {
-            String key = new String(pair.key(), 0, Math.min(pair.key().length, SHOWN_BYTES_MAX), UTF_8);
-            throw new FormatException(pair.line(), Problem.KEY_TWICE, key, earlier);
+            throw new FormatException(pair.line(), Problem.KEY_TWICE, FormatException.shown(pair.key()), earlier);
         }
     }
 }

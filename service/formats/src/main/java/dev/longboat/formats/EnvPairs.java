@@ -2,6 +2,8 @@ package dev.longboat.formats;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -11,47 +13,99 @@ import org.jspecify.annotations.Nullable;
 final class EnvPairs {
     private static final Pattern NAME = Pattern.compile("\\s*+(?:export\\s++(?!=))?([^\\s=#'\"]++)\\s*+=");
     private static final Pattern COMMENT = Pattern.compile("\\s#");
+    private static final Pattern BARE_NAME = Pattern.compile("\\s*+(?:export\\s++)?\\w++\\s*+(?:#.*)?");
+    private static final Pattern VARIABLE = Pattern.compile("(?:export\\s++)?[A-Za-z_][\\w.-]*+\\s*+=");
+    private static final Pattern WINDOWS_PATH = Pattern.compile("\\s*+(?:[A-Za-z]:|\\.{1,2}|%\\w++%|\\\\)\\\\");
+    private static final Pattern PROPERTIES_ESCAPE = Pattern.compile("\\\\(?:[:=]|u\\p{XDigit}{4})");
+    private static final Pattern LINE_END = Pattern.compile("\\s*+$|\\s++#");
+
+    /// How shells write an apostrophe within apostrophes.
+    private static final Pattern APOSTROPHE = Pattern.compile("'\\\\''|'\"'\"'");
 
     private final BufferedReader lines;
+    private final boolean isGuessed;
     private long line;
 
-    private EnvPairs(Input input) {
+    /// A line that was looked at, and is read again.
+    private @Nullable String ahead;
+
+    private EnvPairs(Input input, boolean isGuessed) {
         this.lines = new BufferedReader(input);
+        this.isGuessed = isGuessed;
     }
 
-    static void read(Input input) throws IOException {
-        EnvPairs file = new EnvPairs(input);
+    static void read(Input input, boolean isGuessed, List<Warning> warnings) throws IOException {
+        EnvPairs file = new EnvPairs(input, isGuessed);
+        long bareNames = 0;
+        long firstBare = 0;
         for (String read = file.next(); read != null; read = file.next()) {
             String text = Input.withoutMark(read);
             long first = file.line;
-            if (!isBlankOrComment(text)) {
+            Matcher name = NAME.matcher(text);
+            if (name.lookingAt()) {
                 input.beginPair(first);
-                Matcher name = NAME.matcher(text);
-                if (!name.lookingAt()) {
-                    throw new FormatException(first, Problem.ASSIGNMENT);
-                }
-                input.add(name.group(1), file.value(text.substring(name.end())), first);
+                input.add(name.group(1), file.value(name.group(1), text.substring(name.end())), first);
+            } else if (!isGuessed && BARE_NAME.matcher(text).matches()) {
+                firstBare = bareNames++ == 0 ? first : firstBare;
+            } else if (!isBlankOrComment(text)) {
+                throw new FormatException(first, Problem.ASSIGNMENT);
             }
             input.beginPair(file.line + 1);
+        }
+        if (bareNames > 0) {
+            warnings.add(Warning.Kind.BARE_NAMES.with(bareNames, firstBare));
         }
     }
 
     private @Nullable String next() throws IOException {
         line++;
-        return lines.readLine();
+        String text = ahead == null ? lines.readLine() : ahead;
+        ahead = null;
+        return text;
     }
 
     private static boolean isBlankOrComment(String text) {
         return text.isBlank() || text.stripLeading().startsWith("#");
     }
 
-    private String value(String written) throws IOException {
+    private String value(String name, String written) throws IOException {
         String text = written.stripLeading();
-        if (text.startsWith("\"") || text.startsWith("'")) {
+        boolean isInBackticks = text.startsWith("`") && !text.matches("`[^`#]*+`\\s*+[^#\\s].*");
+        if (text.startsWith("\"") || text.startsWith("'") || isInBackticks) {
             return quoted(text.charAt(0), text.substring(1));
+        } else if (isGuessed
+                && (PROPERTIES_ESCAPE.matcher(text).find() || (name.contains(".") && text.contains("\\")))) {
+            throw new FormatException(line, Problem.GUESS_UNFIT, ".env");
         }
-        Matcher comment = COMMENT.matcher(written);
-        return (comment.find() ? written.substring(0, comment.start()) : written).strip();
+        StringBuilder value = new StringBuilder();
+        String part = written;
+        while (continues(part)) {
+            value.append(part, 0, part.length() - 1);
+            part = Objects.requireNonNull(next());
+        }
+        Matcher comment = COMMENT.matcher(part);
+        return value.append(part, 0, comment.find() ? comment.start() : part.length())
+                .toString()
+                .strip();
+    }
+
+    /// Whether a final backslash joins the next line, as in a shell. For most libraries it is text.
+    private boolean continues(String part) throws IOException {
+        if (!part.endsWith("\\")
+                || part.endsWith("\\\\")
+                || COMMENT.matcher(part).find()) {
+            return false;
+        }
+        String following = lines.readLine();
+        ahead = following;
+        if (following == null
+                || isBlankOrComment(following)
+                || (WINDOWS_PATH.matcher(part).lookingAt() && !part.endsWith(" \\"))) {
+            return false;
+        } else if (VARIABLE.matcher(following).lookingAt()) {
+            throw new FormatException(line, Problem.CONTINUATION);
+        }
+        return true;
     }
 
     /// Returns the text up to the closing quote, which may be in a later line.
@@ -59,15 +113,9 @@ final class EnvPairs {
         long first = line;
         StringBuilder value = new StringBuilder();
         for (String text = rest; text != null; text = next()) {
-            int at = 0;
-            while (at < text.length() && text.charAt(at) != quote) {
-                boolean mayEscape = quote == '"' && text.charAt(at) == '\\' && at + 1 < text.length();
-                int escape = mayEscape ? "nrt\"\\$".indexOf(text.charAt(at + 1)) : -1;
-                value.append(escape < 0 ? text.charAt(at) : "\n\r\t\"\\$".charAt(escape));
-                at += escape < 0 ? 1 : 2;
-            }
-            if (at < text.length()) {
-                if (isBlankOrComment(text.substring(at + 1))) {
+            int end = appendUpToQuote(quote, text, value);
+            if (end < text.length()) {
+                if (isBlankOrComment(text.substring(end + 1))) {
                     return value.toString();
                 }
                 break;
@@ -75,5 +123,37 @@ final class EnvPairs {
             value.append('\n');
         }
         throw new FormatException(first, Problem.QUOTE);
+    }
+
+    /// Returns where the closing quote is, or the length of the line.
+    private static int appendUpToQuote(char quote, String text, StringBuilder value) {
+        Matcher apostrophe = APOSTROPHE.matcher(text);
+        int at = 0;
+        while (at < text.length()) {
+            if (text.charAt(at) != quote) {
+                int escaped = text.charAt(at) == '\\' && at + 1 < text.length() ? escaped(quote, text, at + 1) : -1;
+                value.append(escaped < 0 ? text.charAt(at) : (char) escaped);
+                at += escaped < 0 ? 1 : 2;
+            } else if (apostrophe.region(at, text.length()).lookingAt()) {
+                value.append(quote);
+                at = apostrophe.end();
+            } else {
+                break;
+            }
+        }
+        return at;
+    }
+
+    /// Returns what the character after a backslash stands for; -1 if the backslash is text, as in
+    /// `'C:\'`.
+    private static int escaped(char quote, String text, int at) {
+        if (quote == '"') {
+            int escape = "nrt\"\\$`".indexOf(text.charAt(at));
+            return escape < 0 ? -1 : "\n\r\t\"\\$`".charAt(escape);
+        }
+        return text.charAt(at) == quote
+                        && !LINE_END.matcher(text).region(at + 1, text.length()).lookingAt()
+                ? quote
+                : -1;
     }
 }

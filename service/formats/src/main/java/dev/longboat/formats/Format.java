@@ -13,6 +13,10 @@ public enum Format {
     CSV,
     /// Nested names.
     YAML,
+    /// Tables of nested names.
+    TOML,
+    /// Lines of `NAME=VALUE` in sections.
+    INI,
     /// Whichever of the four formats below the beginning of the text looks like.
     JSON,
     /// Nested names, whatever they are called.
@@ -32,34 +36,18 @@ public enum Format {
             case "properties" -> Optional.of(PROPERTIES);
             case "csv", "tsv" -> Optional.of(CSV);
             case "yaml", "yml" -> Optional.of(YAML);
-            case "json" -> Optional.of(JSON);
+            case "toml" -> Optional.of(TOML);
+            case "ini", "cnf" -> Optional.of(INI);
+            case "json", "jsonc" -> Optional.of(JSON);
             case "ndjson", "jsonl" -> Optional.of(NDJSON);
             case "xlsx", "xls", "ods", "numbers" -> throw new FormatException(0, Problem.WORKBOOK);
             default -> lower.matches("(.*[/\\\\])?\\.env\\.[^/\\\\]*") ? Optional.of(ENV) : Optional.empty();
         };
     }
 
-    /// Returns the format that the beginning of a text tells.
-    static Format ofContent(String head) throws FormatException {
-        String first = head.lines()
-                .map(String::strip)
-                .filter(line -> !line.isEmpty() && !line.startsWith("#"))
-                .findFirst()
-                .orElse("");
-        if (first.startsWith("{") || first.startsWith("[")) {
-            return JSON;
-        } else if (first.matches("(?i)\"?sep=.*")) {
-            return CSV;
-        } else if (first.isEmpty() || first.matches("(export\\s+)?\\w+\\s*=.*")) {
-            return ENV;
-        } else if (first.matches("[\\w.-]+\\s*=.*")) {
-            return PROPERTIES;
-        } else if (first.matches("(---|-|%YAML|[^,;=\\t]+:)(\\s.*)?")) {
-            return YAML;
-        } else if (CsvLayout.hasHeader(head)) {
-            return CSV;
-        }
-        throw new FormatException(0, Problem.FORMAT_UNKNOWN);
+    /// Whether an export in this format is a program's configuration, which cannot hold every key.
+    public boolean isConfiguration() {
+        return this == ENV || this == PROPERTIES || this == YAML || this == JSON_TREE;
     }
 
     /// Returns the name that people type, such as `json-tree`.

@@ -3,9 +3,7 @@ package dev.longboat.formats;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.longboat.text.MalformedTextException;
-import dev.longboat.text.TextReader;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.Reader;
 import java.util.Base64;
 
@@ -19,20 +17,33 @@ final class Input extends Reader {
     /// Allows the longest value with each of its characters escaped by one more.
     private static final long PENDING_CHARS_MAX = 2L * (Pair.VALUE_BYTES_MAX + HEAD_CHARS);
 
-    private final TextReader text;
-    private final byte[] prefix;
-    private final PairSink sink;
+    private final Decoding decoding;
+    private final ReadOptions options;
+    private final Documents documents;
     private final String head;
     private int headCharsRead;
     private long pendingChars;
     private long line = 1;
 
-    Input(InputStream in, byte[] prefix, PairSink sink) throws IOException {
-        this.text = TextReader.of(in, "");
-        this.prefix = prefix;
-        this.sink = sink;
+    Input(Decoding decoding, ReadOptions options, Documents documents) throws IOException {
+        this.decoding = decoding;
+        this.options = options;
+        this.documents = documents;
         char[] chars = new char[HEAD_CHARS];
-        this.head = new String(chars, 0, fill(text, chars, 0, chars.length));
+        this.head = new String(chars, 0, fill(decoding, chars, 0, chars.length));
+    }
+
+    ReadOptions options() {
+        return options;
+    }
+
+    Documents documents() {
+        return documents;
+    }
+
+    /// Whether [#head] is the whole text.
+    boolean isShort() {
+        return head.length() < HEAD_CHARS;
     }
 
     /// Returns the beginning of the text, which is read again by [#read].
@@ -51,7 +62,7 @@ final class Input extends Reader {
     }
 
     void add(byte[] key, byte[] value, long line) throws IOException {
-        sink.accept(Pair.checked(prefix, key, value, line));
+        documents.add(key, value, line);
         beginPair(line);
     }
 
@@ -80,7 +91,7 @@ final class Input extends Reader {
         int count = Math.min(length, head.length() - headCharsRead);
         head.getChars(headCharsRead, headCharsRead + count, target, offset);
         headCharsRead += count;
-        count += head.length() < HEAD_CHARS ? 0 : fill(text, target, offset + count, length - count);
+        count += isShort() ? 0 : fill(decoding, target, offset + count, length - count);
         pendingChars += count;
         if (pendingChars > PENDING_CHARS_MAX) {
             throw FormatException.valueTooLong(line);
@@ -89,11 +100,11 @@ final class Input extends Reader {
     }
 
     /// Reads until the target is full or the text ends, and returns the number of characters.
-    private static int fill(TextReader text, char[] target, int offset, int length) throws IOException {
+    private static int fill(Decoding decoding, char[] target, int offset, int length) throws IOException {
         int count = 0;
         try {
             while (count < length) {
-                int more = text.read(target, offset + count, length - count);
+                int more = decoding.text().read(target, offset + count, length - count);
                 if (more < 0) {
                     break;
                 }
@@ -101,7 +112,11 @@ final class Input extends Reader {
             }
             return count;
         } catch (MalformedTextException e) {
-            throw new FormatException(Long.parseLong(e.place().substring(1)), Problem.ENCODING);
+            long line = Long.parseLong(e.place().substring(1));
+            throw decoding.encoding().equals(UTF_8)
+                    ? new FormatException(line, Problem.ENCODING)
+                    : new FormatException(
+                            line, Problem.NOT_IN_ENCODING, decoding.encoding().name());
         }
     }
 

@@ -2,8 +2,6 @@ package dev.longboat.formats;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -21,8 +19,11 @@ import tools.jackson.core.json.JsonReadFeature;
 /// Reads JSON: nested names, or records that each have a key and a value. Comments and a comma
 /// before a closing bracket are allowed. Confined to one thread.
 final class JsonPairs {
-    private static final JsonFactory JSON = JsonFactory.builder()
-            .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS, JsonReadFeature.ALLOW_TRAILING_COMMA)
+    static final JsonFactory JSON = JsonFactory.builder()
+            .enable(
+                    JsonReadFeature.ALLOW_JAVA_COMMENTS,
+                    JsonReadFeature.ALLOW_YAML_COMMENTS,
+                    JsonReadFeature.ALLOW_TRAILING_COMMA)
             .disable(TokenStreamFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxStringLength(Integer.MAX_VALUE)
@@ -31,13 +32,8 @@ final class JsonPairs {
                     .build())
             .build();
 
-    private static final Set<String> KEYS = Set.of("key", "key_base64");
-    private static final Set<String> VALUES = Set.of("value", "value_base64");
-
-    /// The other fields that Longboat and Consul give a record, in lower case.
-    private static final Set<String> DETAILS = Set.of(("revision create_revision version ordinal stamp_ms lease author"
-                    + " value_bytes deleted flags namespace partition lockindex createindex modifyindex session")
-            .split(" "));
+    static final Set<String> KEYS = Set.of("key", "key_base64");
+    static final Set<String> VALUES = Set.of("value", "value_base64");
 
     /// Matches what Jackson says about its own settings and sources.
     private static final Pattern JARGON =
@@ -46,58 +42,28 @@ final class JsonPairs {
     private final Input input;
     private final JsonParser json;
     private final Format format;
+    private final List<String> fields;
+    private final Set<String> keyFields;
+    private final Set<String> valueFields;
+    private long recordCount;
+    private boolean hasValues;
 
-    private JsonPairs(Input input, JsonParser json, Format format) {
+    /// The records that the replies of etcd have announced. A later reply may bring the rest.
+    private long announcedCount;
+
+    private JsonPairs(Input input, JsonParser json, Format format, List<String> fields) {
         this.input = input;
         this.json = json;
         this.format = format;
+        this.fields = fields;
+        this.keyFields = fields.isEmpty() ? KEYS : Set.of(CsvLayout.normalized(fields.getFirst()));
+        this.valueFields = fields.isEmpty() ? VALUES : Set.of(CsvLayout.normalized(fields.getLast()));
     }
 
-    /// Returns the format that the fields of the first object tell.
-    static Format formatOf(String head) {
-        Set<String> names = new HashSet<>();
-        boolean isWhole = true;
-        try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), head)) {
-            boolean inArray = json.nextToken() == JsonToken.START_ARRAY;
-            if ((inArray ? json.nextToken() : json.currentToken()) != JsonToken.START_OBJECT) {
-                return Format.JSON_TREE;
-            }
-            for (String name = json.nextName(); name != null; name = json.nextName()) {
-                String lower = name.toLowerCase(Locale.ROOT);
-                names.add(lower);
-                JsonToken value = json.nextToken();
-                if (!inArray && name.equals("header") && value == JsonToken.START_OBJECT) {
-                    return hasField(json, "cluster_id") ? Format.ETCD : Format.JSON_TREE;
-                } else if (value.isStructStart()
-                        || !(KEYS.contains(lower) || VALUES.contains(lower) || DETAILS.contains(lower))) {
-                    return Format.JSON_TREE;
-                }
-            }
-        } catch (JacksonException _) {
-            isWhole = false; // The head ends within the object, or reading will name the error.
-        }
-        boolean hasValue = !Collections.disjoint(names, VALUES) || names.contains("stamp_ms");
-        boolean hasKey = !Collections.disjoint(names, KEYS);
-        if (isWhole ? !(hasKey && hasValue) : !(hasKey || hasValue)) {
-            return Format.JSON_TREE;
-        }
-        return names.contains("flags") ? Format.CONSUL : Format.NDJSON;
-    }
-
-    private static boolean hasField(JsonParser json, String wanted) {
-        for (String name = json.nextName(); name != null; name = json.nextName()) {
-            if (name.equals(wanted)) {
-                return true;
-            }
-            json.nextToken();
-            json.skipChildren();
-        }
-        return false;
-    }
-
-    static void read(Input input, Format format) throws IOException {
+    /// @param fields those of a record's key and value; empty for the usual ones
+    static void read(Input input, Format format, List<String> fields) throws IOException {
         try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), input)) {
-            new JsonPairs(input, json, format).documents();
+            new JsonPairs(input, json, format, fields).documents();
         } catch (JacksonIOException e) {
             throw e.getCause();
         } catch (JacksonException e) {
@@ -116,13 +82,26 @@ final class JsonPairs {
                 etcdReply();
             } else if (format != Format.JSON_TREE) {
                 records();
-            } else if (!isFirst) {
-                throw new FormatException(line(), Problem.SEVERAL_DOCUMENTS);
             } else if (json.currentToken().isStructStart()) {
+                if (!isFirst) {
+                    input.documents().requireChoice(line());
+                    input.documents().next();
+                }
                 tree(new ArrayList<>(), line());
             } else {
                 throw new FormatException(line(), Problem.NO_NAMES);
             }
+        }
+        if (format == Format.ETCD && !input.options().allowsPartial()) {
+            requireWholeDump();
+        }
+    }
+
+    private void requireWholeDump() throws FormatException {
+        if (recordCount > 0 && !hasValues) {
+            throw new FormatException(0, Problem.DUMP_WITHOUT_VALUES);
+        } else if (recordCount < announcedCount) {
+            throw new FormatException(0, Problem.DUMP_PARTIAL, recordCount, announcedCount);
         }
     }
 
@@ -153,16 +132,22 @@ final class JsonPairs {
 
     private void etcdReply() throws IOException {
         long line = line();
+        long before = recordCount;
         boolean isReply = false;
+        boolean hasMore = false;
         for (String name = json.nextName(); name != null; name = json.nextName()) {
             json.nextToken();
             isReply |= name.equals("kvs") || name.equals("header");
-            if (name.equals("kvs")) {
+            hasMore |= name.equals("more") && json.currentToken() == JsonToken.VALUE_TRUE;
+            if (name.equals("kvs") && json.currentToken() != JsonToken.VALUE_NULL) {
                 records();
+            } else if (name.equals("count") && json.getString().matches("\\d{1,18}")) {
+                announcedCount = Math.max(announcedCount, before + Long.parseLong(json.getString()));
             } else {
                 json.skipChildren();
             }
         }
+        announcedCount = Math.max(announcedCount, hasMore ? recordCount + 1 : 0);
         if (!isReply) {
             throw new FormatException(line, Problem.RECORD);
         }
@@ -188,11 +173,11 @@ final class JsonPairs {
         while (isObject && json.nextName() != null) {
             String name = json.currentName().toLowerCase(Locale.ROOT);
             boolean isText = json.nextToken().isScalarValue();
-            if (KEYS.contains(name) && key == null && isText) {
+            if (keyFields.contains(name) && key == null && isText) {
                 key = bytes(name, format == Format.ETCD, line);
-            } else if (VALUES.contains(name) && value == null && isText) {
+            } else if (valueFields.contains(name) && value == null && isText) {
                 value = bytes(name, format != Format.NDJSON, line);
-            } else if (KEYS.contains(name) || VALUES.contains(name)) {
+            } else if (keyFields.contains(name) || valueFields.contains(name)) {
                 throw new FormatException(line, Problem.RECORD);
             } else {
                 hasLength |= name.equals("value_bytes");
@@ -200,8 +185,12 @@ final class JsonPairs {
             }
         }
         if (key == null || (value == null && format != Format.ETCD)) { // etcd leaves an empty value out.
-            throw new FormatException(line, hasLength ? Problem.VALUE_OMITTED : Problem.RECORD);
+            throw fields.isEmpty()
+                    ? new FormatException(line, hasLength ? Problem.VALUE_OMITTED : Problem.RECORD)
+                    : new FormatException(line, Problem.FIELDS_MISSING, fields.toArray());
         }
+        recordCount++;
+        hasValues |= value != null && value.length > 0;
         input.add(key, value == null ? new byte[0] : value, line);
     }
 

@@ -1,14 +1,15 @@
 package dev.longboat.formats;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.PushbackInputStream;
 import java.nio.ByteBuffer;
-import java.util.HexFormat;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Reads the pairs of a text in UTF-8, or in UTF-16 with a byte order mark. Immutable.
+/// Reads the pairs of a text. Immutable.
 ///
 /// Pairs are handed on while the text is read. So a caller that wants all or nothing keeps them
 /// until [#read] has returned, and checks them with [DistinctKeys].
@@ -16,8 +17,8 @@ import java.util.Optional;
 /// @param format  empty if the name or the content shall tell it
 /// @param prefix  is put before each key; it is read from its position to its limit
 /// @param columns of a table: the names of the columns of keys and of values, or their numbers from
-///     1 if there is no header; empty for the usual names
-public record PairReader(Optional<Format> format, ByteBuffer prefix, List<String> columns) {
+///     1 if there is no header; empty for the usual names. Of JSON records: two fields
+public record PairReader(Optional<Format> format, ByteBuffer prefix, List<String> columns, ReadOptions options) {
     public PairReader {
         columns = List.copyOf(columns);
         if (!columns.isEmpty() && columns.size() != 2) {
@@ -25,11 +26,15 @@ public record PairReader(Optional<Format> format, ByteBuffer prefix, List<String
         }
     }
 
+    public PairReader(Optional<Format> format, ByteBuffer prefix, List<String> columns) {
+        this(format, prefix, columns, ReadOptions.DEFAULTS);
+    }
+
     /// How a text was read.
     ///
     /// @param format       is never [Format#JSON], but the format that this has turned out to be
     /// @param linesSkipped the lines with text above the header of a table
-    public record Summary(Format format, int linesSkipped) {}
+    public record Summary(Format format, int linesSkipped, List<Warning> warnings) {}
 
     /// Reads a stream to its end, and leaves it open.
     ///
@@ -37,31 +42,39 @@ public record PairReader(Optional<Format> format, ByteBuffer prefix, List<String
     /// @throws FormatException at the first problem
     public Summary read(InputStream in, String name, PairSink sink) throws IOException {
         Optional<Format> named =
-                format.isPresent() ? format : columns.isEmpty() ? Format.ofName(name) : Optional.of(Format.CSV);
+                format.isPresent() ? format : Format.ofName(name).filter(_ -> columns.isEmpty());
+        List<Warning> warnings = new ArrayList<>();
+        Decoding decoding = Decoding.of(in, options.encoding(), named.equals(Optional.of(Format.PROPERTIES)));
+        if (options.encoding().isEmpty() && !decoding.encoding().equals(UTF_8)) {
+            warnings.add(Warning.Kind.LATIN_1.with());
+        }
         byte[] before = new byte[prefix.remaining()];
         prefix.duplicate().get(before);
-        Input input = new Input(unlessSnapshot(in), before, sink);
-        Format told = named.isPresent() ? named.get() : Format.ofContent(input.head());
-        Format found = told == Format.JSON ? JsonPairs.formatOf(input.head()) : told;
+        Input input = new Input(decoding, options, new Documents(before, options, sink));
+        Format found = named.isPresent() ? named.get() : guess(input);
+        if (found == Format.JSON) {
+            found = columns.isEmpty() ? JsonShape.formatOf(input.head(), warnings) : Format.NDJSON;
+        }
+        boolean isGuessed = named.isEmpty() && !input.head().startsWith(FormatGuess.PROPERTIES_MARK);
         int linesSkipped = 0;
         switch (found) {
-            case ENV -> EnvPairs.read(input);
-            case PROPERTIES -> PropertiesPairs.read(input);
+            case ENV -> EnvPairs.read(input, isGuessed, warnings);
+            case PROPERTIES -> PropertiesPairs.read(input, isGuessed);
+            case INI -> IniPairs.read(input, isGuessed);
+            case TOML -> TomlPairs.read(input);
             case CSV -> linesSkipped = CsvPairs.read(input, columns);
             case YAML -> YamlPairs.read(input);
-            case JSON, JSON_TREE, NDJSON, CONSUL, ETCD -> JsonPairs.read(input, found);
+            case JSON, JSON_TREE, NDJSON, CONSUL, ETCD ->
+                JsonPairs.read(input, found, found == Format.NDJSON ? columns : List.of());
         }
-        return new Summary(found, linesSkipped);
+        input.documents().finish(warnings);
+        return new Summary(found, linesSkipped, List.copyOf(warnings));
     }
 
-    /// Refuses a file of bbolt, whose first page has a header of 16 bytes and then a magic number.
-    private static InputStream unlessSnapshot(InputStream in) throws IOException {
-        byte[] first = in.readNBytes(20);
-        if (HexFormat.of().formatHex(first).matches("0{16}.{16}edda0ced")) {
-            throw new FormatException(0, Problem.ETCD_SNAPSHOT);
+    private Format guess(Input input) throws FormatException {
+        if (columns.isEmpty()) {
+            return FormatGuess.of(input);
         }
-        PushbackInputStream whole = new PushbackInputStream(in, first.length + 1);
-        whole.unread(first);
-        return whole;
+        return JsonShape.hasFields(input.head()) ? Format.NDJSON : Format.CSV;
     }
 }

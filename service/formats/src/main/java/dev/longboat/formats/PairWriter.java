@@ -1,30 +1,64 @@
 package dev.longboat.formats;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 
 /// Writes an export, which a [PairReader] reads back byte for byte (FM1). Confined to one thread.
 ///
-/// Bytes that are not UTF-8, or that have control characters besides tabs and line feeds, are
-/// written in base64. So no export sends escape sequences to a terminal.
-public abstract sealed class PairWriter permits JsonExport, CsvExport {
+/// No export has control characters besides tabs and line feeds, so none sends escape sequences to
+/// a terminal. A [configuration][Format#isConfiguration] is held in memory and written by
+/// [#finish], so a refusal leaves no part of a file.
+public abstract sealed class PairWriter permits JsonExport, CsvExport, ConfigurationExport {
+    /// The formats of exports.
+    public static final List<Format> FORMATS = List.of(
+            Format.NDJSON, Format.JSON, Format.CSV, Format.ENV, Format.PROPERTIES, Format.YAML, Format.JSON_TREE);
+
     PairWriter() {}
 
-    /// Begins an export in [Format#NDJSON], [Format#JSON] or [Format#CSV].
+    /// Begins an export in one of the [#FORMATS].
     public static PairWriter of(Format format, OutputStream out) throws IOException {
+        return of(format, out, false);
+    }
+
+    /// Begins an export in one of the [#FORMATS].
+    ///
+    /// @param asText whether CSV also escapes what a spreadsheet would rewrite, such as `1.10`
+    public static PairWriter of(Format format, OutputStream out, boolean asText) throws IOException {
         return switch (format) {
             case NDJSON, JSON -> new JsonExport(out, format == Format.JSON);
-            case CSV -> new CsvExport(out);
-            case ENV, PROPERTIES, YAML, JSON_TREE, CONSUL, ETCD ->
-                throw new IllegalArgumentException("no export has the format " + format);
+            case CSV -> new CsvExport(out, asText);
+            case ENV -> new EnvExport(out);
+            case PROPERTIES -> new PropertiesExport(out);
+            case YAML, JSON_TREE -> new NestedExport(out, format == Format.YAML);
+            case TOML, INI, CONSUL, ETCD -> throw new IllegalArgumentException("no export has the format " + format);
         };
     }
 
+    /// Returns how many bytes of its prefix an export leaves out unless it is told: the folder for
+    /// a configuration, and else none.
+    public static int strippedByDefault(Format format, byte[] prefix) {
+        return format.isConfiguration() ? new String(prefix, ISO_8859_1).lastIndexOf('/') + 1 : 0;
+    }
+
+    /// Returns a key without its first bytes.
+    ///
+    /// @throws FormatException if nothing is left
+    public static byte[] stripped(byte[] key, int bytes) throws FormatException {
+        if (key.length <= bytes) {
+            throw new FormatException(0, Problem.NAME_IS_PREFIX, FormatException.shown(key));
+        }
+        return Arrays.copyOfRange(key, bytes, key.length);
+    }
+
     /// Writes a pair. Its value must not exceed [Pair#VALUE_BYTES_MAX], or nobody can read it.
+    ///
+    /// @throws FormatException if the format cannot hold it
     public abstract void write(byte[] key, byte[] value) throws IOException;
 
     /// Ends the export and flushes the stream, which stays open.

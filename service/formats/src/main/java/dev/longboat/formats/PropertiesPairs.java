@@ -7,13 +7,32 @@ import java.util.Properties;
 import java.util.regex.Pattern;
 
 /// Reads a .properties file. The JDK gets one entry at a time, because it knows no line numbers and
-/// would keep the last of two equal keys. Immutable; holds nothing.
+/// would keep the last of two equal keys. Confined to one thread.
 final class PropertiesPairs {
     private static final Pattern COMMENT = Pattern.compile("[ \\t\\f]*+[#!]");
 
-    private PropertiesPairs() {}
+    /// Matches the comment with which Spring separates documents.
+    private static final Pattern SEPARATOR = Pattern.compile("[#!]---\\s*+");
 
-    static void read(Input input) throws IOException {
+    /// The JDK takes any line. A guess takes only assignments, without quotes or open brackets.
+    private static final Pattern PLAIN = Pattern.compile(
+            "(?s)\\s*+(?:(?![\\[;]|//)(?:[^\\s=:\\\\{}\"]++|\\\\.)++\\s*+(?:=|:(?!\\s*+$))\\s*+(?![\"']|[\\[{]\\s*+$).*)?");
+
+    private final Input input;
+    private final boolean isGuessed;
+    private long separatorLine;
+    private boolean hasProfiles;
+
+    private PropertiesPairs(Input input, boolean isGuessed) {
+        this.input = input;
+        this.isGuessed = isGuessed;
+    }
+
+    static void read(Input input, boolean isGuessed) throws IOException {
+        new PropertiesPairs(input, isGuessed).entries();
+    }
+
+    private void entries() throws IOException {
         BufferedReader lines = new BufferedReader(input);
         StringBuilder entry = new StringBuilder();
         long line = 0;
@@ -26,13 +45,16 @@ final class PropertiesPairs {
                 if (continues(text)) {
                     continue;
                 }
-                add(input, entry.toString(), first);
+                add(entry.toString(), first);
                 entry.setLength(0);
+            } else if (SEPARATOR.matcher(text).matches()) {
+                separatorLine = line;
+                input.documents().next();
             }
             first = line + 1;
             input.beginPair(first);
         }
-        add(input, entry.toString(), first);
+        add(entry.toString(), first);
     }
 
     /// Returns whether a line ends with a backslash that is not escaped itself.
@@ -44,7 +66,10 @@ final class PropertiesPairs {
         return (text.length() - end) % 2 == 1;
     }
 
-    private static void add(Input input, String entry, long line) throws IOException {
+    private void add(String entry, long line) throws IOException {
+        if (isGuessed && !PLAIN.matcher(entry).matches()) {
+            throw new FormatException(line, Problem.GUESS_UNFIT, ".properties");
+        }
         Properties parsed = new Properties();
         try {
             parsed.load(new StringReader(entry));
@@ -52,6 +77,10 @@ final class PropertiesPairs {
             throw new FormatException(line, Problem.SYNTAX, ".properties", String.valueOf(e.getMessage()));
         }
         for (String name : parsed.stringPropertyNames()) {
+            hasProfiles |= SpringProfiles.isActivation(name);
+            if (hasProfiles && separatorLine > 0) {
+                input.documents().requireChoice(separatorLine);
+            }
             input.add(name, parsed.getProperty(name), line);
         }
     }

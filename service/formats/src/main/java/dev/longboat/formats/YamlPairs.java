@@ -3,6 +3,7 @@ package dev.longboat.formats;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -67,7 +68,9 @@ final class YamlPairs {
 
     private YamlPairs(Input input) {
         this.input = input;
-        this.events = new Parse(SETTINGS).parseReader(input).iterator();
+        this.events = new Parse(SETTINGS)
+                .parseReader(input.isShort() ? new StringReader(YamlTabs.asSpaces(input.head(), SETTINGS)) : input)
+                .iterator();
     }
 
     static void read(Input input) throws IOException {
@@ -91,12 +94,17 @@ final class YamlPairs {
         boolean hasContent = false;
         while (events.hasNext()) {
             Event event = events.next();
-            if (event instanceof CollectionStartEvent && !hasContent) {
+            if (event instanceof CollectionStartEvent) {
+                if (hasContent) {
+                    input.documents().requireChoice(line(event));
+                    input.documents().next();
+                    anchors.clear();
+                }
                 hasContent = true;
                 node(event, line(event));
             } else if (event instanceof NodeEvent
                     && !(event instanceof ScalarEvent text && text.getValue().isEmpty())) {
-                throw new FormatException(line(event), hasContent ? Problem.SEVERAL_DOCUMENTS : Problem.NO_NAMES);
+                throw new FormatException(line(event), Problem.NO_NAMES);
             }
         }
     }

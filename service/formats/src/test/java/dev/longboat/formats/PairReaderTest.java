@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,7 +86,7 @@ final class PairReaderTest {
                 """))
                 .containsExactly(
                         "A=O'Brien", "B=one\n\"two\"\nthree", "C=$HOME\\n", "D=#fff", "E=", "F={\"beta\":\"on\"}");
-        refuses("a.env", "A=1\n\nB\n", 3, Problem.ASSIGNMENT);
+        refuses("a.env", "A=1\n\nB C\n", 3, Problem.ASSIGNMENT);
         refuses("a.env", "A=1\nB=\"x\nC=2\n", 2, Problem.QUOTE);
         refuses("a.env", "A=1\nB='x'y\n", 2, Problem.QUOTE);
         refuses("a.env", "A=1\nA=2\n", 2, Problem.KEY_TWICE);
@@ -199,7 +201,7 @@ final class PairReaderTest {
     @Test
     void otherEncoding_isRefusedWithItsLine() {
         assertThatThrownBy(() -> read("a.env", new ByteArrayInputStream("A=1\nB=é\n".getBytes(ISO_8859_1))))
-                .hasMessage("line 2: this line is not UTF-8; save the file as UTF-8");
+                .hasMessageContainingAll("line 2: this line is not UTF-8", "--encoding");
     }
 
     /// The text has no end, so it cannot have been gathered first (FM3).
@@ -221,6 +223,151 @@ final class PairReaderTest {
         };
         InputStream text = new SequenceInputStream(new ByteArrayInputStream(beginning.getBytes(UTF_8)), endless);
         assertThatThrownBy(() -> read("", text)).hasMessageStartingWith("line 2: the value is longer than 16 MiB");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a.toml", ""})
+    void toml_keepsItsValuesAsWritten(String name) throws IOException {
+        assertThat(read(name, """
+                log-level = "in\\u0066o" # a comment
+                [db.main]
+                "😀" = [0xFF, 1_000, { a = +1.10 }, 1e3 ]
+                since =\t1979-05-27 07:32:00.50Z # then
+                path = 'C:\\new'
+                [[host]]
+                up = true
+                [[host]]
+                tags = []
+                [none]
+                """.replace("\n", "\r\n")))
+                .containsExactly(
+                        "log-level=info",
+                        "db/main/😀/0=0xFF",
+                        "db/main/😀/1=1_000",
+                        "db/main/😀/2/a=+1.10",
+                        "db/main/😀/3=1e3",
+                        "db/main/since=1979-05-27 07:32:00.50Z",
+                        "db/main/path=C:\\new",
+                        "host/0/up=true",
+                        "host/1/tags=[]",
+                        "none={}");
+        assertThat(read(name, "a = 1\nb.c = [\n2]")).containsExactly("a=1", "b/c/0=2");
+    }
+
+    @Test
+    void toml_beyondALimit_isRefused() {
+        refuses("a.toml", "a = 1\na = 2", 2, Problem.SYNTAX);
+        refuses("a.toml", "a.".repeat(100) + "a = 1", 1, Problem.TOO_DEEP);
+        for (String deep :
+                List.of("a = " + "[".repeat(20_000), "a = " + "{a = ".repeat(20_000), "a.".repeat(20_000) + "a = 1")) {
+            refuses("a.toml", deep, 1, Problem.SYNTAX);
+        }
+        refuses("a.toml", "#".repeat(2 << 20), 0, Problem.TOML_TOO_LONG);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a.ini", ""})
+    void ini_hasSections_andTheValuesOfItsDialects(String name) throws IOException {
+        assertThat(read(name, """
+                ; a comment
+                top = 007
+                [db] ; another
+                \thost=x ; here
+                \topts = -Dx="y ;z" O'Brien
+                \tskip-networking
+                [a.b c]
+                dsn: a=1;b=2
+                fruit:model = "x ; \\"y\\""
+                dir = "C:\\new\\"
+                colour = #fff
+                none = ; nothing
+                ext[] = gd
+                run = a \\
+                  --b=c
+                deps =
+                    one>=1
+                    two = 2
+                """))
+                .containsExactly(
+                        "top=007",
+                        "db/host=x",
+                        "db/opts=-Dx=\"y ;z\" O'Brien",
+                        "db/skip-networking=",
+                        "a.b c/dsn=a=1;b=2",
+                        "a.b c/fruit:model=x ; \"y\"",
+                        "a.b c/dir=C:\\new\\",
+                        "a.b c/colour=#fff",
+                        "a.b c/none=",
+                        "a.b c/ext/0=gd",
+                        "a.b c/run=a --b=c",
+                        "a.b c/deps=\none>=1\ntwo = 2");
+        assertThat(read(name, "[db]\nhost=x")).containsExactly("db/host=x");
+        refuses(name, "[db]\na=x\n  b=2", 3, Problem.INDENTED_NAME);
+        refuses(name, "[db]\na=\"x\nb=2\"", 2, Problem.QUOTE);
+        refuses(name, "[db]\na=1\na=2", 3, Problem.KEY_TWICE);
+    }
+
+    @Test
+    void guess_mustFitTheWholeFile() throws IOException {
+        refuses("", "a.b = 1\nserver {\n  port = 2\n}", 2, Problem.GUESS_UNFIT);
+        refuses("", "a.b = x\nc = \"y\"", 2, Problem.GUESS_UNFIT);
+        refuses("", "a.b = x\nc:\n  d: 1", 2, Problem.GUESS_UNFIT);
+        refuses("", "a=1\nb=caf\\u00e9", 2, Problem.GUESS_UNFIT);
+        refuses("", "[a]\nb = [\"x\"]\nc = oops", 2, Problem.GUESS_UNFIT);
+        refuses("", "a.b=1\n" + "# far\n".repeat(100_000) + "[db]\n", 100_002, Problem.GUESS_UNFIT);
+        refuses("", "// only a note", 0, Problem.FORMAT_UNKNOWN);
+        assertThat(read("", "// note\n/* more */ {\"a\": 1}")).containsExactly("a=1");
+        assertThat(read("", "[\"a\"]")).containsExactly("0=a");
+        assertThat(read("", "a.b = 1\nc: x\\\n y\n")).containsExactly("a.b=1", "c=xy");
+        assertThat(read("", "A='x\n[b]\n'\nC=[1]")).containsExactly("A=x\n[b]\n", "C=[1]");
+        assertThat(read("", "A=\"" + "x\\n".repeat(50_000) + "\"")).hasSize(1);
+    }
+
+    @Test
+    void env_hasTheQuotesAndContinuationsOfItsReaders() throws IOException {
+        assertThat(read("a.env", """
+                A=`x #1`
+                B=-Xa \\
+                 -Db=c
+                C='it\\'s'
+                D='it'\\''s'
+                E='C:\\' # it's a drive
+                F=C:\\tmp\\
+                G=`pwd`/x
+                """))
+                .containsExactly("A=x #1", "B=-Xa  -Db=c", "C=it's", "D=it's", "E=C:\\", "F=C:\\tmp\\", "G=`pwd`/x");
+        refuses("a.env", "A=x\\\nB=1", 1, Problem.CONTINUATION);
+    }
+
+    @Test
+    void yaml_takesTabsBetweenTokens_andKeepsThoseInValues() throws IOException {
+        assertThat(
+                        read(
+                                "",
+                                "a:\t1\t# c\n\t\n😀:\t\n  -\t'x:\ty'\t\n\t# d\n  - p\tq\nc: |\t\n  \tk:\tv\t\n  z\nd:\t[\n\t\t2]\n"))
+                .containsExactly("a=1", "😀/0=x:\ty", "😀/1=p\tq", "c=\tk:\tv\t\nz\n", "d/0=2");
+        refuses("a.yml", "a:\t1\nb:\n\tc: 2\n", 3, Problem.SYNTAX);
+    }
+
+    @Test
+    void dumpOfEtcd_isKnownInAnyOrder_andMustBeWhole() throws IOException {
+        String one = "\"kvs\":[{\"key\":\"YQ==\",\"value\":\"aGk=\"}]";
+        assertThat(read("", "{\"count\":1,\"header\":{\"revision\":3}," + one + "}"))
+                .containsExactly("a=hi");
+        String page = "{" + one + ",\"more\":true,\"count\":2}";
+        assertThatThrownBy(() -> read("", page)).hasMessageContaining("only 1 of 2");
+        assertThat(read("", page + "{\"kvs\":[{\"key\":\"Yg==\"}],\"count\":1}"))
+                .hasSize(2);
+        refuses("", "{\"header\":{\"cluster_id\":1},\"count\":3}", 0, Problem.DUMP_PARTIAL);
+        refuses("", "{\"kvs\":[{\"key\":\"YQ==\",\"mod_revision\":2}]}", 0, Problem.DUMP_WITHOUT_VALUES);
+    }
+
+    @Test
+    void compressedFile_isCalledSo() throws IOException {
+        ByteArrayOutputStream packed = new ByteArrayOutputStream();
+        new GZIPOutputStream(packed).close();
+        assertThatThrownBy(() -> read("a.properties", new ByteArrayInputStream(packed.toByteArray())))
+                .hasMessageContainingAll("compressed", "gzip");
     }
 
     @Test

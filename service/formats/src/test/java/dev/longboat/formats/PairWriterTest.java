@@ -70,6 +70,19 @@ final class PairWriterTest {
     }
 
     @Test
+    void table_asText_quotesSeparators_andEscapesWhatASpreadsheetRewrites() throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        PairWriter writer = PairWriter.of(Format.CSV, out, true);
+        for (String value : List.of("x;=1+1", "x\t=1", "true", "1.10", "007", "1e3", "3/4", "8080", "1.5", "v1")) {
+            writer.write(new byte[] {'k'}, value.getBytes(UTF_8));
+        }
+        writer.finish();
+        assertThat(out.toString(UTF_8).lines().skip(1).map(line -> line.split(",", -1)[1]))
+                .containsExactly(
+                        "\"x;=1+1\"", "\"x\t=1\"", "'true", "'1.10", "'007", "'1e3", "'3/4", "8080", "1.5", "v1");
+    }
+
+    @Test
     void formula_staysTextInATable() throws IOException {
         List<byte[]> pairs = Stream.of("'a", "=1+1", "b", "-5", "c", "'x", "d", "\033[2J")
                 .map(text -> text.getBytes(UTF_8))

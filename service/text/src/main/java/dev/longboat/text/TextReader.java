@@ -41,6 +41,7 @@ public final class TextReader extends Reader {
     private final InputStream in;
     private final String name;
     private final int readBytesMax;
+    private final Charset unmarked;
     private final ByteBuffer bytes = ByteBuffer.allocate(BUFFER_BYTES).flip();
     private final CharBuffer chars = CharBuffer.allocate(BUFFER_BYTES).flip();
 
@@ -52,7 +53,8 @@ public final class TextReader extends Reader {
     private long line = 1;
     private char previous;
 
-    private TextReader(InputStream in, String name, int readBytesMax) {
+    private TextReader(InputStream in, String name, int readBytesMax, Charset unmarked) {
+        this.unmarked = unmarked;
         this.in = in;
         this.name = name;
         this.readBytesMax = readBytesMax;
@@ -67,13 +69,18 @@ public final class TextReader extends Reader {
     ///
     /// @param name what messages call the text
     public static TextReader of(InputStream in, String name) {
-        return new TextReader(in, name, BUFFER_BYTES);
+        return of(in, name, UTF_8);
+    }
+
+    /// Returns a reader of a stream in this encoding, unless a byte order mark names another.
+    public static TextReader of(InputStream in, String name, Charset encoding) {
+        return new TextReader(in, name, BUFFER_BYTES, encoding);
     }
 
     /// Like [#of], but takes no byte from the stream beyond the line that is being read. Another
     /// program can then read the lines after it.
     public static TextReader unbuffered(InputStream in, String name) {
-        return new TextReader(in, name, 1);
+        return new TextReader(in, name, 1, UTF_8);
     }
 
     /// Returns the whole text of a file.
@@ -188,7 +195,7 @@ public final class TextReader extends Reader {
         while (!isAtEnd && bytes.remaining() < HEAD_BYTES && !endsWithLineFeed()) {
             fill();
         }
-        Charset charset = UTF_8;
+        Charset charset = unmarked;
         for (Charset each : List.of(UTF_8, UTF_16LE, UTF_16BE)) {
             ByteBuffer mark = each.encode(String.valueOf(BYTE_ORDER_MARK));
             if (!hasMark && head(mark.limit()).equals(mark)) {

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.By;
 
 /// Somebody brings keys into a young store, by hand and from files, and takes them out again.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -131,7 +132,34 @@ final class NewKeysTest {
         page.click("Download");
         soon(() -> assertThat(downloads.resolve("export-r" + imported + ".csv"))
                 .content()
-                .contains("shop/oar,007", "shop/rope,1.10"));
+                .contains("\noar,'007", "\nrope,'1.10"));
+    }
+
+    @Test
+    void replace_showsWhatItDeletes_andAnExportWhatItCannotHold() throws IOException {
+        client.put("conf/old", "gone");
+        page.open("browse?prefix=conf/");
+        page.click("Import");
+        page.choose(Files.writeString(directory.resolve("a.yml"), "db: {port: 80}\n---\ndb: {port: 81}\n"));
+        page.sees("dialog .refused", "a second document");
+        workplace
+                .browser()
+                .driver()
+                .findElement(By.cssSelector("dialog summary"))
+                .click();
+        page.type("[name=document]", "2");
+        page.sees(".plan-items", "stay, such as conf/old");
+        workplace.browser().driver().findElement(By.name("replace")).click();
+        page.sees(".plan-item.deleted", "gone");
+        inspect("replace");
+        page.click("Import 1 key, delete 1 key");
+        page.sees(".receipt", "Imported 1 key");
+        assertThat(valueOf("conf/db/port")).isEqualTo("81");
+        assertThat(client.get("conf/old")).isEmpty();
+
+        page.click("Export");
+        page.click(".env");
+        page.sees("dialog .refused", "is no name of a variable");
     }
 
     @Test

@@ -226,10 +226,9 @@ public final class CsvReport implements Report {
         return cell;
     }
 
-    /// Puts a cell in quotes if the format requires it, or if it begins or ends with white space.
+    /// Puts a cell in quotes if it has a quote or a usual separator, or white space at an end.
     private static String quoted(String cell) {
-        boolean plain = cell.equals(cell.strip())
-                && cell.chars().noneMatch(c -> c == ',' || c == '"' || c == '\n' || c == '\r');
+        boolean plain = cell.equals(cell.strip()) && cell.chars().noneMatch(c -> ",;\t|\"\n\r".indexOf(c) >= 0);
         return plain ? cell : '"' + cell.replace("\"", "\"\"") + '"';
     }
 }

@@ -11,5 +11,22 @@ public enum OutputFormat {
     /// Comma-separated values for spreadsheets.
     csv,
     /// The bytes as they are.
-    raw
+    raw,
+    /// A .env file. This and the following formats are for `export` alone.
+    env,
+    /// A .properties file.
+    properties,
+    /// Nested names in YAML.
+    yaml,
+    /// Nested names in JSON.
+    json_tree;
+
+    public boolean isForExportOnly() {
+        return compareTo(raw) > 0;
+    }
+
+    @Override
+    public String toString() {
+        return name().replace('_', '-');
+    }
 }

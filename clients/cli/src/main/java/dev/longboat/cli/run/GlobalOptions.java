@@ -119,7 +119,7 @@ public final class GlobalOptions {
             names = "--all",
             scope = ScopeType.INHERIT,
             description =
-                    "With --help: show the options that every verb has, and the exit codes, too. With purge and trim: every key.")
+                    "With --help: show the options that every verb has, and the exit codes, too. With del, purge and trim: every key.")
     private boolean all;
 
     private Map<String, String> env = Map.of();
@@ -351,7 +351,7 @@ public final class GlobalOptions {
     private <E extends Enum<E>> @Nullable E env(String name, E[] known) {
         String text = env(name);
         for (E one : known) {
-            if (one.name().equalsIgnoreCase(text)) {
+            if (one.toString().equalsIgnoreCase(text)) {
                 return one;
             }
         }

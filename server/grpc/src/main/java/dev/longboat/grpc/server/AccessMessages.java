@@ -13,6 +13,7 @@ import dev.longboat.calls.Keys;
 import dev.longboat.grpc.Failure;
 import dev.longboat.grpc.RefusedException;
 import dev.longboat.proto.v1.ErrorReason;
+import java.util.List;
 import java.util.Optional;
 
 /// Translates users, roles and tokens into messages, and users and roles back. Immutable; holds no
@@ -50,8 +51,11 @@ final class AccessMessages {
         return new RefusedException(Failure.of(ErrorReason.ACCESS_INVALID, message));
     }
 
-    static dev.longboat.proto.v1.Role message(Role role) {
+    static dev.longboat.proto.v1.Role message(Role role, List<KeyRange> writeOnly) {
         return dev.longboat.proto.v1.Role.newBuilder()
+                .addAllWriteOnly(writeOnly.stream()
+                        .map(keys -> message(new Grant(Right.WRITE, keys)))
+                        .toList())
                 .setName(role.name())
                 .addAllGrants(
                         role.grants().stream().map(AccessMessages::message).toList())

@@ -48,6 +48,7 @@ import dev.longboat.proto.v1.WhoAmIResponse;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -181,7 +182,10 @@ public final class AccessService implements BindableService {
     }
 
     private ListRolesResponse listRoles(Principal by, ListRolesRequest request) {
-        var roles = access.roles(by).stream().map(AccessMessages::message).toList();
+        var writeOnly = access.writeOnly(by);
+        var roles = access.roles(by).stream()
+                .map(role -> AccessMessages.message(role, writeOnly.getOrDefault(role.name(), List.of())))
+                .toList();
         var page = ListPage.of(roles, role -> role.getName(), request.getFrom(), request.getLimit());
         return ListRolesResponse.newBuilder()
                 .addAllRoles(page.items())

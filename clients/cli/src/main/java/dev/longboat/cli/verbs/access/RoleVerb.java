@@ -15,6 +15,7 @@ import dev.longboat.client.User;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,9 @@ import picocli.CommandLine.Parameters;
 public final class RoleVerb implements Verb {
     /// The role that every server has, and does not list.
     private static final Role ROOT = new Role("root", List.of(new Grant(Right.ADMIN, KeyRange.prefix(""))));
+
+    /// The name of etcd's permission to write without reading.
+    private static final String WRITE_ONLY = "write-only";
 
     /// The actions as they are written on the command line.
     enum Action {
@@ -139,8 +143,10 @@ public final class RoleVerb implements Verb {
     }
 
     private static ExitCode set(Call call, Role before, List<Grant> grants) {
+        List<KeyRange> writeOnly = writeOnly(call, before);
         call.client().access().putRole(new Role(before.name(), grants));
         sayTaken(call, before, without(before.grants(), grants));
+        sayWriteOnlyTaken(call, before, writeOnly);
         return ExitCode.OK;
     }
 
@@ -171,10 +177,12 @@ public final class RoleVerb implements Verb {
                 .filter(user -> user.roles().contains(role.name()))
                 .map(User::name)
                 .toList();
+        List<KeyRange> writeOnly = writeOnly(call, role);
         if (!access.deleteRole(role.name())) {
             return missing(call, role.name());
         }
         sayTaken(call, role, role.grants());
+        sayWriteOnlyTaken(call, role, writeOnly);
         if (!holders.isEmpty()) {
             call.say("users who have lost the role %s: %s", role.name(), String.join(", ", holders));
         }
@@ -191,6 +199,15 @@ public final class RoleVerb implements Verb {
         taken.forEach(grant -> call.say("taken from the role %s: %s", role.name(), GrantedKeys.option(grant)));
     }
 
+    private static List<KeyRange> writeOnly(Call call, Role role) {
+        return call.client().access().writeOnly().getOrDefault(role.name(), List.of());
+    }
+
+    private static void sayWriteOnlyTaken(Call call, Role role, List<KeyRange> taken) {
+        taken.forEach(keys ->
+                call.say("taken from the role %s: %s", role.name(), WRITE_ONLY + " " + GrantedKeys.shown(keys)));
+    }
+
     private static ExitCode exists(Call call, Role role) {
         call.say("there is a role %s already; lbclient role set changes one", role.name());
         return ExitCode.EXHAUSTED;
@@ -203,13 +220,16 @@ public final class RoleVerb implements Verb {
 
     private static ExitCode show(Call call, List<Role> roles) throws IOException {
         Records rows = new Records("roles", "role", "right", "keys");
+        Map<String, List<KeyRange>> writeOnly = call.client().access().writeOnly();
         for (Role role : roles) {
-            if (role.grants().isEmpty()) {
+            List<KeyRange> written = writeOnly.getOrDefault(role.name(), List.of());
+            if (role.grants().isEmpty() && written.isEmpty()) {
                 rows.row(role.name(), "", "");
             }
             for (Grant grant : role.grants()) {
                 rows.row(role.name(), GrantedKeys.right(grant), GrantedKeys.shown(grant.keys()));
             }
+            written.forEach(keys -> rows.row(role.name(), WRITE_ONLY, GrantedKeys.shown(keys)));
         }
         call.report().records(new Facts(), rows);
         return ExitCode.OK;

@@ -13,14 +13,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 
 /// Commits pairs in as few revisions as the server allows. An interrupt stops it between two
 /// batches, so that it knows every revision that it has made. Confined to the main thread.
 final class BatchWriter implements PairSink {
-    private static final int KEYS_MAX = 10_000;
+    static final int KEYS_MAX = 10_000;
 
     /// With what each key adds, a batch of this size fits into a request and into a journal entry.
-    private static final int BYTES_MAX = 4 << 20;
+    static final int BYTES_MAX = 4 << 20;
 
     private final LongboatClient client;
     private final ImportProgress progress;
@@ -61,7 +62,7 @@ final class BatchWriter implements PairSink {
             }
             List<Operation.Put> puts = batch.subList(0, Math.min(keysMax, batch.size()));
             try {
-                revisions.add(commitUninterruptibly(puts));
+                revisions.add(uninterruptibly(() -> commit(puts)));
                 keysStored += puts.size();
                 puts.clear();
                 progress.copied(keysStored);
@@ -78,9 +79,9 @@ final class BatchWriter implements PairSink {
     }
 
     /// Commits on another thread, because an interrupt would cancel the call and lose its answer.
-    private long commitUninterruptibly(List<Operation.Put> puts) {
+    static <T> T uninterruptibly(Supplier<T> commit) {
         try {
-            return CompletableFuture.supplyAsync(() -> commit(puts), Thread::startVirtualThread)
+            return CompletableFuture.supplyAsync(commit, Thread::startVirtualThread)
                     .join();
         } catch (CompletionException e) {
             throw e.getCause() instanceof RuntimeException cause ? cause : e;

@@ -1,19 +1,10 @@
 package dev.longboat.cli.verbs.imports;
 
-import dev.longboat.cli.output.OutputFormat;
-import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.etcd.EtcdExportOptions;
 import dev.longboat.cli.verbs.options.ViewOptions;
-import dev.longboat.client.KeyRange;
-import dev.longboat.client.KeyValue;
-import dev.longboat.client.RangeCursor;
-import dev.longboat.client.RangeQuery;
-import dev.longboat.formats.Format;
-import dev.longboat.formats.Pair;
-import dev.longboat.formats.PairWriter;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -24,13 +15,16 @@ import picocli.CommandLine.Parameters;
         name = "export",
         description = {
             "Write keys and values to standard output, as import reads them back byte for byte.",
-            "The format is ndjson, unless -o says json or csv. All keys are read at one revision.",
+            "The format is ndjson, unless -o says json, csv, env, properties, yaml or json-tree (nested JSON).",
+            "All keys are read at one revision. What a format cannot hold is refused.",
             "History, leases and times to live are not exported; backup keeps them."
         },
         footer = {
             "",
             "Examples:",
             "  lbclient export > all.ndjson",
+            "  lbclient export app/ -o env > app.env",
+            "  lbclient export test/ --strip-prefix | lbclient import - --prefix prod/",
             "  lbclient export shop/ -o csv > shop.csv",
             "  lbclient export --to etcd://db1:2379",
             "  lbclient export config/ --as-of yesterday | lbclient import - --prefix old/"
@@ -47,47 +41,17 @@ public final class ExportVerb implements Verb {
     private ViewOptions past = new ViewOptions();
 
     @Mixin
+    private FileExport file = new FileExport();
+
+    @Mixin
     private EtcdExportOptions etcd = new EtcdExportOptions();
 
     @Override
     public ExitCode run(Call call) throws IOException {
         if (etcd.isGiven()) {
+            file.requireNone(call);
             return etcd.run(call, call.key(prefix), past.view(call));
         }
-        RangeQuery query = RangeQuery.of(new KeyRange.Prefix(call.key(prefix)))
-                .in(past.view(call))
-                .valueBytesMax(Pair.VALUE_BYTES_MAX);
-        ExitCode code = ExitCode.OK;
-        long leased = 0;
-        try (RangeCursor pairs = call.client().range(query)) {
-            if (!pairs.hasNext()) {
-                call.say("no key begins with '%s'", ShownText.of(call.key(prefix)));
-            }
-            PairWriter writer = PairWriter.of(format(call), call.stdout().stream());
-            while (pairs.hasNext()) {
-                KeyValue pair = pairs.next();
-                if (pair.valueOmitted()) {
-                    call.say(
-                            "'%s' is left out, because its value is longer than %d MiB; get --out FILE saves it",
-                            ShownText.of(pair.key()), Pair.VALUE_BYTES_MAX >> 20);
-                    code = ExitCode.REFUSED;
-                } else {
-                    writer.write(pair.key().bytes(), pair.value().bytes());
-                    leased += pair.version().lease() == 0 ? 0 : 1;
-                }
-            }
-            writer.finish();
-        }
-        if (leased > 0) {
-            call.say("keys that are exported without their lease or time to live: %d", leased);
-        }
-        return code;
-    }
-
-    private static Format format(Call call) {
-        if (call.format() == OutputFormat.csv) {
-            return Format.CSV;
-        }
-        return call.format() == OutputFormat.json ? Format.JSON : Format.NDJSON;
+        return file.run(call, call.key(prefix), past.view(call));
     }
 }

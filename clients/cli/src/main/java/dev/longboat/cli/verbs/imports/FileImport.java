@@ -2,25 +2,23 @@ package dev.longboat.cli.verbs.imports;
 
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.Facts;
+import dev.longboat.cli.output.OutputFormat;
 import dev.longboat.cli.output.Records;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.PathConverter;
 import dev.longboat.cli.process.ProcessEnvironment;
 import dev.longboat.cli.process.ShutdownGuard;
-import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.verbs.options.RevisionRanges;
 import dev.longboat.client.Key;
 import dev.longboat.client.LongboatException;
 import dev.longboat.client.Value;
-import dev.longboat.formats.Format;
 import dev.longboat.formats.FormatException;
 import dev.longboat.formats.PairReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,41 +28,48 @@ import java.util.Optional;
 /// Imports a file, standard input or a directory. All of it is read and checked before the first
 /// key is stored. Confined to the main thread.
 final class FileImport {
-    private static final int LISTED_MAX = 100;
-    private static final int LISTED_VALUE_BYTES_MAX = 200;
-
     private final Call call;
+    private final Key prefix;
     private final PairSpool spool;
     private final Facts facts = new Facts();
 
-    private FileImport(Call call, PairSpool spool) {
+    FileImport(Call call, Key prefix, PairSpool spool) {
         this.call = call;
+        this.prefix = prefix;
         this.spool = spool;
     }
 
-    /// @param source a path, or `-` for standard input
-    /// @param format empty if the name or the content shall tell it
-    static ExitCode run(
-            Call call, String source, Key prefix, Optional<Format> format, List<String> columns, boolean dryRun)
-            throws IOException {
-        try (PairSpool spool = new PairSpool()) {
-            FileImport file = new FileImport(call, spool);
-            file.read(source, new PairReader(format, ByteBuffer.wrap(prefix.bytes()), columns));
-            if (spool.count() == 0) {
-                call.say("nothing to do: the source has no keys");
-            }
-            if (dryRun) {
-                file.preview();
-                return ExitCode.OK;
-            }
-            // The report is within the guard, because a signal ends the process after it.
-            try (ShutdownGuard _ = new ShutdownGuard()) {
-                return file.store();
-            }
+    /// Adds what was read to the keys of the server.
+    ExitCode add(boolean dryRun) throws IOException {
+        if (spool.count() == 0) {
+            call.say("nothing to do: the source has no keys");
+        }
+        if (dryRun) {
+            preview();
+            return ExitCode.OK;
+        }
+        // The report is within the guard, because a signal ends the process after it.
+        try (ShutdownGuard _ = new ShutdownGuard()) {
+            return store();
         }
     }
 
-    private void read(String source, PairReader reader) throws IOException {
+    /// Puts what was read in the place of the keys of the prefix.
+    ExitCode replace(boolean dryRun, boolean isConfirmed) throws IOException {
+        Replacement replacement = new Replacement(call, prefix, spool);
+        if (dryRun) {
+            replacement.preview(facts);
+        } else {
+            try (ShutdownGuard _ = new ShutdownGuard()) {
+                replacement.store(facts, isConfirmed);
+            }
+        }
+        return ExitCode.OK;
+    }
+
+    /// @param source a path, or `-` for standard input
+    void read(String source, FileOptions options) throws IOException {
+        PairReader reader = options.reader(prefix);
         if (source.equals("-")) {
             read(call.here().in(), ProcessEnvironment.STANDARD_INPUT, reader);
             return;
@@ -74,10 +79,9 @@ final class FileImport {
             try (InputStream in = Files.newInputStream(path)) {
                 read(in, source, reader);
             }
-        } else if (reader.format().isPresent() || !reader.columns().isEmpty()) {
-            throw new UsageException("the files of a directory are stored as they are; give no --format or --columns");
         } else {
-            long skipped = DirectoryPairs.read(path, reader.prefix().array(), spool);
+            options.requireNone();
+            long skipped = DirectoryPairs.read(path, prefix.bytes(), spool);
             if (skipped > 0) {
                 call.say("names that begin with a dot were skipped: %d", skipped);
             }
@@ -92,6 +96,8 @@ final class FileImport {
             if (summary.linesSkipped() > 0) {
                 call.say("lines above the header were skipped: %d", summary.linesSkipped());
             }
+            summary.warnings()
+                    .forEach(warning -> call.here().say(phrase(warning.kind().sentence(), warning.arguments())));
             facts.text("format", summary.format().toString());
         } catch (FormatException e) {
             throw refusal(e.line() > 0 ? name + ":" + e.line() : name, e);
@@ -99,10 +105,16 @@ final class FileImport {
     }
 
     static ImportException refusal(Object place, FormatException failure) {
-        List<Object> arguments = failure.arguments().stream()
-                .map(argument -> argument instanceof String text ? ShownText.of(text) : argument)
-                .toList();
-        return refusal(place, new Phrase(failure.problem().sentence(), arguments));
+        return refusal(place, phrase(failure.problem().sentence(), failure.arguments()));
+    }
+
+    /// Returns a sentence of the module `formats`, whose arguments may have control characters.
+    static Phrase phrase(String sentence, List<Object> arguments) {
+        return new Phrase(
+                sentence,
+                arguments.stream()
+                        .map(argument -> argument instanceof String text ? ShownText.of(text) : argument)
+                        .toList());
     }
 
     static ImportException refusal(Object place, Phrase why) {
@@ -110,18 +122,50 @@ final class FileImport {
                 ExitCode.USAGE, Phrase.of("%s: %s; nothing was changed", ShownText.of(place.toString()), why));
     }
 
+    /// Programs get the released columns, and the difference as counts.
     private void preview() throws IOException {
+        facts.number("keys_to_copy", spool.count()).bytes("bytes", spool.bytes());
+        Optional<Difference> difference = difference();
+        difference.ifPresent(found -> found.count(facts));
+        if (difference.isPresent() && call.format() == OutputFormat.table) {
+            difference.get().list(call, facts);
+        } else {
+            list();
+        }
+        if (difference.isPresent()) {
+            tellLeftovers();
+        }
+    }
+
+    /// A file can be checked without a server, and without the right to read.
+    private Optional<Difference> difference() throws IOException {
+        if (!spool.isSmall()) {
+            call.say("not compared with the server: %s", Phrase.of("the source is too large"));
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(Difference.ofOwnKeys(call, spool.sorted()));
+        } catch (LongboatException e) {
+            call.say("not compared with the server: %s", String.valueOf(e.getMessage()));
+            return Optional.empty();
+        }
+    }
+
+    private void list() throws IOException {
         Records items = new Records("items", "key", "value");
         spool.replay(
-                LISTED_MAX,
-                pair -> items.row(
-                        Key.of(pair.key()),
-                        pair.value().length <= LISTED_VALUE_BYTES_MAX
-                                ? Value.wrap(pair.value())
-                                : call.words().told("(%d bytes)", pair.value().length)));
-        call.report().records(facts.number("keys_to_copy", spool.count()).bytes("bytes", spool.bytes()), items);
-        if (spool.count() > LISTED_MAX) {
-            call.say("only the first %d keys are listed", LISTED_MAX);
+                Difference.LISTED_MAX,
+                pair -> items.row(Key.of(pair.key()), Difference.cell(Value.wrap(pair.value()), pair.value().length)));
+        call.report().records(facts, items);
+        if (spool.count() > Difference.LISTED_MAX) {
+            call.say("only the first %d keys are listed", Difference.LISTED_MAX);
+        }
+    }
+
+    private void tellLeftovers() throws IOException {
+        call.stdout().flush();
+        if (spool.isSmall() && spool.count() > 0) {
+            Leftovers.tell(call, prefix, spool.sorted());
         }
     }
 
@@ -143,7 +187,7 @@ final class FileImport {
             facts.change(revisions.fromNewest(0));
         }
         call.report().facts(facts);
-        call.stdout().flush();
+        tellLeftovers();
         if (revisions.count() > 0) {
             call.say("to take it back: lbclient undo %s", revisions);
         }

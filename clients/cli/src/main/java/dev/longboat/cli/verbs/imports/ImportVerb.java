@@ -5,11 +5,7 @@ import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.etcd.EtcdImportOptions;
-import dev.longboat.formats.Format;
 import java.io.IOException;
-import java.util.List;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -20,7 +16,7 @@ import picocli.CommandLine.Parameters;
         name = "import",
         description = {
             "Copy keys from a file, a directory or a running etcd into the server.",
-            "Files: .env, .properties, JSON, YAML, CSV, and exports of lbclient, Consul and etcdctl.",
+            "Files: .env, .properties, JSON, YAML, TOML, INI, CSV, and exports of lbclient, Consul and etcdctl.",
             "Nested names are joined by /, values stay as written, and existing keys are overwritten.",
             "After a bad line nothing is stored. Up to 10,000 keys and 4 MiB are one revision.",
             "Limits: 16 MiB for a value, and 100 levels of nesting.",
@@ -31,6 +27,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  lbclient import app.env --prefix app/ --dry-run",
+            "  lbclient import application.yml --profile prod --prefix app/ --replace",
             "  lbclient import prices.csv --columns sku,price",
             "  consul kv export | lbclient import -",
             "  lbclient import etcd://root@db1:2379 --prefix /shop/",
@@ -52,23 +49,17 @@ public final class ImportVerb implements Verb {
             description = "Put this before each key of a file. From etcd, copy only the keys that begin with it.")
     private String prefix = "";
 
-    @Option(
-            names = "--format",
-            paramLabel = "FORMAT",
-            description = "env, properties, csv, yaml, json, json-tree, ndjson, consul or etcd;"
-                    + " by default the name or the content tells.")
-    private @Nullable Format format;
-
-    @Option(
-            names = "--columns",
-            paramLabel = "KEY,VALUE",
-            description = "The two columns of a CSV file: their names, or their numbers if it has no header.")
-    private @Nullable String columns;
+    @Mixin
+    private FileOptions file = new FileOptions();
 
     @Option(
             names = "--replace",
-            description = "From etcd: overwrite or delete the server's keys that differ, instead of refusing.")
+            description = "Also delete the keys of the prefix that a file lacks, in the same revision."
+                    + " From etcd: overwrite or delete the server's keys that differ, instead of refusing.")
     private boolean replace;
+
+    @Option(names = "--yes", description = "Allow --replace with an empty file, or a prefix without a final /.")
+    private boolean isConfirmed;
 
     @Option(names = "--dry-run", description = "Change nothing; say what would be copied.")
     private boolean dryRun;
@@ -90,25 +81,20 @@ public final class ImportVerb implements Verb {
     }
 
     private ExitCode fromEtcd(Call call) throws IOException {
-        if (format != null || columns != null) {
-            throw new UsageException("--format and --columns are for files only");
-        }
+        file.requireNone();
         return etcd.run(call, source, call.key(prefix), replace, dryRun);
     }
 
     private ExitCode fromFile(Call call) throws IOException {
         if (source.isEmpty() || source.matches("(?s)\\w+://.*")) {
             throw new UsageException("the source must be a file, a directory, - or etcd://[USER@]HOST[:PORT]");
-        } else if (replace || etcd.isGiven()) {
-            throw new UsageException(
-                    "--replace, --follow, --finish, --password-file and --source-... are for etcd:// only");
+        } else if (etcd.isGiven()) {
+            throw new UsageException("--follow, --finish, --password-file and --source-... are for etcd:// only");
         }
-        List<String> names = columns == null ? List.of() : List.of(columns.split(",", -1));
-        boolean areTwo =
-                names.size() == 2 && !names.contains("") && !names.getFirst().equals(names.getLast());
-        if (columns != null && !(areTwo && (format == null || format == Format.CSV))) {
-            throw new UsageException("--columns needs two columns of a CSV file, such as sku,price or 1,2");
+        try (PairSpool spool = new PairSpool()) {
+            FileImport pairs = new FileImport(call, call.key(prefix), spool);
+            pairs.read(source, file);
+            return replace ? pairs.replace(dryRun, isConfirmed) : pairs.add(dryRun);
         }
-        return FileImport.run(call, source, call.key(prefix), Optional.ofNullable(format), names, dryRun);
     }
 }

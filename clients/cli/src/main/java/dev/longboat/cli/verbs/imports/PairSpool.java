@@ -1,5 +1,7 @@
 package dev.longboat.cli.verbs.imports;
 
+import dev.longboat.client.Key;
+import dev.longboat.client.Value;
 import dev.longboat.formats.DistinctKeys;
 import dev.longboat.formats.Pair;
 import dev.longboat.formats.PairSink;
@@ -15,6 +17,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Keeps pairs so that they can be read several times: in memory while they are few, and then in a
@@ -94,6 +98,18 @@ final class PairSpool implements PairSink, AutoCloseable {
                 sink.accept(new Pair(read(in), read(in), in.readLong()));
             }
         }
+    }
+
+    /// Whether all pairs are in memory.
+    boolean isSmall() {
+        return overflow == null;
+    }
+
+    /// Returns all pairs by their keys.
+    NavigableMap<Key, Value> sorted() throws IOException {
+        NavigableMap<Key, Value> pairs = new TreeMap<>();
+        replay(count, pair -> pairs.put(Key.of(pair.key()), Value.wrap(pair.value())));
+        return pairs;
     }
 
     /// Refuses a key that comes twice. Keys in ascending order, as exports have them, are distinct.

@@ -53,7 +53,18 @@ public final class DelVerb implements Verb {
     private boolean dryRun;
 
     @Override
+    public boolean takesAll() {
+        return true;
+    }
+
+    @Override
     public ExitCode run(Call call) throws IOException {
+        if (call.options().all()) {
+            if (!keys.isEmpty() || prefix != null) {
+                throw new UsageException("--all is every key; leave KEY and --prefix out");
+            }
+            return deleteAll(call, "");
+        }
         if (keys.isEmpty() && prefix == null) {
             throw new UsageException("missing: %s", "KEY");
         }
@@ -61,13 +72,20 @@ public final class DelVerb implements Verb {
             throw new UsageException("give either a KEY or --prefix, not both");
         }
         if (prefix != null) {
-            return SweepKeys.run(
-                    call, new SweepQuery(new KeyRange.Prefix(call.key(prefix)), new Sweep.Delete(), dryRun));
+            if (prefix.isEmpty() && !dryRun) {
+                SweepKeys.confirm(call, SweepKeys.deleting("--prefix", false));
+            }
+            return deleteAll(call, prefix);
         }
         if (dryRun) {
             throw new UsageException("--dry-run belongs to --prefix");
         }
         return deleteNamed(call);
+    }
+
+    private ExitCode deleteAll(Call call, String beginning) throws IOException {
+        return SweepKeys.run(
+                call, new SweepQuery(new KeyRange.Prefix(call.key(beginning)), new Sweep.Delete(), dryRun));
     }
 
     private ExitCode deleteNamed(Call call) throws IOException {

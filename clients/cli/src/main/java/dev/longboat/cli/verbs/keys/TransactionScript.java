@@ -35,6 +35,11 @@ final class TransactionScript {
         return conditions.isEmpty() && then.isEmpty() && otherwise.isEmpty();
     }
 
+    boolean deletesEveryKey() {
+        Operation all = new Operation.DeleteRange(KeyRange.prefix(""));
+        return then.contains(all) || otherwise.contains(all);
+    }
+
     Transaction transaction() {
         return new Transaction(conditions, then, otherwise);
     }
@@ -116,7 +121,7 @@ final class TransactionScript {
     /// @param line the words of the whole line, including the first one
     private Operation operation(List<String> line) {
         List<String> words = line.subList(1, line.size());
-        boolean isSet = !words.isEmpty() && words.getFirst().equalsIgnoreCase("set");
+        boolean isSet = !words.isEmpty() && List.of("set", "put").contains(keyword(words.getFirst()));
         if (isSet && (words.size() == 3 || words.size() == 5)) {
             return set(words);
         }
@@ -126,7 +131,7 @@ final class TransactionScript {
         String subject = words.get(1);
         return switch (keyword(words.getFirst())) {
             case "get" -> Operation.get(call.key(subject));
-            case "del" -> Operation.delete(call.key(subject));
+            case "del", "delete", "rm" -> Operation.delete(call.key(subject));
             case "getprefix" -> new Operation.Range(RangeQuery.of(new KeyRange.Prefix(call.key(subject))));
             case "delprefix" -> new Operation.DeleteRange(new KeyRange.Prefix(call.key(subject)));
             default -> throw notUnderstood(line.getFirst(), words);

@@ -8,6 +8,7 @@ import dev.longboat.cli.process.ProcessEnvironment;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
+import dev.longboat.cli.verbs.options.SweepKeys;
 import dev.longboat.client.Commit;
 import dev.longboat.client.KeyValue;
 import dev.longboat.client.KeyVersion;
@@ -77,6 +78,14 @@ public final class TxnVerb implements Verb {
         }
         if (script.isEmpty()) {
             throw new UsageException("missing: %s", "LINE");
+        }
+        if (script.deletesEveryKey()) {
+            Phrase danger = Phrase.of("the prefix of delprefix is empty, so it deletes every key");
+            if (lines.equals(List.of("-"))) {
+                call.say("warning: %s", danger); // Standard input has ended, so nobody can answer.
+            } else {
+                SweepKeys.confirm(call, danger);
+            }
         }
         return script;
     }

@@ -35,19 +35,31 @@ public final class SweepKeys {
         }
         SweepQuery sweep = new SweepQuery(keys.keys(call), action, dryRun);
         Optional<String> empty = keys.emptyOption();
-        if (empty.isPresent() && !dryRun && !(action instanceof Sweep.Delete)) {
-            confirm(call, empty.get());
+        if (empty.isPresent() && !dryRun) {
+            confirm(
+                    call,
+                    action instanceof Sweep.Delete ? deleting(empty.get(), keys.isNarrowed()) : removing(empty.get()));
         }
         return run(call, sweep);
     }
 
-    /// An empty argument often comes from a variable that is not set, and history that is removed
-    /// is gone for good. So a person is asked first. A script goes on, with a warning.
-    private void confirm(Call call, String option) throws IOException {
-        Phrase danger = keys.isNarrowed()
+    /// Returns what a delete with an empty option does.
+    public static Phrase deleting(String option, boolean isNarrowed) {
+        return isNarrowed
+                ? Phrase.of("--from is empty, so this deletes from the first key on")
+                : Phrase.of("%s is empty, so this deletes every key; --all says so on purpose", option);
+    }
+
+    private Phrase removing(String option) {
+        return keys.isNarrowed()
                 ? Phrase.of("--from is empty, so this begins at the first key and cannot be undone")
                 : Phrase.of(
                         "%s is empty, so this takes every key and cannot be undone; --all says so on purpose", option);
+    }
+
+    /// An empty argument often comes from a variable that is not set. So a person is asked first. A
+    /// script goes on, with a warning.
+    public static void confirm(Call call, Phrase danger) throws IOException {
         Phrase warning = Phrase.of("warning: %s", danger);
         call.here().say(warning);
         if (Confirmation.canBeAsked(call) && !Confirmation.isConfirmed(call, warning, Phrase.of("Go on? (yes/no) "))) {

@@ -4,11 +4,14 @@ import { briefName } from '../bytes.js';
 import { text } from '../strings.js';
 import { Choice, Dialog, Waiting } from './basics.js';
 import { Command, keyCommand } from './command.js';
-import { closeDialog, Footer } from './form.js';
+import { CheckField, closeDialog, Footer } from './form.js';
 
 /** @import { Place } from './form.js' */
 
-const formats = [['ndjson', 'NDJSON'], ['json', 'JSON'], ['csv', 'CSV']];
+const formats = () => [
+  ['ndjson', 'NDJSON'], ['json', 'JSON'], ['csv', 'CSV'],
+  ['env', '.env'], ['properties', '.properties'], ['yaml', 'YAML'], ['json-tree', text.exporting.nested],
+];
 
 /**
  * Saves a folder in a file, as it is or as it was. A browser does not show why a download was refused, so the server
@@ -17,7 +20,11 @@ const formats = [['ndjson', 'NDJSON'], ['json', 'JSON'], ['csv', 'CSV']];
  */
 export function Export({ address: { prefix = '', at } }) {
   const [format, setFormat] = useState('ndjson');
-  const { data: size, error } = useAnswer('/export/preview', { prefix, at });
+  const [strips, setStrips] = useState(true);
+  const [asText, setAsText] = useState(true);
+  const query = { prefix, at, format, strip_prefix: strips, as_text: asText && format === 'csv' };
+  const { data: size, error, isCurrent } = useAnswer('/export/preview', query);
+  const options = [...(prefix ? [strips ? '--strip-prefix' : '--keep-prefix'] : []), ...(query.as_text ? ['--as-text'] : [])];
   const title = text.exporting.title(briefName(prefix));
   const moment = at && size ? ['--rev', size.revision] : [];
   return html`
@@ -25,11 +32,13 @@ export function Export({ address: { prefix = '', at } }) {
       <h2>${title}</h2>
       ${size ? html`<p>${text.browse.holds(size)} · ${text.time.revision(size.revision)}</p>` : !error && html`<${Waiting} />`}
       ${size?.leased > 0 && html`<p class="notice">${text.exporting.leased(size.leased)}</p>`}
-      <div><${Choice} label=${text.importing.format} options=${formats} chosen=${format} onChoose=${setFormat} /></div>
-      <${Command} line=${keyCommand('export', prefix, ...moment, '-o', format)} />
+      <div><${Choice} label=${text.importing.format} options=${formats()} chosen=${format} onChoose=${setFormat} /></div>
+      ${prefix && html`<${CheckField} label=${text.exporting.strip} name="strip_prefix" checked=${strips} onCheck=${setStrips} />`}
+      ${format === 'csv' && html`<${CheckField} label=${text.exporting.asText} name="as_text" checked=${asText} onCheck=${setAsText} />`}
+      <${Command} line=${keyCommand('export', prefix, ...moment, '-o', format, ...options)} />
       <${Footer} error=${error} note=${text.exporting.note}>
-        ${size && !error && html`
-          <a class="button main" download="" href=${exportAddress({ prefix, at, format })} onClick=${closeDialog}>
+        ${size && isCurrent && !error && html`
+          <a class="button main" download="" href=${exportAddress(query)} onClick=${closeDialog}>
             ${text.value.download}
           </a>`}
       </>

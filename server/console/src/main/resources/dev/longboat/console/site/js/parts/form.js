@@ -42,6 +42,16 @@ export const TextField = ({ label, onType, ...rest }) => html`
   </label>`;
 
 /**
+ * A checkbox with its label.
+ * @param {{ label: string, name: string, checked: boolean, onCheck: (checked: boolean) => void }} props
+ */
+export const CheckField = ({ label, onCheck, ...rest }) => html`
+  <label class="check">
+    <input type="checkbox" ...${rest} onChange=${(/** @type {FieldEvent} */ event) => onCheck(event.currentTarget.checked)} />
+    ${label}
+  </label>`;
+
+/**
  * Lets somebody choose a file. It is read at once, so what is sent later is what was checked.
  * @param {{ label: string, onChoose: (file?: ChosenFile) => void, onFail: (failure: Failure) => void }} props
  */

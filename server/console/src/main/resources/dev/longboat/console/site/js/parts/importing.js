@@ -1,25 +1,30 @@
 import { classes, html, useEffect, useState } from '../view.js';
 import { post } from '../api.js';
+import { brief } from '../bytes.js';
 import { text } from '../strings.js';
 import * as format from '../format.js';
 import { Button, Dialog, KeyName, Waiting } from './basics.js';
-import { closeDialog, FileField, Footer, showWritten, TextField } from './form.js';
+import { CheckField, closeDialog, FileField, Footer, showWritten, TextField } from './form.js';
 import { tell } from './receipt.js';
 import { preview } from './value.js';
 
 /** @import { Failure, FieldEvent, Place } from './form.js' */
-/** @typedef {'created' | 'changed' | 'unchanged'} Kind */
+/** @typedef {'created' | 'changed' | 'unchanged' | 'deleted'} Kind */
 /** @typedef {{ key: string, kind: Kind, value: string, now?: { value: string, deleted: boolean } }} Item */
-/** @typedef {Record<Kind, number> & { format: string, lines_skipped?: number, at_revision: number, items: Item[] }} Plan */
+/** @typedef {{ warnings?: string[], left_over?: { key: string }[] }} Remarks */
+/** @typedef {Record<Kind, number> & Remarks & { format: string, lines_skipped?: number, at_revision: number, items: Item[] }} Plan */
 /** @typedef {{ prefix: string, name?: string, format?: string, columns?: string, body?: Blob }} Wish */
 
-const formats = ['env', 'properties', 'csv', 'yaml', 'json', 'json-tree', 'ndjson', 'consul', 'etcd'];
-const signs = { created: '+', changed: '~', unchanged: '=' };
+const formats = ['env', 'properties', 'csv', 'yaml', 'toml', 'ini', 'json', 'json-tree', 'ndjson', 'consul', 'etcd'];
+const signs = { created: '+', changed: '~', unchanged: '=', deleted: '−' };
 const kinds = /** @type {Kind[]} */ (Object.keys(signs));
 const typingPause = 250; // milliseconds without a change before the file is sent again
 
 /** @param {Plan} plan */
 const keysOf = (plan) => plan.created + plan.changed + plan.unchanged;
+
+/** @param {Plan} plan */
+const unlisted = (plan) => keysOf(plan) + (plan.deleted ?? 0) - plan.items.length;
 
 /**
  * What an import would do, or why it cannot be done. Both are missing while the server is asked, so no plan is ever
@@ -56,20 +61,26 @@ export function Import({ address }) {
   const [prefix, setPrefix] = useState(address.prefix ?? '');
   const [named, setNamed] = useState('');
   const [columns, setColumns] = useState('');
+  const [options, setOptions] = useState({});
+  const [replace, setReplace] = useState(false);
+  const [confirmed, setConfirmed] = useState(); // the plan whose deletes were agreed to
   const [round, setRound] = useState(0);
   const [error, setError] = useState();
   const [isBusy, setBusy] = useState(false);
-  const wish = { ...file, prefix, format: named || undefined, columns: columns || undefined };
+  const wish = { ...file, ...options, prefix, replace, format: named || undefined, columns: columns || undefined };
   const { plan, refusal } = usePlan(wish, round);
   const count = plan ? keysOf(plan) : 0;
+  const deleted = plan?.deleted ?? 0;
+  const isRisky = deleted > 0 && (count === 0 || !prefix.endsWith('/'));
+  const writes = plan && replace ? plan.created + plan.changed + deleted : count;
 
   const store = async () => {
     setBusy(true);
     setError(undefined);
     try {
-      const { revision, keys } = await post('/import', { ...wish, unchanged_since: plan?.at_revision });
+      const { revision, keys } = await post('/import', { ...wish, yes: replace, unchanged_since: plan?.at_revision });
       showWritten({ prefix });
-      tell({ message: text.importing.done(keys, revision), undo: revision });
+      tell({ message: revision ? text.importing.done(keys, revision) : text.revert.nothing, undo: revision });
     } catch (failure) {
       setError(failure);
       setRound(round + 1);
@@ -97,18 +108,48 @@ export function Import({ address }) {
         <${TextField} label=${text.importing.columns} name="columns" placeholder="key,value" value=${columns}
           onType=${setColumns} />
       </div>
+      <${ReadOptions} options=${options} onChange=${setOptions} />
+      <${CheckField} label=${text.importing.replace} name="replace" checked=${replace} onCheck=${setReplace} />
       ${plan ? html`<${Changes} plan=${plan} />` : file && !refusal && html`<${Waiting} />`}
+      ${isRisky && html`
+        <${CheckField} label=${text.importing.confirm(deleted, count === 0)} name="yes" checked=${confirmed === plan}
+          onCheck=${(/** @type {boolean} */ checked) => setConfirmed(checked ? plan : undefined)} />`}
       <${Footer} error=${refusal ?? error} note=${text.revert.promise}>
-        <${Button} kind="main" disabled=${isBusy || count === 0} onClick=${store}>
-          ${plan ? text.importing.act(count) : text.importing.open}
+        <${Button} kind="main" disabled=${isBusy || writes === 0 || (isRisky && confirmed !== plan)} onClick=${store}>
+          ${plan ? text.importing.act(count) : text.importing.open}${deleted > 0 && text.importing.andDelete(deleted)}
         </>
       </>
     </>`;
 }
 
+/**
+ * The settings that few files need, by the names of their parameters.
+ * @param {{ options: Record<string, string | boolean>, onChange: (options: object) => void }} props
+ */
+function ReadOptions({ options, onChange }) {
+  const set = (/** @type {string} */ name) => (/** @type {unknown} */ value) => onChange({ ...options, [name]: value });
+  /** @type {(name: string, label: string, example: string) => unknown} */
+  const field = (name, label, example) => html`
+    <${TextField} label=${label} name=${name} placeholder=${example} value=${options[name] ?? ''} onType=${set(name)} />`;
+  /** @type {(name: string, label: string) => unknown} */
+  const check = (name, label) => html`
+    <${CheckField} label=${label} name=${name} checked=${Boolean(options[name])} onCheck=${set(name)} />`;
+  return html`
+    <details class="read-options">
+      <summary>${text.importing.options}</summary>
+      <div class="fields">
+        ${field('encoding', text.importing.encoding, 'utf-8')}
+        ${field('profile', text.importing.profile, '')}
+        ${field('document', text.importing.document, '')}
+      </div>
+      ${check('last_wins', text.importing.lastWins)}
+      ${check('allow_partial', text.importing.allowPartial)}
+    </details>`;
+}
+
 /** @param {{ plan: Plan }} props */
 const Changes = ({ plan }) => html`
-  <div class="plan">${kinds.map((kind) => html`
+  <div class="plan">${kinds.filter((kind) => kind in plan).map((kind) => html`
     <div class=${classes('figure', kind)}>
       <span class="value">${format.number(plan[kind])}</span>
       <span class="label">${text.importing[kind]}</span>
@@ -116,11 +157,17 @@ const Changes = ({ plan }) => html`
   </div>
   <div class="plan-items" role="group" tabindex="0" aria-label=${text.revert.filter}>
     <p class="quiet">${text.importing.read(plan.format, plan.lines_skipped)}</p>
+    ${plan.warnings?.map((warning) => html`<p class="notice">${warning}</p>`)}
+    ${plan.left_over && html`<p class="quiet">${text.importing.leftOver(plan.left_over.map(({ key }) => brief(key, 60)).join(', '))}</p>`}
     ${plan.items.map((item) => html`
       <div class=${classes('plan-item', 'imported', item.kind)}>
         <b role="img" aria-label=${text.importing[item.kind]}>${signs[item.kind]}</b>
         <${KeyName} name=${item.key} />
-        <span class="key">${item.kind === 'changed' && item.now && html`<del>${preview(item.now)}</del>${' → '}`}${preview({ ...item, deleted: false })}</span>
+        <span class="key">
+          ${item.kind !== 'unchanged' && item.now && html`<del>${preview(item.now)}</del>`}
+          ${item.kind === 'changed' && ' → '}
+          ${item.kind !== 'deleted' && preview({ ...item, deleted: false })}
+        </span>
       </div>`)}
-    ${keysOf(plan) > plan.items.length && html`<p class="quiet">${text.revert.more(keysOf(plan) - plan.items.length)}</p>`}
+    ${unlisted(plan) > 0 && html`<p class="quiet">${text.revert.more(unlisted(plan))}</p>`}
   </div>`;

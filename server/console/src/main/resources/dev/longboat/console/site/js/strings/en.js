@@ -236,7 +236,7 @@ export default {
   importing: {
     open: 'Import',
     title: 'Import a file',
-    file: 'File: .env, .properties, JSON, YAML, CSV, or an export',
+    file: 'File: .env, .properties, JSON, YAML, TOML, INI, CSV, or an export',
     prefix: 'Put before each key',
     format: 'Format',
     detect: 'Detect',
@@ -249,8 +249,23 @@ export default {
     act: (/** @type {number} */ count) => `Import ${keys(count)}`,
     done: (/** @type {number} */ count, /** @type {number} */ revision) =>
       `Imported ${keys(count)} at revision ${number(revision)}.`,
+    deleted: 'deleted',
+    options: 'Encoding, profiles and other options',
+    encoding: 'Encoding',
+    profile: 'Spring profile',
+    document: 'Document number',
+    lastWins: 'Of a key that comes twice, the last wins',
+    allowPartial: 'Allow a partial dump of etcd',
+    replace: 'Replace the folder: delete the keys that the file lacks',
+    leftOver: (/** @type {string} */ names) => `Keys that the file lacks stay, such as ${names}.`,
+    andDelete: (/** @type {number} */ count) => `, delete ${keys(count)}`,
+    confirm: (/** @type {number} */ count, /** @type {boolean} */ isEmpty) =>
+      `Yes, delete ${keys(count)}, ${isEmpty ? 'although the file is empty' : 'although the prefix is not one folder'}`,
   },
   exporting: {
+    nested: 'Nested JSON',
+    strip: 'Leave the folder out of the keys',
+    asText: 'Keep 007, 1.10 and true as text in a spreadsheet',
     open: 'Export',
     title: (/** @type {string} */ prefix) => `Export ${prefix || 'everything'}`,
     note: 'An import reads it back byte for byte.',

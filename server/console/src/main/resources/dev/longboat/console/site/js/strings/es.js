@@ -242,7 +242,7 @@ export default {
   importing: {
     open: 'Importar',
     title: 'Importar un archivo',
-    file: 'Archivo: .env, .properties, JSON, YAML, CSV o una exportación',
+    file: 'Archivo: .env, .properties, JSON, YAML, TOML, INI, CSV o una exportación',
     prefix: 'Anteponer a cada clave',
     format: 'Formato',
     detect: 'Detectar',
@@ -255,8 +255,23 @@ export default {
     act: (/** @type {number} */ count) => `Importar ${keys(count)}`,
     done: (/** @type {number} */ count, /** @type {number} */ revision) =>
       `Importación de ${keys(count)} en la revisión ${number(revision)}.`,
+    deleted: 'borradas',
+    options: 'Codificación, perfiles y otras opciones',
+    encoding: 'Codificación',
+    profile: 'Perfil de Spring',
+    document: 'Número de documento',
+    lastWins: 'Si una clave se repite, gana la última',
+    allowPartial: 'Permitir un volcado parcial de etcd',
+    replace: 'Reemplazar la carpeta: borrar las claves que faltan en el archivo',
+    leftOver: (/** @type {string} */ names) => `Se quedan las claves que faltan en el archivo, como ${names}.`,
+    andDelete: (/** @type {number} */ count) => `, borrar ${keys(count)}`,
+    confirm: (/** @type {number} */ count, /** @type {boolean} */ isEmpty) =>
+      `Sí, borrar ${keys(count)}, ${isEmpty ? 'aunque el archivo está vacío' : 'aunque el prefijo no es una sola carpeta'}`,
   },
   exporting: {
+    nested: 'JSON anidado',
+    strip: 'Omitir la carpeta en las claves',
+    asText: 'Mantener 007, 1.10 y true como texto en una hoja de cálculo',
     open: 'Exportar',
     title: (/** @type {string} */ prefix) => `Exportar ${prefix || 'todo'}`,
     note: 'Una importación lo lee byte por byte.',

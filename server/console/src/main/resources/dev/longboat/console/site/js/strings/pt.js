@@ -242,7 +242,7 @@ export default {
   importing: {
     open: 'Importar',
     title: 'Importar um arquivo',
-    file: 'Arquivo: .env, .properties, JSON, YAML, CSV ou uma exportação',
+    file: 'Arquivo: .env, .properties, JSON, YAML, TOML, INI, CSV ou uma exportação',
     prefix: 'Pôr antes de cada chave',
     format: 'Formato',
     detect: 'Detectar',
@@ -255,8 +255,23 @@ export default {
     act: (/** @type {number} */ count) => `Importar ${keys(count)}`,
     done: (/** @type {number} */ count, /** @type {number} */ revision) =>
       `Importação de ${keys(count)} na revisão ${number(revision)}.`,
+    deleted: 'apagadas',
+    options: 'Codificação, perfis e outras opções',
+    encoding: 'Codificação',
+    profile: 'Perfil do Spring',
+    document: 'Número do documento',
+    lastWins: 'Se uma chave se repete, vale a última',
+    allowPartial: 'Permitir um dump parcial do etcd',
+    replace: 'Substituir a pasta: apagar as chaves que faltam no arquivo',
+    leftOver: (/** @type {string} */ names) => `Ficam as chaves que faltam no arquivo, como ${names}.`,
+    andDelete: (/** @type {number} */ count) => `, apagar ${keys(count)}`,
+    confirm: (/** @type {number} */ count, /** @type {boolean} */ isEmpty) =>
+      `Sim, apagar ${keys(count)}, ${isEmpty ? 'embora o arquivo esteja vazio' : 'embora o prefixo não seja uma só pasta'}`,
   },
   exporting: {
+    nested: 'JSON aninhado',
+    strip: 'Omitir a pasta nas chaves',
+    asText: 'Manter 007, 1.10 e true como texto em uma planilha',
     open: 'Exportar',
     title: (/** @type {string} */ prefix) => `Exportar ${prefix || 'tudo'}`,
     note: 'Uma importação o lê byte a byte.',

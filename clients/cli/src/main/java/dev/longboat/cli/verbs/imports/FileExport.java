@@ -1,0 +1,110 @@
+package dev.longboat.cli.verbs.imports;
+
+import dev.longboat.cli.language.Phrase;
+import dev.longboat.cli.output.OutputFormat;
+import dev.longboat.cli.output.ShownText;
+import dev.longboat.cli.process.ExitCode;
+import dev.longboat.cli.process.UsageException;
+import dev.longboat.cli.run.Call;
+import dev.longboat.client.Key;
+import dev.longboat.client.KeyRange;
+import dev.longboat.client.KeyValue;
+import dev.longboat.client.RangeCursor;
+import dev.longboat.client.RangeQuery;
+import dev.longboat.client.View;
+import dev.longboat.formats.Format;
+import dev.longboat.formats.FormatException;
+import dev.longboat.formats.Pair;
+import dev.longboat.formats.PairWriter;
+import java.io.IOException;
+import java.util.Objects;
+import picocli.CommandLine.Option;
+
+/// Writes keys to standard output as a file, with the options of `export` for that. Confined to the
+/// main thread.
+final class FileExport {
+    @Option(
+            names = "--strip-prefix",
+            description =
+                    "Leave PREFIX out of the keys. By default env, properties, yaml and json-tree leave out its folder.")
+    private boolean strips;
+
+    @Option(names = "--keep-prefix", description = "Write whole keys in every format.")
+    private boolean keeps;
+
+    @Option(
+            names = "--as-text",
+            description =
+                    "With -o csv: put an apostrophe before what a spreadsheet would rewrite, such as 007, 1.10 or true.")
+    private boolean asText;
+
+    /// Refuses these options for a target that is no file.
+    void requireNone(Call call) {
+        if (strips || keeps || asText || format(call).isConfiguration()) {
+            throw new UsageException(
+                    "--strip-prefix, --keep-prefix, --as-text and the formats of configurations are for files only");
+        }
+    }
+
+    ExitCode run(Call call, Key prefix, View view) throws IOException {
+        Format format = format(call);
+        if (strips && keeps) {
+            throw new UsageException("give either --strip-prefix or --keep-prefix, not both");
+        }
+        int stripped = strips ? prefix.size() : keeps ? 0 : PairWriter.strippedByDefault(format, prefix.bytes());
+        RangeQuery query = RangeQuery.of(new KeyRange.Prefix(prefix)).in(view).valueBytesMax(Pair.VALUE_BYTES_MAX);
+        try (RangeCursor pairs = call.client().range(query)) {
+            if (!pairs.hasNext()) {
+                call.say("no key begins with '%s'", ShownText.of(prefix));
+            }
+            return write(call, pairs, format, stripped);
+        } catch (FormatException e) {
+            call.say("nothing was exported: %s", FileImport.phrase(e.problem().sentence(), e.arguments()));
+            return ExitCode.REFUSED;
+        }
+    }
+
+    private ExitCode write(Call call, RangeCursor pairs, Format format, int stripped) throws IOException {
+        PairWriter writer = PairWriter.of(format, call.stdout().stream(), asText);
+        ExitCode code = ExitCode.OK;
+        long leased = 0;
+        while (pairs.hasNext()) {
+            KeyValue pair = pairs.next();
+            if (!pair.valueOmitted()) {
+                writer.write(
+                        PairWriter.stripped(pair.key().bytes(), stripped),
+                        pair.value().bytes());
+                leased += pair.version().lease() == 0 ? 0 : 1;
+            } else if (format.isConfiguration()) {
+                call.say(
+                        "nothing was exported: %s",
+                        Phrase.of(
+                                "the value of '%s' is longer than %d MiB",
+                                ShownText.of(pair.key()), Pair.VALUE_BYTES_MAX >> 20));
+                return ExitCode.REFUSED;
+            } else {
+                call.say(
+                        "'%s' is left out, because its value is longer than %d MiB; get --out FILE saves it",
+                        ShownText.of(pair.key()), Pair.VALUE_BYTES_MAX >> 20);
+                code = ExitCode.REFUSED;
+            }
+        }
+        writer.finish();
+        if (leased > 0) {
+            call.say("keys that are exported without their lease or time to live: %d", leased);
+        }
+        return code;
+    }
+
+    private static Format format(Call call) {
+        return switch (Objects.requireNonNullElse(call.format(), OutputFormat.ndjson)) {
+            case table, raw, ndjson -> Format.NDJSON;
+            case json -> Format.JSON;
+            case csv -> Format.CSV;
+            case env -> Format.ENV;
+            case properties -> Format.PROPERTIES;
+            case yaml -> Format.YAML;
+            case json_tree -> Format.JSON_TREE;
+        };
+    }
+}

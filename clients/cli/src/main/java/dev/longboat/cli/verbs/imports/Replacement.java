@@ -1,0 +1,116 @@
+package dev.longboat.cli.verbs.imports;
+
+import dev.longboat.cli.language.Phrase;
+import dev.longboat.cli.output.Facts;
+import dev.longboat.cli.output.ShownText;
+import dev.longboat.cli.process.ExitCode;
+import dev.longboat.cli.run.Call;
+import dev.longboat.cli.verbs.imports.Difference.Effect;
+import dev.longboat.client.Key;
+import dev.longboat.client.KeyRange;
+import dev.longboat.client.RangeQuery;
+import dev.longboat.client.Transacted;
+import dev.longboat.client.TransactionContext;
+import dev.longboat.client.Value;
+import java.io.IOException;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// Makes the keys of a prefix equal to a file, in one transaction. Keys that are equal already are
+/// not written, so their watchers hear nothing. Confined to the main thread.
+final class Replacement {
+    private final Call call;
+    private final Key prefix;
+    private final PairSpool spool;
+    private final NavigableMap<Key, Value> file;
+
+    Replacement(Call call, Key prefix, PairSpool spool) throws IOException {
+        if (spool.count() > BatchWriter.KEYS_MAX || spool.bytes() > BatchWriter.BYTES_MAX) {
+            throw tooLarge();
+        }
+        this.call = call;
+        this.prefix = prefix;
+        this.spool = spool;
+        this.file = spool.sorted();
+    }
+
+    void preview(Facts facts) throws IOException {
+        danger().ifPresent(danger -> call.say("warning: %s", danger));
+        Difference difference = call.client().transactAndReport(this::compare).result();
+        describe(difference, facts.number("keys_to_copy", spool.count()));
+        difference.list(call, facts);
+    }
+
+    void store(Facts facts, boolean isConfirmed) throws IOException {
+        Optional<Phrase> danger = danger();
+        if (danger.isPresent() && !isConfirmed) {
+            throw new ImportException(
+                    ExitCode.USAGE, Phrase.of("%s; give --yes if that is meant. Nothing was changed", danger.get()));
+        }
+        Transacted<Difference> done =
+                BatchWriter.uninterruptibly(() -> call.client().transactAndReport(this::apply));
+        describe(done.result(), facts.number("keys_copied", spool.count()));
+        call.report().facts(facts.change(done.revision()));
+        call.stdout().flush();
+        if (done.revision() > 0) {
+            call.say("to take it back: lbclient undo %s", Long.toString(done.revision()));
+        }
+    }
+
+    /// An unset variable or a failed command before a pipe leads to these cases.
+    private Optional<Phrase> danger() {
+        if (prefix.size() == 0) {
+            return Optional.of(
+                    Phrase.of("without a prefix, --replace deletes every key of the server that the source lacks"));
+        } else if (prefix.bytes()[prefix.size() - 1] != '/') {
+            return Optional.of(Phrase.of(
+                    "'%s' does not end with /, so --replace also deletes in other folders that begin with it",
+                    ShownText.of(prefix)));
+        }
+        return file.isEmpty()
+                ? Optional.of(
+                        Phrase.of("the source has no keys, so --replace deletes all of '%s'", ShownText.of(prefix)))
+                : Optional.empty();
+    }
+
+    private Difference compare(TransactionContext tx) {
+        Difference difference = new Difference(file);
+        RangeQuery folder = RangeQuery.of(new KeyRange.Prefix(prefix));
+        // A folder that reaches this limit needs too many deletes.
+        tx.range(folder.limit(spool.count() + BatchWriter.KEYS_MAX + 1)).forEach(difference::compare);
+        int puts = file.size() - difference.keys(Effect.UNCHANGED).size();
+        if (puts + difference.keys(Effect.DELETED).size() > BatchWriter.KEYS_MAX) {
+            throw tooLarge();
+        }
+        return difference;
+    }
+
+    private Difference apply(TransactionContext tx) {
+        Difference difference = compare(tx);
+        Map<Key, Value> puts = new TreeMap<>(file);
+        difference.keys(Effect.UNCHANGED).forEach(puts::remove);
+        puts.forEach(tx::put);
+        difference.keys(Effect.DELETED).forEach(tx::delete);
+        return difference;
+    }
+
+    private void describe(Difference difference, Facts facts) {
+        difference.count(facts.bytes("bytes", spool.bytes()));
+        facts.number("keys_deleted", difference.keys(Effect.DELETED).size());
+        if (difference.leased() > 0) {
+            call.say(
+                    "replaced keys with a lease or a time to live, which undo may not bring back: %d",
+                    difference.leased());
+        }
+    }
+
+    private static ImportException tooLarge() {
+        return new ImportException(
+                ExitCode.REFUSED,
+                Phrase.of(
+                        "--replace is one revision of at most %d keys and %d MiB, deletes included; replace smaller folders. Nothing was changed",
+                        BatchWriter.KEYS_MAX, BatchWriter.BYTES_MAX >> 20));
+    }
+}

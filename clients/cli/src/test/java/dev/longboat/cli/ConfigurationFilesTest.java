@@ -1,0 +1,183 @@
+package dev.longboat.cli;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longboat.engine.Store;
+import dev.longboat.engine.StoreOptions;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A folder follows a program's file, and gives it back.
+final class ConfigurationFilesTest {
+    private static final String PROFILES = """
+            server: {port: 80}
+            allow: [a, b]
+            ---
+            spring.config.activate.on-profile: prod & !(eu | us)
+            server.port: 81
+            allow: [c]
+            ---
+            spring:
+              profiles: [test, eu]
+            allow: none
+            """;
+
+    private final ServedStore served;
+    private final Store store;
+
+    ConfigurationFilesTest(@TempDir Path directory) throws IOException {
+        served = new ServedStore(directory, StoreOptions.defaults().withMemoryBytes(64 << 20));
+        store = served.store();
+    }
+
+    @AfterEach
+    void close() throws InterruptedException {
+        served.close();
+    }
+
+    /// Each character of the text stands for a byte.
+    private int importing(String text, String options) {
+        return served.piping(text.getBytes(ISO_8859_1))
+                .lbclient(("import - " + options).strip().split(" ", -1));
+    }
+
+    private List<String> read(String text, String options) {
+        assertThat(importing(text, "--dry-run -o csv " + options))
+                .describedAs(served.err())
+                .isZero();
+        return served.out().lines().skip(1).toList();
+    }
+
+    private List<String> keys() {
+        served.lbclient("keys", "");
+        return served.out().lines().toList();
+    }
+
+    @Test
+    void documents_areChosenByNumber_orMergedByProfile() {
+        assertThat(read(PROFILES, "--profile default")).containsExactly("server/port,80", "allow/0,a", "allow/1,b");
+        assertThat(read(PROFILES, "--profile prod")).containsExactly("server.port,81", "allow/0,c");
+        assertThat(read(PROFILES, "--profile prod,eu")).containsExactly("server/port,80", "allow,none");
+        assertThat(importing(PROFILES, "--profile pord")).isEqualTo(2);
+        assertThat(served.err()).contains("default, eu, prod, test, us");
+        assertThat(read("---\nport: 80\n---\nport: 81", "--document 2")).containsExactly("port,81");
+        assertThat(importing(PROFILES, "--document 4")).isEqualTo(2);
+        String properties = "a.b[0]=1\na.b[1]=2\n#---\nspring.config.activate.on-profile=prod\na.b=3";
+        assertThat(read(properties, "--profile prod")).containsExactly("a.b,3");
+        assertThat(importing(properties, "")).isEqualTo(2);
+        assertThat(served.err()).contains("--profile");
+    }
+
+    @Test
+    void options_settleWhatAFileLeavesOpen_andWarningsTellTheRest() {
+        assertThat(read("a=café", "--format properties")).containsExactly("a,café");
+        assertThat(served.err()).contains("ISO 8859-1");
+        assertThat(read("key;value\na;\200", "--encoding windows-1252")).containsExactly("a,€");
+        assertThat(importing("a=1", "--encoding none")).isEqualTo(2);
+        assertThat(read("A=1\nB\nA=2", "--last-wins --format env")).containsExactly("A,2");
+        assertThat(served.err()).contains("skipped: 1, the first in line 2");
+        String records = "[{\"Name\":\"A\",\"Value\":\"1\"}]";
+        assertThat(read(records, "")).hasSize(2);
+        assertThat(served.err()).contains("--columns name,value");
+        assertThat(read(records, "--columns name,value")).containsExactly("A,1");
+        assertThat(read("{\"kvs\":[{\"key\":\"YQ==\"}],\"count\":3}", "--allow-partial"))
+                .containsExactly("a,");
+        assertThat(read("shop: {a: 1}", "--prefix shop/")).containsExactly("shop/shop/a,1");
+        assertThat(served.err()).contains("get it twice");
+    }
+
+    @Test
+    void import_namesWhatIsLeftOver_andItsDryRunTheDifference() {
+        importing("allow: [a, b]\nport: 1", "");
+        importing("allow: [a]\nport: 2\nzone: x", "--dry-run -o table");
+        assertThat(served.out())
+                .containsPattern("port +2 +changed +1")
+                .containsPattern("zone +x +new")
+                .containsPattern("allow/0 +a +unchanged");
+        assertThat(importing("allow: [a]", "")).isZero();
+        assertThat(served.err()).contains("--replace and a prefix: allow/1\n");
+    }
+
+    @Test
+    void replace_isOneRevision_leavesEqualKeysAlone_andIsUndone() {
+        store.put("apple", "stays");
+        importing("allow: [a, b]\nport: 1", "--prefix app/");
+        long before = store.revision();
+        String file = "allow: [a]\nport: 2\nzone: x";
+
+        assertThat(read(file, "--prefix app/ --replace"))
+                .containsExactly(
+                        "app/allow/1,,deleted,b",
+                        "app/port,2,changed,1",
+                        "app/zone,x,new,",
+                        "app/allow/0,a,unchanged,");
+        assertThat(importing(file, "--prefix app/ --replace")).isZero();
+        assertThat(served.err()).contains("undo " + (before + 1));
+        assertThat(importing(file, "--prefix app/ --replace")).isZero();
+        assertThat(served.err()).isEmpty();
+
+        assertThat(store.revision()).isEqualTo(before + 1);
+        assertThat(store.get("app/allow/0").orElseThrow().version().revision()).isEqualTo(before);
+        assertThat(keys()).containsExactly("app/allow/0", "app/port", "app/zone", "apple");
+        served.lbclient("undo", "" + (before + 1));
+        assertThat(keys()).containsExactly("app/allow/0", "app/allow/1", "app/port", "apple");
+    }
+
+    @Test
+    void replace_ofMoreThanAFolder_orByNothing_needsYes() {
+        store.put("app/a", "1");
+        assertThat(importing("# nothing", "--replace --prefix app/")).isEqualTo(2);
+        assertThat(importing("B=1", "--replace --prefix app")).isEqualTo(2);
+        assertThat(importing("B=1", "--replace")).isEqualTo(2);
+        assertThat(served.err()).contains("--yes");
+        assertThat(keys()).containsExactly("app/a");
+        assertThat(importing("", "--replace --prefix app/ --yes")).isZero();
+        assertThat(keys()).isEmpty();
+    }
+
+    @Test
+    void replace_takesWhatFitsOneRevision_andRefusesMore() {
+        String file = IntStream.range(0, 5000).mapToObj(i -> "A" + i + "=1\n").collect(Collectors.joining());
+        importing(file, "--prefix app/");
+        long before = store.revision();
+        assertThat(importing(file.replace('A', 'B') + "C=1", "--replace --prefix app/"))
+                .isEqualTo(4);
+        assertThat(importing(file.replace('A', 'B'), "--replace --prefix app/"))
+                .describedAs(served.err())
+                .isZero();
+        assertThat(store.revision()).isEqualTo(before + 1);
+        assertThat(keys()).hasSize(5000).allMatch(key -> key.startsWith("app/B"));
+    }
+
+    @Test
+    void export_inEveryFormat_copiesAFolder() {
+        store.put("test/url", "it's a:b $x\\");
+        for (String format : List.of("ndjson", "json", "csv", "env", "properties", "yaml", "json-tree")) {
+            assertThat(served.lbclient("export", "test/", "-o", format, "--strip-prefix"))
+                    .isZero();
+            assertThat(importing(served.out(), "--prefix " + format + "/")).isZero();
+            assertThat(store.get(format + "/url").orElseThrow().value().text()).isEqualTo("it's a:b $x\\");
+        }
+    }
+
+    @Test
+    void exportOfAConfiguration_lacksItsFolder_andIsWholeOrNothing() {
+        store.put("app/DB_HOST", "x");
+        store.put("app/z/b", "2");
+        served.lbclient("export", "app/DB_", "-o", "env");
+        assertThat(served.out()).isEqualTo("DB_HOST=x\n");
+        served.lbclient("export", "app/", "-o", "properties", "--keep-prefix");
+        assertThat(served.out()).contains("app/z/b=2");
+        assertThat(served.lbclient("export", "app/", "-o", "env")).isEqualTo(4);
+        assertThat(served.out()).isEmpty();
+        assertThat(served.err()).contains("'z/b' is no name of a variable");
+        assertThat(served.lbclient("get", "app/z/b", "-o", "env")).isEqualTo(2);
+    }
+}

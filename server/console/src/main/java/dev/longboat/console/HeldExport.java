@@ -1,0 +1,66 @@
+package dev.longboat.console;
+
+import dev.longboat.access.GuardedSnapshot;
+import dev.longboat.api.KeyCursor;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.KeyValue;
+import dev.longboat.api.Order;
+import dev.longboat.calls.ConnectionBudget;
+import dev.longboat.calls.Limits;
+import dev.longboat.formats.PairWriter;
+import dev.longboat.grpc.RefusedException;
+import java.io.IOException;
+
+/// An export in the format of a configuration. All of it is read and checked before a byte is sent,
+/// and its connection's budget counts it until it is closed. Confined to one thread at a time.
+final class HeldExport implements AutoCloseable {
+    private static final int PAIR_OVERHEAD_BYTES = 200;
+
+    private final ConnectionBudget budget;
+    private final PairWriter writer;
+    private long reserved;
+
+    HeldExport(ConnectionBudget budget, PairWriter writer) {
+        this.budget = budget;
+        this.writer = writer;
+    }
+
+    /// Reads a range, and returns the writer that is ready to finish. May block on disk.
+    ///
+    /// @param stripped how many bytes of each key are left out
+    /// @throws RefusedException when the format cannot hold the keys, or they are too many
+    PairWriter read(GuardedSnapshot snapshot, KeyRange range, int stripped) {
+        long keys = 0;
+        long bytesTotal = 0;
+        try (KeyCursor cursor = snapshot.range(range, Order.ASCENDING)) {
+            while (cursor.next()) {
+                KeyValue pair = cursor.current();
+                byte[] name = PairWriter.stripped(pair.key().bytes(), stripped);
+                long bytes = name.length + pair.version().valueBytes();
+                bytesTotal += bytes;
+                if (++keys > Limits.BULK_PUTS_MAX || bytesTotal > ImportFile.BYTES_MAX) {
+                    throw Json.malformed("over HTTP this format holds at most " + Limits.BULK_PUTS_MAX + " keys and "
+                            + (ImportFile.BYTES_MAX >> 20) + " MiB; use ndjson, or lbclient export");
+                }
+                reserve(Character.BYTES * bytes + PAIR_OVERHEAD_BYTES);
+                writer.write(name, pair.value().bytes());
+            }
+            return writer;
+        } catch (IOException e) {
+            throw Json.malformed(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void reserve(long bytes) {
+        if (!budget.tryTake(bytes)) {
+            throw new RefusedException(budget.refusal());
+        }
+        reserved += bytes;
+    }
+
+    @Override
+    public void close() {
+        budget.give(reserved);
+        reserved = 0;
+    }
+}

@@ -1,0 +1,92 @@
+package dev.longboat.formats;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Hands on the pairs of the documents that were chosen. They are held until the end only if later
+/// ones may override them. Confined to one thread.
+final class Documents {
+    private static final int PAIR_OVERHEAD_BYTES = 300;
+
+    private final byte[] prefix;
+    private final ReadOptions options;
+    private final PairSink sink;
+    private final SpringProfiles profiles;
+
+    /// The pairs of the present document, by their names in ISO 8859-1.
+    private final Map<String, Pair> held = new LinkedHashMap<>();
+
+    private long heldBytes;
+    private int count;
+    private boolean isAtStart = true;
+    private boolean allHavePrefix = true;
+
+    Documents(byte[] prefix, ReadOptions options, PairSink sink) {
+        this.prefix = prefix;
+        this.options = options;
+        this.sink = sink;
+        this.profiles = new SpringProfiles(options.profiles());
+    }
+
+    /// Refuses a further document, unless the user has said which ones count.
+    void requireChoice(long line) throws FormatException {
+        if (options.document() == 0 && options.profiles().isEmpty()) {
+            throw new FormatException(line, Problem.SEVERAL_DOCUMENTS);
+        }
+    }
+
+    /// Ends a document. One without pairs is not counted.
+    void next() throws FormatException {
+        isAtStart = true;
+        if (!options.profiles().isEmpty()) {
+            profiles.merge(held);
+            held.clear();
+        }
+    }
+
+    void add(byte[] name, byte[] value, long line) throws IOException {
+        count += isAtStart ? 1 : 0;
+        isAtStart = false;
+        if (options.document() != 0 && options.document() != count) {
+            return;
+        }
+        allHavePrefix &= Arrays.mismatch(prefix, name) == prefix.length;
+        Pair pair = Pair.checked(prefix, name, value, line);
+        if (options.lastWins() || !options.profiles().isEmpty()) {
+            hold(new String(name, ISO_8859_1), pair);
+        } else {
+            sink.accept(pair);
+        }
+    }
+
+    private void hold(String name, Pair pair) throws FormatException {
+        heldBytes += 3L * pair.key().length + pair.value().length + PAIR_OVERHEAD_BYTES;
+        if (heldBytes > options.memoryBytesMax()) {
+            throw new FormatException(pair.line(), Problem.TOO_MUCH_TO_MERGE, options.memoryBytesMax() >> 20);
+        }
+        Pair earlier = held.put(name, pair);
+        if (earlier != null && !options.lastWins()) {
+            throw new FormatException(
+                    pair.line(), Problem.KEY_TWICE, FormatException.shown(pair.key()), earlier.line());
+        }
+    }
+
+    /// Hands on what was held.
+    void finish(List<Warning> warnings) throws IOException {
+        next();
+        if (options.document() > count) {
+            throw new FormatException(0, Problem.DOCUMENT_MISSING, options.document(), count);
+        }
+        if (allHavePrefix && count > 0 && prefix.length > 0) {
+            warnings.add(Warning.Kind.PREFIX_TWICE.with(FormatException.shown(prefix)));
+        }
+        for (Pair pair : options.profiles().isEmpty() ? held.values() : profiles.finish(warnings)) {
+            sink.accept(pair);
+        }
+    }
+}

@@ -1,0 +1,151 @@
+package dev.longboat.formats;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// Reads an INI file. Confined to one thread.
+///
+/// The format has no specification, and its libraries change values: Commons Configuration splits
+/// `opts = -Dx="y"` at the second `=`, and Jini drops the quotes within it. Neither names a line,
+/// nor reads the indented values of Python's files.
+final class IniPairs {
+    private static final Pattern SECTION = Pattern.compile("\\[([^\\[].*?)]\\s*+(?:[#;].*)?");
+    private static final Pattern COMMENT = Pattern.compile("\\s[#;]");
+    private static final Pattern BARE_NAME = Pattern.compile("[\\w.-]++");
+    private static final Pattern SEPARATOR = Pattern.compile("=|:(?![^\\s=/]++\\s++=)");
+    private static final Pattern QUOTED =
+            Pattern.compile("(\"(?:[^\"\\\\]++|\\\\\"(?!\\s*+$)|\\\\\\\\?+)*+\"|'[^']*+')\\s*+(?:[#;].*)?");
+
+    /// Matches the values that tell of TOML with an error, or of a format with blocks.
+    private static final Pattern FOREIGN =
+            Pattern.compile("\"\"\"|'{3}|\\{\\s*+(?:$|\\w++\\s*+=)|\\[\\s*+(?:$|[\"'{\\[]|\\d++,)");
+
+    private final Input input;
+    private final boolean isGuessed;
+    private final StringBuilder value = new StringBuilder();
+
+    /// How many items each name that ends with `[]` has had in this section.
+    private final Map<String, Integer> items = new HashMap<>();
+
+    private String section = "";
+    private long line;
+
+    /// The entry whose value may go on in the next line.
+    private @Nullable Entry open;
+
+    private int blankLines;
+
+    private record Entry(String key, long line, int indentation) {}
+
+    private IniPairs(Input input, boolean isGuessed) {
+        this.input = input;
+        this.isGuessed = isGuessed;
+    }
+
+    static void read(Input input, boolean isGuessed) throws IOException {
+        IniPairs file = new IniPairs(input, isGuessed);
+        BufferedReader lines = new BufferedReader(input);
+        for (String text = lines.readLine(); text != null; text = lines.readLine()) {
+            file.take(Input.withoutMark(text));
+        }
+        file.endEntry();
+    }
+
+    private void take(String written) throws IOException {
+        line++;
+        String text = written.strip();
+        if (text.isEmpty() || text.startsWith("#") || text.startsWith(";")) {
+            blankLines += text.isEmpty() ? 1 : 0;
+            return;
+        }
+        int indentation = written.length() - written.stripLeading().length();
+        boolean isIndented = open != null && indentation > open.indentation();
+        String end = value.substring(Math.max(0, value.length() - 2));
+        if (blankLines == 0 && (end.equals(" \\") || (isIndented && end.endsWith("\\")))) {
+            value.deleteCharAt(value.length() - 1).append(withoutComment(text));
+        } else if (isIndented) {
+            continueValue(text);
+        } else {
+            endEntry();
+            begin(text, indentation);
+        }
+        blankLines = 0;
+    }
+
+    /// An indented assignment is part of the value for Python, and a key of its own for Git or PHP.
+    /// It is taken for the former only in a value that begins below its name.
+    private void continueValue(String text) throws FormatException {
+        if (!value.isEmpty() && value.charAt(0) != '\n' && text.matches("[\\w. -]++=(?!=).*|\\[.*]")) {
+            throw new FormatException(line, Problem.INDENTED_NAME);
+        }
+        value.repeat('\n', blankLines + 1).append(text);
+    }
+
+    private void begin(String text, int indentation) throws IOException {
+        input.beginPair(line);
+        Matcher header = SECTION.matcher(text);
+        Matcher separator = SEPARATOR.matcher(text);
+        if (header.matches()) {
+            section = header.group(1).strip() + "/";
+            items.clear();
+        } else if (BARE_NAME.matcher(withoutComment(text)).matches()) {
+            input.add(section + withoutComment(text), "", line);
+        } else if (text.startsWith("[") || !separator.find() || separator.start() == 0) {
+            throw isGuessed ? unfit() : new FormatException(line, Problem.SECTION);
+        } else {
+            String name = text.substring(0, separator.start()).strip();
+            if (name.endsWith("[]")) {
+                name = name.substring(0, name.length() - 2) + "/" + (items.merge(name, 1, Integer::sum) - 1);
+            }
+            open = new Entry(section + name, line, indentation);
+            value.append(firstLine(text.substring(separator.end())));
+        }
+    }
+
+    private String firstLine(String written) throws FormatException {
+        String text = written.strip();
+        Matcher quoted = QUOTED.matcher(text);
+        if (isGuessed && FOREIGN.matcher(text).lookingAt()) {
+            throw unfit();
+        } else if (quoted.matches()) {
+            String inner = text.substring(1, quoted.end(1) - 1);
+            return text.startsWith("'") ? inner : inner.replace("\\\"", "\"");
+        } else if (text.startsWith("\"") && text.indexOf('"', 1) < 0) {
+            throw new FormatException(line, Problem.QUOTE);
+        }
+        return withoutComment(text.matches("#\\S.*|[#;]") ? text : written);
+    }
+
+    /// A comment begins after a space, outside of double quotes.
+    private static String withoutComment(String text) {
+        Matcher comment = COMMENT.matcher(text);
+        long quotes = 0;
+        for (int from = 0; comment.find(); from = comment.start()) {
+            quotes += text.substring(from, comment.start())
+                    .chars()
+                    .filter(c -> c == '"')
+                    .count();
+            if (quotes % 2 == 0) {
+                return text.substring(0, comment.start()).strip();
+            }
+        }
+        return text.strip();
+    }
+
+    private void endEntry() throws IOException {
+        if (open != null) {
+            input.add(open.key(), value.toString(), open.line());
+            open = null;
+            value.setLength(0);
+        }
+    }
+
+    private FormatException unfit() {
+        return new FormatException(line, Problem.GUESS_UNFIT, "INI");
+    }
+}

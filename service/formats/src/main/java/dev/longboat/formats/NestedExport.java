@@ -1,0 +1,148 @@
+package dev.longboat.formats;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/// Writes YAML or JSON whose names are the parts of the keys between slashes. A folder with exactly
+/// the names 0, 1, … is a list. Every value is a quoted string, with the escapes that JSON and all
+/// versions of YAML share. Confined to one thread.
+final class NestedExport extends ConfigurationExport {
+    private static final String INDENT = "  ";
+
+    /// Matches the names that no reader of YAML takes for anything but text.
+    private static final Pattern PLAIN =
+            Pattern.compile("(?i)(?!(?:y|n|yes|no|on|off|true|false|null)\\z)[a-z][\\w.-]*+");
+
+    /// YAML needs `?` before a name of over 1,024 characters, and an escape takes six.
+    private static final int SIMPLE_NAME_CHARS_MAX = 160;
+
+    private final boolean isYaml;
+
+    NestedExport(OutputStream out, boolean isYaml) {
+        super(out);
+        this.isYaml = isYaml;
+    }
+
+    @Override
+    void check(String name, String value) throws FormatException {
+        int depth = 1;
+        for (int slash = name.indexOf('/'); slash >= 0; slash = name.indexOf('/', slash + 1)) {
+            if (++depth > Pair.DEPTH_MAX) {
+                throw new FormatException(
+                        0, Problem.NAME_TOO_DEEP, FormatException.shown(name.getBytes(UTF_8)), Pair.DEPTH_MAX);
+            } else if (pairs.containsKey(name.substring(0, slash))) {
+                throw refusal(Problem.VALUE_AND_FOLDER, name.substring(0, slash));
+            }
+        }
+        String next = pairs.ceilingKey(name + "/");
+        if (next != null && next.startsWith(name + "/")) {
+            throw refusal(Problem.VALUE_AND_FOLDER, name);
+        }
+    }
+
+    @Override
+    void writeAll() throws IOException {
+        out.append(isYaml ? "---\n" : "");
+        if (pairs.isEmpty()) {
+            out.append("{}");
+        } else if (isYaml) {
+            yaml("", "\n");
+        } else {
+            json("", "\n");
+        }
+        out.append('\n');
+    }
+
+    /// The names in a folder, in the order in which they are written.
+    private record Children(List<String> names, boolean isList) {}
+
+    private Children children(String folder) {
+        Set<String> names = new TreeSet<>();
+        String key = pairs.ceilingKey(folder);
+        while (key != null && key.startsWith(folder)) {
+            int slash = key.indexOf('/', folder.length());
+            names.add(key.substring(folder.length(), slash < 0 ? key.length() : slash));
+            key = slash < 0 ? pairs.higherKey(key) : pairs.ceilingKey(key.substring(0, slash) + (char) ('/' + 1));
+        }
+        List<String> indexes =
+                IntStream.range(0, names.size()).mapToObj(Integer::toString).toList();
+        return names.containsAll(indexes) ? new Children(indexes, true) : new Children(List.copyOf(names), false);
+    }
+
+    /// @param newLine a line feed with the indentation of the folder
+    private void json(String folder, String newLine) throws IOException {
+        Children children = children(folder);
+        String separator = children.isList() ? "[" : "{";
+        for (String name : children.names()) {
+            out.append(separator).append(newLine).append(INDENT);
+            separator = ",";
+            if (!children.isList()) {
+                quoted(name);
+                out.append(": ");
+            }
+            String value = pairs.get(folder + name);
+            if (value == null) {
+                json(folder + name + "/", newLine + INDENT);
+            } else {
+                quoted(value);
+            }
+        }
+        out.append(newLine).append(children.isList() ? ']' : '}');
+    }
+
+    private void yaml(String folder, String newLine) throws IOException {
+        Children children = children(folder);
+        String separator = "";
+        for (String name : children.names()) {
+            out.append(separator);
+            separator = newLine;
+            String value = pairs.get(folder + name);
+            if (children.isList()) {
+                out.append("- ");
+            } else {
+                yamlName(name, newLine);
+                out.append(value == null ? newLine + INDENT : " ");
+            }
+            if (value == null) {
+                yaml(folder + name + "/", newLine + INDENT);
+            } else {
+                quoted(value);
+            }
+        }
+    }
+
+    private void yamlName(String name, String newLine) throws IOException {
+        boolean isLong = name.length() > SIMPLE_NAME_CHARS_MAX;
+        out.append(isLong ? "? " : "");
+        if (PLAIN.matcher(name).matches()) {
+            out.append(name);
+        } else {
+            quoted(name);
+        }
+        out.append(isLong ? newLine : "").append(':');
+    }
+
+    private void quoted(String text) throws IOException {
+        out.append('"');
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            int escape = "\n\r\t\"\\".indexOf(c);
+            if (escape >= 0) {
+                out.append('\\').append("nrt\"\\".charAt(escape));
+            } else if (Character.isISOControl(c) || "\u2028\u2029\ufeff\ufffe\uffff".indexOf(c) >= 0) {
+                out.append("\\u").append(HexFormat.of().toHexDigits(c));
+            } else {
+                out.append(c);
+            }
+        }
+        out.append('"');
+    }
+}

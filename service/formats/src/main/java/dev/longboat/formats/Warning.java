@@ -1,0 +1,32 @@
+package dev.longboat.formats;
+
+import java.util.List;
+
+/// Something about a file that was read, which its user should know. Immutable.
+///
+/// @param arguments the values for the placeholders of the sentence
+public record Warning(Kind kind, List<Object> arguments) {
+    /// Each has an English sentence, like a [Problem]. Immutable.
+    public enum Kind {
+        LATIN_1("the file is not UTF-8, and was read as ISO 8859-1 as Java does; --encoding NAME chooses another"),
+        BARE_NAMES("names without = were skipped: %d, the first in line %d"),
+        RECORDS("this looks like a list of records; --columns %s,%s reads each as one key"),
+        PREFIX_TWICE("the keys of the file begin with '%s' already, and get it twice"),
+        PROFILE_UNUSED("no document is for the profile '%s'"),
+        PLATFORM("the document for a cloud platform in line %d was skipped");
+
+        private final String sentence;
+
+        Kind(String sentence) {
+            this.sentence = sentence;
+        }
+
+        public String sentence() {
+            return sentence;
+        }
+
+        Warning with(Object... arguments) {
+            return new Warning(this, List.of(arguments));
+        }
+    }
+}
