@@ -85,7 +85,10 @@ final class Difference {
     void compare(KeyValue stored) {
         Value wanted = file.get(stored.key());
         boolean hasLease = stored.version().lease() != 0;
-        boolean isSame = !hasLease && !stored.valueOmitted() && stored.value().equals(wanted);
+        boolean isSame = wanted != null
+                && !hasLease
+                && !stored.valueOmitted()
+                && stored.value().equals(wanted);
         Effect effect = wanted == null ? Effect.DELETED : isSame ? Effect.UNCHANGED : Effect.CHANGED;
         steps.put(
                 stored.key(),
