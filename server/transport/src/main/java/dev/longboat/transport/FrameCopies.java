@@ -26,7 +26,7 @@ final class FrameCopies extends Http2FrameListenerDecorator {
     private final Http2Connection connection;
     private final Http2Connection.PropertyKey key;
 
-    /// Marks the streams whose calls wait for their first frame, with whom to tell its length.
+    /// The [Prefix] of each stream whose call waits for its first request.
     private final Http2Connection.PropertyKey expected;
 
     FrameCopies(Http2Connection connection, Http2FrameListener next) {
@@ -42,7 +42,7 @@ final class FrameCopies extends Http2FrameListenerDecorator {
     void expect(int id, IntConsumer length) {
         Http2Stream stream = connection.stream(id);
         if (stream != null) {
-            stream.setProperty(expected, length);
+            stream.setProperty(expected, new Prefix(length));
         }
     }
 
@@ -50,12 +50,13 @@ final class FrameCopies extends Http2FrameListenerDecorator {
     public int onDataRead(ChannelHandlerContext from, int id, ByteBuf data, int padding, boolean isLast)
             throws Http2Exception {
         int bytes = data.readableBytes();
-        IntConsumer waiting = connection.stream(id).removeProperty(expected);
-        int length = bytes >= PREFIX_BYTES ? data.getInt(data.readerIndex() + 1) : 0;
-        if (waiting != null) {
-            waiting.accept(length);
+        Prefix prefix = connection.stream(id).getProperty(expected);
+        boolean isFirst = prefix != null && prefix.bytesRead == 0;
+        if (prefix != null && (prefix.read(data) || isLast)) {
+            connection.stream(id).removeProperty(expected);
+            prefix.tell();
         }
-        if (waiting != null && length == bytes - PREFIX_BYTES) {
+        if (isFirst && bytes >= PREFIX_BYTES && data.getInt(data.readerIndex() + 1) == bytes - PREFIX_BYTES) {
             return super.onDataRead(from, id, data, padding, isLast); // A whole request, which is not kept.
         }
         ByteBuf copy = bytes < FRAME_BYTES
@@ -82,6 +83,30 @@ final class FrameCopies extends Http2FrameListenerDecorator {
             stream.setProperty(key, kept);
         }
         return kept;
+    }
+
+    /// The prefix of a first request, which flow control may split among frames.
+    private static final class Prefix {
+        private final IntConsumer told;
+        private int bytesRead;
+        private int length;
+
+        Prefix(IntConsumer told) {
+            this.told = told;
+        }
+
+        /// Looks at the next frame, and returns whether the prefix is complete.
+        boolean read(ByteBuf data) {
+            for (int at = data.readerIndex(); at < data.writerIndex() && bytesRead < PREFIX_BYTES; at++) {
+                length = (length << Byte.SIZE) | data.getUnsignedByte(at); // The flag is shifted out again.
+                bytesRead++;
+            }
+            return bytesRead == PREFIX_BYTES;
+        }
+
+        void tell() {
+            told.accept(bytesRead == PREFIX_BYTES ? length : 0);
+        }
     }
 
     /// A buffer that is counted until it is released. Confined to one thread at a time.
