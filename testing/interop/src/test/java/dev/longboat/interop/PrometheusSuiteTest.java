@@ -30,13 +30,17 @@ final class PrometheusSuiteTest {
     private static final String ELECTIONS = "increase(etcd_server_leader_changes_seen_total[15m]) >= 4";
     private static final String NO_LEADER = "etcd_server_has_leader == 0";
 
-    private final int port = Ports.free();
+    private final int port;
 
     @AutoClose
     private final HttpClient http = HttpClient.newHttpClient();
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
+
+    PrometheusSuiteTest() throws IOException {
+        port = Ports.free();
+    }
 
     @Test
     void prometheus_seesElections_aFillingQuota_andALostLeader() throws Exception {
