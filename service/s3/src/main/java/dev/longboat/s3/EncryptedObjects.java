@@ -105,6 +105,7 @@ record EncryptedObjects(ObjectStore stored, BackupKey key) implements ObjectStor
                     + Integer.toUnsignedString(id) + ", which is not in " + key);
         }
         try {
+            CipherWarmUp.before(object.length);
             return key.objects().decrypt(Arrays.copyOfRange(object, TITLE_BYTES, end), ascii(place));
         } catch (GeneralSecurityException _) {
             throw new DamagedFileException(place, 0, "it has been changed, or swapped for another object");
@@ -123,6 +124,7 @@ record EncryptedObjects(ObjectStore stored, BackupKey key) implements ObjectStor
 
     private byte[] encrypt(String place, byte[] bytes) throws IOException {
         try {
+            CipherWarmUp.before(bytes.length);
             byte[] ciphertext = key.objects().encrypt(bytes, ascii(place));
             byte[] object = new byte[TITLE_BYTES + ciphertext.length + SEAL_BYTES];
             ByteBuffer.wrap(object)

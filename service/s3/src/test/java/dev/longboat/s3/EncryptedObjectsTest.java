@@ -50,6 +50,16 @@ final class EncryptedObjectsTest {
     }
 
     @Test
+    void longPiece_isReadBack() throws IOException {
+        byte[] bytes = Arrays.copyOf(SECRET, 1 << 20);
+        Piece piece = Piece.of(1, bytes);
+        piece.write(with("key"), bytes);
+
+        assertThat(piece.isIn(with("key").list("pieces"))).isTrue();
+        assertThat(piece.read(with("key"))).isEqualTo(bytes);
+    }
+
+    @Test
     void wrongOrMissingKey_isNoDamage() throws IOException {
         with("key").create(FIRST, SECRET);
 
