@@ -25,6 +25,8 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -165,6 +167,35 @@ final class AtomicOperationsTest {
                         e -> assertThat(e.reason()).isEqualTo(InvalidRequestException.Reason.CONFLICT));
         assertThat(Duration.ofNanos(pacing.nanos()).toSeconds()).isBetween(30L, 31L);
         assertThat(text("n")).isEqualTo("5");
+    }
+
+    /// The holder of the turn lets a minute pass as soon as the other thread waits for it.
+    @Test
+    void waitForATurn_doesNotCountTowardsTheTimeout() {
+        SimulatedPacing pacing = new SimulatedPacing();
+        Transactor shared = new Transactor(pacing);
+        FutureTask<Transacted<Long>> later = new FutureTask<>(() -> new StoreBackend(store).run(shared, tx -> {
+            long sum = tx.increment("n");
+            if (runs.incrementAndGet() == 1) {
+                store.put("n", "10");
+            }
+            return sum;
+        }));
+        Thread waiter = new Thread(later);
+        assertThatThrownBy(() -> new StoreBackend(store).run(shared, tx -> {
+                    tx.increment("n");
+                    waiter.start();
+                    while (waiter.isAlive() && waiter.getState() != Thread.State.TIMED_WAITING) {
+                        Thread.onSpinWait();
+                    }
+                    pacing.now.addAndGet(Duration.ofMinutes(1).toNanos());
+                    throw new CancellationException();
+                }))
+                .isInstanceOf(CancellationException.class);
+        assertThat(later)
+                .succeedsWithin(Duration.ofMinutes(5))
+                .extracting(Transacted::result)
+                .isEqualTo(11L);
     }
 
     @Test

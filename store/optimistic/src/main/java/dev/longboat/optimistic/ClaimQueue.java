@@ -15,10 +15,11 @@ final class ClaimQueue {
     /// A claim is dropped when it has had its turn for a whole period in which another has waited.
     private static final long PERIOD_SECONDS = 2;
 
-    /// After so many periods a claim waits no more, or an outage would fail a long queue one by
-    /// one.
+    /// After so many periods without any commit a claim waits no more, or an outage would fail a
+    /// long queue one by one.
     private static final int PERIODS_MAX = 15;
 
+    private final AtomicLong commits = new AtomicLong();
     private final AtomicLong tickets = new AtomicLong();
     private final NavigableMap<Long, Claim> claims = new ConcurrentSkipListMap<>();
 
@@ -27,6 +28,11 @@ final class ClaimQueue {
         Claim claim = new Claim(footprint);
         claims.put(claim.ticket, claim);
         return claim;
+    }
+
+    /// Notes that a transaction has committed, so that waiting is worth it.
+    void noteCommit() {
+        commits.incrementAndGet();
     }
 
     /// A place in the queue. Safe for concurrent use.
@@ -62,10 +68,14 @@ final class ClaimQueue {
 
         /// Returns false if the other claim has not been released in time.
         private boolean awaitRelease(Claim earlier) throws InterruptedException {
-            for (; periodsLeft > 0; periodsLeft--) {
+            while (periodsLeft > 0) {
+                long commitsBefore = commits.get();
                 boolean hadTurn = !earlier.waiting;
                 if (earlier.released.await(PERIOD_SECONDS, TimeUnit.SECONDS)) {
                     return true;
+                }
+                if (commits.get() == commitsBefore) {
+                    periodsLeft--;
                 }
                 if (hadTurn) {
                     earlier.release();

@@ -49,9 +49,8 @@ public final class Transactor {
         private final long beganNanos = pacing.nanos();
         private ClaimQueue.@Nullable Claim claim;
 
-        /// When the attempt began, moved on by the time that it has waited in the queue.
+        private long queuedNanos;
         private long attemptBeganNanos;
-
         private int conflicts;
 
         Run(Backend<P> backend, Function<Attempt<P>, T> function) {
@@ -73,7 +72,7 @@ public final class Transactor {
 
         /// Runs the function once. Without a result, it returns when it is time for the next run.
         private Optional<Result<T>> attempt() {
-            attemptBeganNanos = pacing.nanos();
+            attemptBeganNanos = elapsedNanos();
             Attempt<P> attempt = new Attempt<>(backend, this::claimFirstKey);
             try {
                 Optional<Result<T>> result = apply(attempt);
@@ -88,6 +87,7 @@ public final class Transactor {
                     Optional<Long> revision =
                             backend.commit(attempt.reads(), attempt.writes().values());
                     if (revision.isPresent()) {
+                        queue.noteCommit();
                         return Optional.of(new Result<>(result.get().value(), revision.get()));
                     }
                 }
@@ -140,7 +140,7 @@ public final class Transactor {
             } catch (InterruptedException e) {
                 throw interrupted();
             } finally {
-                attemptBeganNanos += pacing.nanos() - beforeNanos;
+                queuedNanos += pacing.nanos() - beforeNanos;
             }
         }
 
@@ -153,7 +153,7 @@ public final class Transactor {
 
         private void backOff() {
             conflicts++;
-            if (pacing.nanos() - beganNanos >= TIMEOUT.toNanos()) {
+            if (elapsedNanos() >= TIMEOUT.toNanos()) {
                 throw backend.failure(
                         Backend.Reason.CONFLICT,
                         "the transaction has written nothing, because what it read kept changing for "
@@ -165,12 +165,17 @@ public final class Transactor {
             }
             leaveQueue();
             int stage = Math.min(conflicts, STAGES) - 1;
-            long nanos = (pacing.nanos() - attemptBeganNanos) * (PAUSE_FACTOR << (2 * stage));
+            long nanos = (elapsedNanos() - attemptBeganNanos) * (PAUSE_FACTOR << (2 * stage));
             try {
                 pacing.pause(Math.clamp(nanos, PAUSE_NANOS_MIN, PAUSE_NANOS_MAX << stage));
             } catch (InterruptedException e) {
                 throw interrupted();
             }
+        }
+
+        /// The time of the transaction so far, without its waits in the queue.
+        private long elapsedNanos() {
+            return pacing.nanos() - beganNanos - queuedNanos;
         }
 
         private RuntimeException interrupted() {
