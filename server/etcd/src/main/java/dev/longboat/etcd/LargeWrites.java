@@ -48,7 +48,7 @@ final class LargeWrites {
         for (int attempt = 0; attempt < PLANS_MAX; attempt++) {
             try (PendingResponse planning = new PendingResponse(responder, responses)) {
                 TxnPlan plan = new TxnPlan(request, responder.store(), planning);
-                LargeTxn txn = new LargeTxn(plan, responder.store());
+                LargeTxn txn = new LargeTxn(request, plan, responder.store());
                 OptionalLong committed = txn.commit();
                 if (committed.isPresent()) {
                     long revision = committed.getAsLong();

@@ -67,19 +67,11 @@ final class PendingResponse implements PacedSender.Source {
     ///
     /// @return whether there is room
     boolean tryHold(long bytes) {
-        if (tryHoldSpare(bytes)) {
-            return true;
-        }
-        boolean fits = budget.tryTake(bytes);
-        takenBytes += fits ? bytes : 0;
-        return fits;
-    }
 
-    private boolean tryHoldSpare(long bytes) {
         if (takenBytes + bytes <= LOADED_BYTES_MIN) {
             budget.take(bytes);
         } else if (overdrawnBytes > 0 || budget.room() - bytes < budget.roomMax() / 4 || !budget.tryTake(bytes)) {
-            return tryOverdraw(bytes); // The last quarter is for the connection's next requests.
+            return false; // The last quarter is for the connection's next requests.
         }
         takenBytes += bytes;
         return true;
@@ -93,12 +85,12 @@ final class PendingResponse implements PacedSender.Source {
         return true;
     }
 
-    /// Like [#tryHold], but throws a [RefusedException] when there is no room.
+    /// Like [#tryHold], but falls back on the overdraft, and then throws a [RefusedException].
     void hold(long bytes) {
         if (overdrawnBytes + bytes > OVERDRAFT_BYTES_MAX) {
             throw new RefusedException(AnswerSender.tooLarge(overdrawnBytes + bytes, OVERDRAFT_BYTES_MAX));
         }
-        if (!tryHoldSpare(bytes)) {
+        if (!tryHold(bytes) && !tryOverdraw(bytes)) {
             throw new RefusedException(Failure.overloaded("bytes of responses", budget.roomMax()));
         }
     }
@@ -190,6 +182,11 @@ final class PendingResponse implements PacedSender.Source {
                 close();
             }
         }
+    }
+
+    @Override
+    public boolean isAwaited() {
+        return overdrawnBytes > 0 && responses.waiting().get() > 0;
     }
 
     @Override

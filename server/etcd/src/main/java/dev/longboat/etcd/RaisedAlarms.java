@@ -3,14 +3,14 @@ package dev.longboat.etcd;
 import dev.longboat.access.Alarms;
 import dev.longboat.etcdproto.AlarmMember;
 import dev.longboat.etcdproto.AlarmType;
-/// The alarms that etcd's clients have raised, and what they forbid at this port. Each is stored
-/// under the name `TYPE.MEMBER`. Holds no state.
 import dev.longboat.etcdproto.CompactionRequest;
 import dev.longboat.etcdproto.DeleteRangeRequest;
 import dev.longboat.etcdproto.LeaseRevokeRequest;
 import dev.longboat.etcdproto.TxnRequest;
 import java.util.stream.Stream;
 
+/// The alarms that etcd's clients have raised, and what they forbid at this port. Each is stored
+/// under the name `TYPE.MEMBER`. Holds no state.
 public final class RaisedAlarms {
     private RaisedAlarms() {}
 

@@ -2,20 +2,23 @@ package dev.longboat.etcd;
 
 import dev.longboat.calls.PacedSender;
 import dev.longboat.calls.Responder;
-/// What the [PendingResponse]s of a server share. Safe for concurrent use.
-///
-/// @param overdraft lets one response at a time hold more than its connection may. A sort and the
-///     results of a commit have limits of their own, which can be above that share
 import dev.longboat.grpc.RefusedException;
 import dev.longboat.proto.v1.ErrorReason;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 
-record Responses(EtcdContext context, PacedSender sender, Semaphore overdraft) {
+/// What the [PendingResponse]s of a server share. Safe for concurrent use.
+///
+/// @param overdraft lets one response at a time hold more than its connection may. A sort has a
+///     limit of its own, which can be above that share
+/// @param waiting how many requests wait for the overdraft
+record Responses(EtcdContext context, PacedSender sender, Semaphore overdraft, AtomicInteger waiting) {
     private static final int RETRY_MILLIS = 100;
 
     Responses(EtcdContext context) {
-        this(context, new PacedSender(context.resources()), new Semaphore(1));
+        this(context, new PacedSender(context.resources()), new Semaphore(1), new AtomicInteger());
     }
 
     /// The length of the longest response.
@@ -24,7 +27,7 @@ record Responses(EtcdContext context, PacedSender sender, Semaphore overdraft) {
     }
 
     /// Runs work on a reader, behind a barrier that has been passed. If the work finds no memory, it
-    /// must give back what it has. It then runs again soon, until its caller gives up.
+    /// must give back what it has. It then runs again when the overdraft is free.
     void read(Responder responder, Runnable work) {
         context.resources().readers().readConfirmed(responder, () -> {
             try {
@@ -33,10 +36,23 @@ record Responses(EtcdContext context, PacedSender sender, Semaphore overdraft) {
                 if (e.failure().reason() != ErrorReason.OVERLOADED) {
                     throw e;
                 }
-                var _ = context.resources()
-                        .timer()
-                        .schedule(() -> read(responder, work), RETRY_MILLIS, TimeUnit.MILLISECONDS);
+                AtomicBoolean isGivenUp = new AtomicBoolean();
+                responder.whenGivenUp(() -> isGivenUp.set(true));
+                waiting.incrementAndGet();
+                awaitOverdraft(isGivenUp, () -> read(responder, work));
             }
         });
+    }
+
+    private void awaitOverdraft(AtomicBoolean isGivenUp, Runnable then) {
+        Runnable look = () -> {
+            if (overdraft.availablePermits() > 0 || isGivenUp.get()) {
+                waiting.decrementAndGet();
+                then.run();
+            } else {
+                awaitOverdraft(isGivenUp, then);
+            }
+        };
+        var _ = context.resources().timer().schedule(look, RETRY_MILLIS, TimeUnit.MILLISECONDS);
     }
 }

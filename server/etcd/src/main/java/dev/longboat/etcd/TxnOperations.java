@@ -18,12 +18,15 @@ import dev.longboat.etcdproto.PutRequest;
 import dev.longboat.etcdproto.RequestOp;
 import dev.longboat.etcdproto.TxnRequest;
 import dev.longboat.grpc.Failure;
+import dev.longboat.grpc.RefusedException;
 import dev.longboat.proto.v1.ErrorReason;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /// Carries out Put, DeleteRange and Txn. A request that has an exact translation is committed from
 /// the event loop. Any other becomes a [TxnPlan] on the reader pool, and so does a Txn that cannot
@@ -57,6 +60,7 @@ final class TxnOperations {
     /// @param tooLarge takes over if the request is too large for a transaction
     private record Call(
             Responder responder,
+            Supplier<TxnRequest> asTxn,
             LongAdder counter,
             boolean returnsPrevious,
             BiFunction<TxnOutcome, Reply.Part, Reply> reply,
@@ -82,6 +86,7 @@ final class TxnOperations {
         }
         Call call = new Call(
                 responder,
+                () -> alone(RequestOp.newBuilder().setRequestPut(request)),
                 statistics.sets(),
                 request.getPrevKv(),
                 (outcome, header) -> outcome.put(request, header),
@@ -91,13 +96,15 @@ final class TxnOperations {
             return;
         }
         responder.store().requireAllowed(Transaction.of(put));
-        TxnRequest alone = TxnRequest.newBuilder()
-                .addSuccess(RequestOp.newBuilder().setRequestPut(request))
-                .build();
+
         readers.read(responder, () -> {
             TxnPlan.checkLease(responder.store(), request); // Outside a Txn, etcd checks this first.
-            plan(alone, call, 1);
+            plan(call.asTxn().get(), call, 1);
         });
+    }
+
+    private static TxnRequest alone(RequestOp.Builder step) {
+        return TxnRequest.newBuilder().addSuccess(step).build();
     }
 
     void delete(DeleteRangeRequest request, Responder responder) {
@@ -107,6 +114,7 @@ final class TxnOperations {
         }
         Call call = new Call(
                 responder,
+                () -> alone(RequestOp.newBuilder().setRequestDeleteRange(request)),
                 statistics.deletes(),
                 request.getPrevKv(),
                 (outcome, header) -> outcome.delete(request, header),
@@ -120,6 +128,7 @@ final class TxnOperations {
         translation.returned().forEach(responder.store()::requireReading);
         Call call = new Call(
                 responder,
+                () -> request,
                 statistics.transactions(),
                 !translation.returned().isEmpty(),
                 (outcome, header) -> outcome.txn(request, header),
@@ -190,7 +199,7 @@ final class TxnOperations {
     }
 
     /// Answers now, or on a reader if values must be read. The results may be far more than the
-    /// request, so they wait only if there is room for them. Never blocks.
+    /// request, so without memory they are dropped and read again. Never blocks.
     private void answer(TxnOutcome outcome, Call call) {
         call.counter().increment();
         if (outcome.isAtHand(call.returnsPrevious())) {
@@ -199,8 +208,26 @@ final class TxnOperations {
             readers.execute(call.responder().connectionBudget(), () -> send(outcome, call));
         } else {
             outcome.response().close();
-            fail(call.responder().connectionBudget().refusal(), outcome, call);
+            reread(outcome.branches(), outcome.revision(), outcome.changed(), call);
         }
+    }
+
+    private void reread(List<Boolean> branches, long revision, boolean changed, Call call) {
+        Responder responder = call.responder();
+        readers.execute(responder.connectionBudget(), () -> {
+            try {
+                TxnRereading results = new TxnRereading(call.asTxn().get(), branches, responder.store());
+                if (!results.isPossible()) {
+                    throw new RefusedException(responder.connectionBudget().refusal());
+                }
+                PendingResponse response = new PendingResponse(responder, responses);
+                response.send(
+                        () -> call.reply().apply(results.outcome(revision, changed, response), headers.part(revision)),
+                        changed);
+            } catch (RuntimeException e) {
+                fail(Failures.ofRead(e), changed, call);
+            }
+        });
     }
 
     private void send(TxnOutcome outcome, Call call) {
@@ -208,11 +235,11 @@ final class TxnOperations {
             Reply.Part header = headers.part(outcome.revision());
             outcome.response().send(() -> call.reply().apply(outcome, header), outcome.changed());
         } catch (RuntimeException e) {
-            fail(Failures.ofRead(e), outcome, call);
+            fail(Failures.ofRead(e), outcome.changed(), call);
         }
     }
 
-    private static void fail(Failure failure, TxnOutcome outcome, Call call) {
-        call.responder().fail(outcome.changed() ? failure.applied() : failure);
+    private static void fail(Failure failure, boolean changed, Call call) {
+        call.responder().fail(changed ? failure.applied() : failure);
     }
 }

@@ -41,6 +41,9 @@ final class TxnOutcome {
     /// The revision that the next operation has seen. It is the new one from the first change on.
     private long reached;
 
+    /// Whether `ranges` also has what puts and deletes have replaced, in place of `results`.
+    private boolean isReread;
+
     private TxnOutcome(PendingResponse response, long revision, boolean changed) {
         this.response = response;
         this.revision = revision;
@@ -69,12 +72,14 @@ final class TxnOutcome {
         return outcome;
     }
 
-    /// Returns the outcome of a [LargeTxn].
+    /// Returns the outcome that a [TxnRereading] has found.
     ///
-    /// @param seen for each step of the plan, what it has read or replaced
-    static TxnOutcome ofLarge(TxnPlan plan, long revision, List<RangeResult> seen, PendingResponse response) {
-        TxnOutcome outcome = new TxnOutcome(response, revision, revision > plan.revision());
-        outcome.branches.addAll(plan.branches());
+    /// @param seen for each step, what it has read or replaced
+    static TxnOutcome reread(
+            List<Boolean> branches, List<RangeResult> seen, long revision, boolean changed, PendingResponse response) {
+        TxnOutcome outcome = new TxnOutcome(response, revision, changed);
+        outcome.isReread = true;
+        outcome.branches.addAll(branches);
         outcome.ranges.addAll(seen);
         return outcome;
     }
@@ -93,6 +98,11 @@ final class TxnOutcome {
     /// The revision of the store after the Txn.
     long revision() {
         return revision;
+    }
+
+    /// Whether the compares held, for each Txn whose response has not been made.
+    List<Boolean> branches() {
+        return List.copyOf(branches);
     }
 
     PendingResponse response() {
@@ -176,7 +186,7 @@ final class TxnOutcome {
     }
 
     private boolean isChange(RequestOp next) {
-        if (next.hasRequestDeleteRange() && results.isEmpty()) {
+        if (next.hasRequestDeleteRange() && isReread) {
             return ranges.element().count() > 0;
         }
         return next.hasRequestPut()
@@ -214,7 +224,7 @@ final class TxnOutcome {
 
     /// Returns the response to the next put.
     Reply put(PutRequest request, Reply.Part header) {
-        if (results.isEmpty()) {
+        if (isReread) {
             return Reply.of(Stream.concat(Stream.of(header), ranges.remove().pairs().stream())
                     .toList());
         }
@@ -228,7 +238,7 @@ final class TxnOutcome {
 
     /// Returns the response to the next delete.
     Reply delete(DeleteRangeRequest request, Reply.Part header) {
-        if (results.isEmpty()) {
+        if (isReread) {
             RangeResult gone = ranges.remove();
             return deleted(header, gone.count(), gone.pairs());
         }

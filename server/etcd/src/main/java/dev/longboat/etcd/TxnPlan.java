@@ -67,11 +67,6 @@ final class TxnPlan {
         return branches;
     }
 
-    /// The operations of the branches that are taken, in order, without the nested Txns.
-    List<RequestOp> steps() {
-        return steps;
-    }
-
     /// The results of the reads that have been done: all of them if nothing is written, and
     /// otherwise those that name a revision.
     List<RangeResult> ranges() {

@@ -6,13 +6,13 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-/// Goal: whoever starts the server as if it were etcd is told what to do instead.
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/// Goal: whoever starts the server as if it were etcd is told what to do instead.
 final class EtcdHabitsTest {
     @TempDir
     Path folder;
@@ -37,7 +37,7 @@ final class EtcdHabitsTest {
                         "--experimental-watch-progress-notify-interval=5s",
                         "--config=" + file))
                 .contains(
-                        "--data-dir; that is etcd's: use --data",
+                        "--data-dir; it is an option of etcd: use --data",
                         "use --etcd-progress",
                         "use --quota",
                         "use --tls-cert,");
@@ -51,8 +51,8 @@ final class EtcdHabitsTest {
                         "config",
                         "print"))
                 .contains(
-                        "ETCD_MAX_TXN_OPS is passed over; that is etcd's: use --etcd-txn-max",
-                        "ETCD_NEW is passed over")
+                        "ETCD_MAX_TXN_OPS is ignored; it is an option of etcd: use --etcd-txn-max",
+                        "ETCD_NEW is ignored")
                 .doesNotContain("ETCD_SERVICE_HOST");
     }
 

@@ -216,6 +216,26 @@ final class EtcdSizesTest {
         }
     }
 
+    @Test
+    void deletedPairsBeyondTheBudget_areReadAgain() {
+        server.store()
+                .commit(Transaction.of(IntStream.range(0, 2000)
+                        .mapToObj(i -> Operation.put("k".repeat(2000) + i, "v"))
+                        .toArray(Operation[]::new)));
+
+        var deleted = KVGrpc.newBlockingStub(channel)
+                .deleteRange(DeleteRangeRequest.newBuilder()
+                        .setKey(ALL.getKey())
+                        .setRangeEnd(ALL.getRangeEnd())
+                        .setPrevKv(true)
+                        .build());
+
+        assertThat(deleted.getDeleted()).isEqualTo(2000);
+        assertThat(deleted.getPrevKvsList())
+                .hasSize(2000)
+                .allMatch(pair -> pair.getValue().toStringUtf8().equals("v"));
+    }
+
     private void awaitNothingHeld() {
         await().until(() -> http("/metrics", "").contains("\nlongboat_budget_held_bytes 0.0"));
     }

@@ -7,9 +7,9 @@ import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
 import dev.longboat.engine.Store;
 import java.util.List;
+
 /// The alarms that administrators have raised, by name. They are kept and replicated like users,
 /// and an API decides what they forbid. Safe for concurrent use.
-
 public final class Alarms {
     private final Access access;
     private final Store store;

@@ -5,11 +5,11 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.LeaseStatus;
 import dev.longboat.api.Operation;
 import dev.longboat.engine.Store;
+import java.util.Optional;
+
 /// Refuses a transaction that needs a right which its principal lacks. Immutable.
 ///
 /// @param sharesLeases whether the store alone decides about the leases of others, at the commit
-import java.util.Optional;
-
 record RightsCheck(Store store, GuardedStore guarded, boolean sharesLeases) implements Needs.Sink {
     @Override
     public void right(Right right, KeyRange keys) {

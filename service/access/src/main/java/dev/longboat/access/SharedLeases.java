@@ -16,12 +16,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-/// Leases as the etcd API lets a principal use them. Owners and administrators may do everything.
-/// Others may renew a lease that has keys if they may write all of them, and look at it if they may
-/// read all of them. Safe for concurrent use.
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
+/// Leases as the etcd API lets a principal use them. Owners and administrators may do everything.
+/// Others may renew a lease that has keys if they may write all of them, and look at it if they may
+/// read all of them. Safe for concurrent use.
 public final class SharedLeases {
     private static final int PAGE_KEYS = 1024;
 

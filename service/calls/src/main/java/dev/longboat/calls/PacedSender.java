@@ -3,11 +3,11 @@ package dev.longboat.calls;
 import dev.longboat.grpc.Failure;
 import dev.longboat.proto.v1.ErrorReason;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
 /// Sends responses that are read from the store as fast as their clients take them. Each needs a
 /// thread and a few megabytes, whatever its length, so a limited number are sent at a time, and one
 /// of each connection. The others wait until their callers give up. Safe for concurrent use.
-import java.util.function.Consumer;
-
 public final class PacedSender {
     /// The memory of one response: what waits for the socket, and what is read ahead.
     private static final int RESPONSE_BYTES = 4 << 20;
@@ -30,6 +30,9 @@ public final class PacedSender {
         /// Whether it keeps files whose space the store needs. Called on any thread.
         boolean isInTheWay();
 
+        /// Whether others wait for its memory. Called on any thread.
+        boolean isAwaited();
+
         @Override
         void close();
     }
@@ -41,7 +44,7 @@ public final class PacedSender {
         ConnectionBudget caller = responder.connectionBudget();
         Consumer<Runnable> sending = left -> threads.execute(() -> {
             try (source) {
-                responder.sendPaced(reply, () -> gate.holdsUpOthers(caller), source::isInTheWay);
+                responder.sendPaced(reply, () -> gate.holdsUpOthers(caller) || source.isAwaited(), source::isInTheWay);
             } finally {
                 left.run();
             }

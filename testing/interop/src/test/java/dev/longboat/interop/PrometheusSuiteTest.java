@@ -8,8 +8,6 @@ import dev.longboat.rig.Ports;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
-/// Has a real Prometheus scrape three nodes, and asks it for the conditions on which etcd's alerts
-/// fire.
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -25,6 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+/// Has a real Prometheus scrape three nodes, and asks it for the conditions on which etcd's alerts
+/// fire.
 final class PrometheusSuiteTest {
     private static final String FULL = "etcd_mvcc_db_total_size_in_bytes / etcd_server_quota_backend_bytes > 0.95";
     private static final String ELECTIONS = "increase(etcd_server_leader_changes_seen_total[15m]) >= 4";

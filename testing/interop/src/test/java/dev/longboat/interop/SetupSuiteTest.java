@@ -7,13 +7,13 @@ import dev.longboat.rig.Ports;
 import java.net.NetworkInterface;
 import java.nio.file.Path;
 import java.util.List;
-/// Does what an operator of kubeadm's etcd is used to. The server listens on all addresses of the
-/// suite's own network namespace, because only then does it ask for users.
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
+/// Does what an operator of kubeadm's etcd is used to. The server listens on all addresses of the
+/// suite's own network namespace, because only then does it ask for users.
 final class SetupSuiteTest {
     private final Program lbclient = Program.ours("lbclient");
 

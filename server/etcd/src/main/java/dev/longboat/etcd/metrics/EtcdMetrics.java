@@ -3,12 +3,12 @@ package dev.longboat.etcd.metrics;
 import dev.longboat.api.SpaceStatistics;
 import dev.longboat.api.StoreStatistics;
 import dev.longboat.calls.CallResources;
-/// The series that etcd's alerts and dashboard read. `docs/metrics.md` says what each means here.
-/// Safe for concurrent use.
 import dev.longboat.calls.LatencyHistogram;
 import dev.longboat.calls.PeerTraffic;
 import dev.longboat.proto.v1.NodeState;
 
+/// The series that etcd's alerts and dashboard read. `docs/metrics.md` says what each means here.
+/// Safe for concurrent use.
 public final class EtcdMetrics {
     private final CallResources resources;
     private final String serverVersion;

@@ -2,11 +2,11 @@ package dev.longboat.etcd.metrics;
 
 import dev.longboat.calls.LatencyHistogram;
 import java.math.BigDecimal;
-/// Metrics in the text format of Prometheus. A series is a name with its labels, which need no
-/// escapes. Confined to one thread.
 import java.util.LinkedHashMap;
 import java.util.Map;
 
+/// Metrics in the text format of Prometheus. A series is a name with its labels, which need no
+/// escapes. Confined to one thread.
 public final class Exposition {
     private final Map<String, StringBuilder> families = new LinkedHashMap<>();
 

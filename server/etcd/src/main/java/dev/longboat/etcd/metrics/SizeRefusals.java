@@ -7,10 +7,10 @@ import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-/// Counts and logs what is refused for its size or for lack of memory, because etcd's clients often
-/// hide such errors behind their retries. Safe for concurrent use.
 import java.util.concurrent.atomic.LongAdder;
 
+/// Counts and logs what is refused for its size or for lack of memory, because etcd's clients often
+/// hide such errors behind their retries. Safe for concurrent use.
 public final class SizeRefusals {
     /// What was too large.
     public enum Limit {

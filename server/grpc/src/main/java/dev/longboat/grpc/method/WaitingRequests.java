@@ -2,13 +2,13 @@ package dev.longboat.grpc.method;
 
 import dev.longboat.calls.ConnectionBudget;
 import dev.longboat.calls.StreamControl;
-/// The long requests of one connection that wait for memory, in their order. Flow control keeps
-/// their bytes with the client meanwhile. Confined to the connection's event loop.
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
+/// The long requests of one connection that wait for memory, in their order. Flow control keeps
+/// their bytes with the client meanwhile. Confined to the connection's event loop.
 final class WaitingRequests {
     /// Memory is freed on many threads and by all connections, so looking costs less than being told.
     private static final int LOOK_MILLIS = 5;

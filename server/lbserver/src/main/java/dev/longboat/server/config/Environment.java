@@ -49,7 +49,7 @@ final class Environment {
                 .toList();
         new TreeMap<>(variables).forEach((name, value) -> {
             if (OF_ETCD.matcher(name).matches()) {
-                warnings.add("the variable " + name + " is passed over"
+                warnings.add("the variable " + name + " is ignored"
                         + EtcdFlags.hint(name.substring("ETCD_".length()))
                                 .orElse(": Longboat's variables begin with LB_"));
             }

@@ -1,11 +1,11 @@
 package dev.longboat.server.config;
 
 import java.util.List;
-/// Names the counterparts of etcd's flags, for those who give one as an option, in a file or as a
-/// variable. Immutable.
 import java.util.Locale;
 import java.util.Optional;
 
+/// Names the counterparts of etcd's flags, for those who give one as an option, in a file or as a
+/// variable. Immutable.
 final class EtcdFlags {
     /// @param flags a pattern of their names
     private record Advice(String flags, String text) {}
@@ -62,6 +62,6 @@ final class EtcdFlags {
         return ADVICE.stream()
                 .filter(advice -> flag.matches(advice.flags()))
                 .findFirst()
-                .map(advice -> "; that is etcd's: " + advice.text());
+                .map(advice -> "; it is an option of etcd:  " + advice.text());
     }
 }

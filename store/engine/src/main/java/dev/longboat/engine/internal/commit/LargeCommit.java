@@ -8,14 +8,14 @@ import dev.longboat.engine.internal.txn.Reversal;
 import dev.longboat.rows.StoredKeys;
 import java.io.IOException;
 import java.util.Arrays;
-/// Deletes and puts that are committed as a draft, because they are too much for a transaction.
-/// Immutable.
-///
-/// @param read keys that must not have changed after the revision `seen`
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
+/// Deletes and puts that are committed as a draft, because they are too much for a transaction.
+/// Immutable.
+///
+/// @param read keys that must not have changed after the revision `seen`
 public record LargeCommit(List<Operation> writes, List<KeyRange> read, long seen) {
     /// A draft has no place for new values but its rows, which every scan of their keys reads.
     private static final int VALUE_BYTES_MAX = 64 << 10;
