@@ -69,23 +69,26 @@ public final class PacedOutput extends OutputStream {
 
     private void submit(Supplier<ChannelFuture> write) throws IOException {
         try {
-            unsent.add(
-                    CompletableFuture.supplyAsync(write, connection.eventLoop()).thenCompose(PacedOutput::completion));
+            CompletableFuture<Boolean> done = new CompletableFuture<>();
+            connection.eventLoop().execute(() -> start(write, done));
+            unsent.add(done);
         } catch (RejectedExecutionException e) {
             throw new IOException("the server has stopped", e);
         }
     }
 
-    private static CompletableFuture<Boolean> completion(ChannelFuture write) {
-        CompletableFuture<Boolean> done = new CompletableFuture<>();
-        var _ = write.addListener(sent -> {
-            if (sent.isSuccess()) {
-                done.complete(true);
-            } else {
-                done.completeExceptionally(sent.cause());
-            }
-        });
-        return done;
+    private static void start(Supplier<ChannelFuture> write, CompletableFuture<Boolean> done) {
+        try {
+            var _ = write.get().addListener(sent -> {
+                if (sent.isSuccess()) {
+                    done.complete(true);
+                } else {
+                    done.completeExceptionally(sent.cause());
+                }
+            });
+        } catch (RuntimeException | OutOfMemoryError e) { // The buffers of the network may be used up.
+            done.completeExceptionally(e);
+        }
     }
 
     private void awaitAllBut(int chunks) throws IOException {

@@ -34,6 +34,8 @@ public final class TransactionDecoder {
         this.bulk = bulk;
     }
 
+    /// Decodes a transaction.
+    ///
     /// @param leaseIds draws ids that no lease has
     /// @throws RefusedException when the transaction is too large or too deep, or has an invalid
     ///     step

@@ -62,6 +62,6 @@ final class EtcdFlags {
         return ADVICE.stream()
                 .filter(advice -> flag.matches(advice.flags()))
                 .findFirst()
-                .map(advice -> "; it is an option of etcd:  " + advice.text());
+                .map(advice -> "; it is an option of etcd: " + advice.text());
     }
 }

@@ -112,6 +112,8 @@ public final class WebSide implements Listener {
             return threads;
         }
 
+        /// Returns the threads as the web server takes them.
+        ///
         /// @param spares how many threads each of the two reading pools may add while long turns
         ///     hold all the others
         public WebThreads forWeb(int spares, ScheduledExecutorService timer) {

@@ -22,6 +22,8 @@ public record SecretFiles(Optional<ClusterSecret> clusterSecret, Optional<String
     private static final int PASSWORD_BYTES_MIN = 8;
     private static final int PASSWORD_BYTES_MAX = 1024;
 
+    /// Reads the files.
+    ///
     /// @throws ConfigException when a file cannot be used. The message never shows what it holds
     public static SecretFiles read(ServerConfig config) throws ConfigException {
         try {
