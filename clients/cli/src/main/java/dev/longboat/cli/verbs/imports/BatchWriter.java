@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /// Commits pairs in as few revisions as the server allows. An interrupt stops it between two
@@ -24,14 +25,14 @@ final class BatchWriter implements PairSink {
     static final int BYTES_MAX = 4 << 20;
 
     private final LongboatClient client;
-    private final ImportProgress progress;
+    private final LongConsumer progress;
     private final List<Operation.Put> batch = new ArrayList<>();
     private final RevisionRanges revisions = new RevisionRanges();
     private long batchBytes;
     private int keysMax = KEYS_MAX;
     private long keysStored;
 
-    BatchWriter(LongboatClient client, ImportProgress progress) {
+    BatchWriter(LongboatClient client, LongConsumer progress) {
         this.client = client;
         this.progress = progress;
     }
@@ -65,7 +66,7 @@ final class BatchWriter implements PairSink {
                 revisions.add(uninterruptibly(() -> commit(puts)));
                 keysStored += puts.size();
                 puts.clear();
-                progress.copied(keysStored);
+                progress.accept(keysStored);
             } catch (LongboatException e) {
                 if (puts.size() == 1 || !e.reason().equals("TRANSACTION_TOO_LARGE")) {
                     throw e;

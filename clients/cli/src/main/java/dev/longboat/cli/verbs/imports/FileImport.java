@@ -5,6 +5,7 @@ import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.OutputFormat;
 import dev.longboat.cli.output.Records;
 import dev.longboat.cli.output.ShownText;
+import dev.longboat.cli.output.StatusLine;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.PathConverter;
 import dev.longboat.cli.process.ProcessEnvironment;
@@ -194,8 +195,8 @@ final class FileImport {
     }
 
     private RevisionRanges commit() throws IOException {
-        try (ImportProgress progress = new ImportProgress(call.here(), spool.count())) {
-            BatchWriter writer = new BatchWriter(call.client(), progress);
+        try (StatusLine status = new StatusLine(call.here())) {
+            BatchWriter writer = new BatchWriter(call.client(), keys -> status.progress(keys, spool.count()));
             try {
                 spool.replay(spool.count(), writer);
                 writer.flush();
