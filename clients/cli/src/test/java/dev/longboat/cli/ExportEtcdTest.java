@@ -99,10 +99,18 @@ final class ExportEtcdTest {
     }
 
     @Test
+    void leaseThatEndsInEtcdBeforeTheEnd_failsTheExport() {
+        etcd.before(KVGrpc.getPutMethod(), () -> target.revoke(77));
+
+        assertThat(export()).isEqualTo(4);
+        assertThat(served.err()).contains("the lease 77 has ended in etcd");
+    }
+
+    @Test
     void deleteAtTheServerMeanwhile_isReported() {
         etcd.before(KVGrpc.getTxnMethod(), () -> source.delete("shop/a"));
 
-        assertThat(export()).isZero();
+        assertThat(export()).isEqualTo(5);
 
         assertThat(served.out()).contains("keys_copied=3", "source_changed=true");
         assertThat(served.err()).contains("written to during the export");

@@ -9,8 +9,9 @@ import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
+import dev.longboat.etcdproto.KVGrpc;
+import dev.longboat.etcdproto.LeaseGrpc;
 import dev.longboat.proto.v1.AdminGrpc;
-import dev.longboat.proto.v1.LongboatGrpc;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -123,8 +124,11 @@ final class FollowEtcdTest {
 
         target.put("shop/a", "in use");
         assertThat(start("--replace").exitCode()).isEqualTo(4);
+        assertThat(served.lbclient(command("--replace"))).isEqualTo(4);
         assertThat(finish("--replace")).isZero();
         assertThat(value("shop/a")).isEqualTo("in use");
+        source.delete("many/1");
+        assertThat(finish()).isEqualTo(4);
         source.put("straggler", "lost");
         assertThat(finish()).isEqualTo(4);
         assertThat(served.err()).contains("'straggler' was written to etcd after");
@@ -189,6 +193,38 @@ final class FollowEtcdTest {
     }
 
     @Test
+    @Tag("ci")
+    void etcdThatHasUsedItsRevisionsAgain_stopsTheImport() {
+        caughtUp(start()).close();
+        long reused = source.put("other", "of another history").revision();
+        target.put(
+                CHECKPOINT,
+                value(CHECKPOINT)
+                        .replaceAll("revision=\\d+", "revision=" + reused)
+                        .replaceAll(
+                                "version=\\d+",
+                                "version=" + (version(CHECKPOINT).version() + 1)));
+
+        assertThat(start().untilItSays("not the one that was copied").exitCode())
+                .isEqualTo(4);
+    }
+
+    @Test
+    @Tag("ci")
+    void finish_whoseLeaseEnds_leavesTheCopyToTheFollower() {
+        BackgroundRun run = caughtUp(start());
+        etcd.before(
+                LeaseGrpc.getLeaseLeasesMethod(),
+                () -> target.revoke(version(".longboat/import/lock").lease()));
+
+        assertThat(finish()).isEqualTo(4);
+        source.put("other", "later");
+
+        caughtUp(run);
+        assertThat(value("other")).isEqualTo("later");
+    }
+
+    @Test
     void wrongCommands_changeNothing() {
         long revision = target.put("mine", "kept").revision();
 
@@ -248,7 +284,7 @@ final class FollowEtcdTest {
     @Tag("ci")
     void finish_whileEtcdIsWrittenTo_isRefused_andTheFollowerGoesOn() {
         BackgroundRun run = caughtUp(start());
-        served.before(LongboatGrpc.getGrantLeaseMethod(), () -> source.put("other", "late"));
+        etcd.before(LeaseGrpc.getLeaseLeasesMethod(), () -> source.put("other", "late"));
 
         assertThat(finish()).isEqualTo(4);
         assertThat(served.err()).contains("still written to, for example 'other'");
@@ -265,7 +301,7 @@ final class FollowEtcdTest {
         caughtUp(start()).close();
         source.put("other", "again");
         source.put("other", "last");
-        served.before(LongboatGrpc.getGrantLeaseMethod(), () -> source.revoke(77));
+        etcd.before(KVGrpc.getTxnMethod(), () -> source.revoke(77));
 
         assertThat(finish()).describedAs(served.err()).isZero();
 

@@ -1,6 +1,7 @@
 package dev.longboat.cli.verbs.etcd;
 
 import dev.longboat.cli.language.Phrase;
+import dev.longboat.cli.output.ShownText;
 import dev.longboat.client.Key;
 import dev.longboat.client.KeyValue;
 import dev.longboat.client.Value;
@@ -65,6 +66,16 @@ record Checkpoint(Stage stage, long revision, long events, long cluster, long ch
 
     boolean isFinished() {
         return stage == Stage.FINISHED;
+    }
+
+    /// Keeps a repeated import from overwriting a store that has taken etcd's place.
+    void requireUnfinished(Sides sides) {
+        if (isFinished()) {
+            throw EtcdException.refused(Phrase.of(
+                    "this import is finished, and the server may be in use; to overwrite its keys,"
+                            + " delete '%s' and give --replace",
+                    ShownText.of(key(sides))));
+        }
     }
 
     Checkpoint at(Stage stage, long revision, long events) {

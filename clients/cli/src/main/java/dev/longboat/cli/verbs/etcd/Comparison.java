@@ -9,16 +9,20 @@ import dev.longboat.client.KeyVersion;
 import dev.longboat.client.RangeCursor;
 import dev.longboat.client.RangeQuery;
 import dev.longboat.client.View;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /// Compares all keys and values of an etcd with the server's, each side at one revision. The names
 /// of the keys are kept in memory, and their values are not. Confined to the main thread.
 final class Comparison {
+    private static final int SPANS_MAX = 4;
     private static final int SPAN_KEYS_MAX = 500;
     private static final int SPAN_BYTES_MAX = 4 << 20;
 
@@ -38,6 +42,11 @@ final class Comparison {
     /// The server's pairs for the entries just before `next`, whose values are not yet compared.
     /// Their lengths tell how many keys can be read from etcd at once.
     private final Map<ByteString, KeyValue> span = new HashMap<>();
+
+    /// The spans that are being read from etcd, while the server sends the next ones.
+    private final Queue<Pending> pending = new ArrayDeque<>();
+
+    private record Pending(int first, CompletableFuture<List<Entry>> compared) {}
 
     private long spanBytes;
     private int next;
@@ -68,6 +77,7 @@ final class Comparison {
                 status.progress(next, entries.size());
             });
             compareSpan();
+            awaitAllBut(0);
         }
     }
 
@@ -97,24 +107,42 @@ final class Comparison {
             return;
         }
         int index = next - span.size();
-        for (var original : sides.etcd()
-                .readSpan(entries.get(index).key(), entries.get(next - 1).key(), revision)) {
-            KeyValue twin = span.get(original.getKey());
+        ByteString first = entries.get(index).key();
+        ByteString last = entries.get(next - 1).key();
+        Map<ByteString, KeyValue> twins = new HashMap<>(span);
+        pending.add(new Pending(
+                index, CompletableFuture.supplyAsync(() -> compare(first, last, twins), Thread::startVirtualThread)));
+        span.clear();
+        spanBytes = 0;
+        awaitAllBut(SPANS_MAX - 1);
+    }
+
+    private List<Entry> compare(ByteString first, ByteString last, Map<ByteString, KeyValue> twins) {
+        List<Entry> compared = new ArrayList<>();
+        for (var original : sides.etcd().readSpan(first, last, revision)) {
+            KeyValue twin = twins.get(original.getKey());
             if (twin != null) {
                 boolean isEqual =
                         twin.value().buffer().equals(original.getValue().asReadOnlyByteBuffer());
-                entries.set(
-                        index++,
-                        new Entry(
-                                original.getKey(),
-                                original.getCreateRevision(),
-                                original.getLease(),
-                                Optional.of(twin.version()),
-                                isEqual));
+                compared.add(new Entry(
+                        original.getKey(),
+                        original.getCreateRevision(),
+                        original.getLease(),
+                        Optional.of(twin.version()),
+                        isEqual));
             }
         }
-        span.clear();
-        spanBytes = 0;
+        return compared;
+    }
+
+    private void awaitAllBut(int spans) {
+        while (pending.size() > spans) {
+            Pending oldest = pending.remove();
+            int index = oldest.first();
+            for (Entry entry : Sides.await(oldest.compared())) {
+                entries.set(index++, entry);
+            }
+        }
     }
 
     /// etcd's revision that was compared.

@@ -91,14 +91,25 @@ final class CopiedLeases {
             due.add(renewals.remove());
         }
         if (!due.isEmpty()) {
-            due.stream()
-                    .gather(Gatherers.mapConcurrent(CALLS_MAX, each -> renew(each.lease(), each.ttl())))
-                    .forEach(renewals::add);
+            renew(due);
         }
+    }
+
+    /// Gives every lease its whole time to live, for its holder to find it in.
+    void renewAll() {
+        List<Renewal> all = List.copyOf(renewals);
+        renewals.clear();
+        renew(all);
     }
 
     private Optional<Renewal> grant(long id) {
         return origin.timeToLive(id).map(ttl -> next(destination.grant(id, ttl), ttl));
+    }
+
+    private void renew(List<Renewal> some) {
+        some.stream()
+                .gather(Gatherers.mapConcurrent(CALLS_MAX, each -> renew(each.lease(), each.ttl())))
+                .forEach(renewals::add);
     }
 
     private Renewal renew(long lease, Duration ttl) {

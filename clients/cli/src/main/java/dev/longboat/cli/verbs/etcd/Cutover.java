@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /// Implements `import --finish`, after which the server can take etcd's place. Confined to the main
 /// thread.
@@ -88,7 +90,7 @@ final class Cutover {
             long revision = catchUp(copy, begun);
             Comparison comparison = Comparison.of(sides, revision, View.NEWEST);
             Thread.sleep(QUIET_MIN.minusNanos(System.nanoTime() - begunNanos));
-            requireOnlyExpiries(comparison.entries(), begun);
+            requireOnlyExpiries(comparison, begun);
             return finish(copy, comparison);
         } catch (LongboatException e) {
             throw new EtcdException(
@@ -108,13 +110,18 @@ final class Cutover {
 
     /// A repeated command changes nothing, and finds writers that have stayed with etcd.
     private Facts finishedBefore(Checkpoint checkpoint) {
-        sides.listEtcd(checkpoint.requireSource(sides), listed -> {
-            if (listed.getModRevision() > checkpoint.revision()) {
-                throw EtcdException.refused(Phrase.of(
-                        "'%s' was written to etcd after the import was finished, and is not copied",
-                        ShownText.of(Sides.key(listed.getKey()))));
+        Map<ByteString, Long> copied = new HashMap<>();
+        try {
+            if (checkpoint.requireSource(sides) > checkpoint.revision()) {
+                sides.listEtcd(checkpoint.revision(), listed -> copied.put(listed.getKey(), listed.getLease()));
             }
-        });
+        } catch (EtcdException.Compacted _) {
+            sides.call().say("etcd was compacted after the import, so deletes since then cannot be found");
+        }
+        requireOnlyExpiries(
+                copied,
+                checkpoint.revision(),
+                key -> Phrase.of("'%s' was written to etcd after the import was finished, and is not copied", key));
         sides.call().say("the import is finished");
         return new Facts().number("source_revision", checkpoint.revision());
     }
@@ -148,10 +155,10 @@ final class Cutover {
                     return leases.copy(lease);
                 })
                 .run();
-        requireOnlyExpiries(comparison.entries(), comparison.revision()).forEach(copy::delete);
+        requireOnlyExpiries(comparison, comparison.revision()).forEach(copy::delete);
         long compacted = copy.sync();
         sides.compactServer(compacted);
-        leases.keepAlive();
+        leases.renewAll();
         copy.moveTo(Stage.FINISHED, comparison.revision(), 0);
         copy.sync();
         return new Facts()
@@ -162,18 +169,28 @@ final class Cutover {
                 .number("revision", compacted);
     }
 
+    private List<Key> requireOnlyExpiries(Comparison comparison, long since) {
+        return requireOnlyExpiries(
+                comparison.entries().stream().collect(Collectors.toMap(Comparison.Entry::key, Comparison.Entry::lease)),
+                since,
+                key -> Phrase.of(
+                        "etcd is still written to, for example '%s'; stop its writers, and repeat --finish", key));
+    }
+
     /// Fails if a client has changed etcd's keys after a revision. Leases go on ending when all
     /// clients have stopped, so this returns the keys that have gone with theirs.
-    private List<Key> requireOnlyExpiries(List<Comparison.Entry> entries, long since) {
+    ///
+    /// @param before  the keys that etcd had, with their leases
+    /// @param refusal gives the message for a key that was changed
+    private List<Key> requireOnlyExpiries(Map<ByteString, Long> before, long since, Function<String, Phrase> refusal) {
         long newest = sides.etcdRevision();
         if (newest == since) {
             return List.of();
         }
-        Map<ByteString, Long> gone = new HashMap<>();
-        entries.forEach(entry -> gone.put(entry.key(), entry.lease()));
+        Map<ByteString, Long> gone = new HashMap<>(before);
         sides.listEtcd(newest, listed -> {
             if (listed.getModRevision() > since) {
-                throw stillWritten(listed.getKey());
+                throw EtcdException.refused(refusal.apply(ShownText.of(Sides.key(listed.getKey()))));
             }
             gone.remove(listed.getKey());
             leases.keepAlive();
@@ -182,15 +199,9 @@ final class Cutover {
         gone.forEach((key, lease) -> {
             if (lease == 0
                     || (asked.add(lease) && sides.etcd().timeToLive(lease).isPresent())) {
-                throw stillWritten(key);
+                throw EtcdException.refused(refusal.apply(ShownText.of(Sides.key(key))));
             }
         });
         return gone.keySet().stream().map(Sides::key).toList();
-    }
-
-    private static EtcdException stillWritten(ByteString key) {
-        return EtcdException.refused(Phrase.of(
-                "etcd is still written to, for example '%s'; stop its writers, and repeat --finish",
-                ShownText.of(Sides.key(key))));
     }
 }

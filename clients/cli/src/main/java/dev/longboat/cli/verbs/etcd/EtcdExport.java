@@ -12,6 +12,7 @@ import dev.longboat.client.LongboatException;
 import dev.longboat.client.Session;
 import dev.longboat.client.View;
 import dev.longboat.etcdproto.PutRequest;
+import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -45,7 +46,8 @@ final class EtcdExport {
         this.revision = sides.serverRevision();
     }
 
-    Facts run() {
+    /// Copies, and reports what was done. The exit code says whether the copy lacks later writes.
+    ExitCode run() throws IOException {
         Comparison comparison = Comparison.of(sides, sides.etcdRevision(), View.at(revision));
         for (Comparison.Entry entry : comparison.entries()) {
             if (!entry.isEqual() || entry.twin().orElseThrow().lease() != entry.lease()) {
@@ -55,19 +57,6 @@ final class EtcdExport {
                         ShownText.of(Sides.key(entry.key()))));
             }
         }
-        try {
-            copy(comparison);
-        } catch (LongboatException e) {
-            throw stopped(ExitCode.of(e), Phrase.exactly(String.valueOf(e.getMessage())));
-        } catch (EtcdException e) {
-            throw stopped(e.code(), e.phrase());
-        }
-        boolean changed = sides.writtenAtServerAfter(revision).isPresent()
-                || countUnleased(View.NEWEST) != countUnleased(View.at(revision));
-        if (changed) {
-            sides.call()
-                    .say("the server was written to during the export. Stop its writers, empty etcd, and export again");
-        }
         boolean isRaised = comparison.revision() > revision && isCompactedInEtcd();
         if (!isRaised) {
             sides.call()
@@ -76,15 +65,32 @@ final class EtcdExport {
                                     + " save a snapshot of etcd, and start etcd anew from: etcdutl snapshot restore FILE --bump-revision %d --mark-compacted",
                             revision + Sides.REVISIONS_AHEAD_MIN);
         }
-        return new Facts()
-                .number("source_revision", revision)
-                .number("keys_present", comparison.entries().size())
-                .number("keys_copied", keysCopied)
-                .bytes("bytes", bytesCopied)
-                .number("leases", leases.count())
-                .number("revision", sides.etcdRevision())
-                .flag("revision_raised", isRaised)
-                .flag("source_changed", changed);
+        boolean changed;
+        try {
+            copy(comparison);
+            changed = isChangedSince(comparison);
+            leases.renewAll();
+        } catch (LongboatException e) {
+            throw stopped(ExitCode.of(e), Phrase.exactly(String.valueOf(e.getMessage())));
+        } catch (EtcdException e) {
+            throw stopped(e.code(), e.phrase());
+        }
+        if (changed) {
+            sides.call()
+                    .say("the server was written to during the export. Stop its writers, empty etcd, and export again");
+        }
+        sides.call()
+                .report()
+                .facts(new Facts()
+                        .number("source_revision", revision)
+                        .number("keys_present", comparison.entries().size())
+                        .number("keys_copied", keysCopied)
+                        .bytes("bytes", bytesCopied)
+                        .number("leases", leases.count())
+                        .number("revision", sides.etcdRevision())
+                        .flag("revision_raised", isRaised)
+                        .flag("source_changed", changed));
+        return changed ? ExitCode.EXHAUSTED : ExitCode.OK;
     }
 
     private EtcdException stopped(ExitCode code, Phrase why) {
@@ -173,11 +179,24 @@ final class EtcdExport {
                 .build();
     }
 
-    /// Keys with leases go on ending when all writers have stopped, and so do not count.
-    private long countUnleased(View view) {
-        try (Stream<KeyVersion> versions = sides.listServer(view)) {
-            return versions.filter(version -> version.lease() == 0).count();
+    /// Whether a key was put or deleted. Keys with leases go on ending when all writers have
+    /// stopped, and so are not missed.
+    private boolean isChangedSince(Comparison comparison) {
+        long missed = Stream.concat(
+                        comparison.entries().stream().flatMap(entry -> entry.twin().stream()),
+                        comparison.onlyAtServer().stream())
+                .filter(version -> version.lease() == 0)
+                .count();
+        try (Stream<KeyVersion> versions = sides.listServer(View.NEWEST)) {
+            for (var each = versions.iterator(); each.hasNext(); leases.keepAlive()) {
+                KeyVersion version = each.next();
+                if (version.revision() > revision) {
+                    return true;
+                }
+                missed -= version.lease() == 0 ? 1 : 0;
+            }
         }
+        return missed != 0;
     }
 
     /// Whether etcd makes a client that resumes from the server's revision list again.

@@ -51,11 +51,8 @@ public final class EtcdExportOptions {
             throw new UsageException("--to copies only the present, because leases have no history");
         }
         try (EtcdConnection connection = dialer().connect(call, url)) {
-            call.report()
-                    .facts(new EtcdExport(
-                                    new Sides(call, new EtcdSource(connection), prefix), new EtcdTarget(connection))
-                            .run());
-            return ExitCode.OK;
+            Sides sides = new Sides(call, new EtcdSource(connection), prefix);
+            return new EtcdExport(sides, new EtcdTarget(connection)).run();
         } catch (EtcdException e) {
             call.here().say(e.phrase());
             return e.code();

@@ -80,6 +80,11 @@ final class EtcdImport {
     ///
     /// @param replace whether keys that differ are deleted, instead of stopping the import
     Facts run(boolean replace, boolean dryRun) {
+        target.get(Checkpoint.key(sides)).flatMap(Checkpoint::decode).ifPresent(checkpoint -> {
+            checkpoint.requireUnfinished(sides);
+            throw EtcdException.refused(
+                    Phrase.of("the server has a live copy of these keys; give --follow or --finish"));
+        });
         compareWithTarget(replace);
         List<ByteString> missing = missingKeys();
         Facts facts = new Facts().number("source_revision", revision).number("keys_present", present.size());
@@ -105,17 +110,20 @@ final class EtcdImport {
 
     private void compareWithTarget(boolean replace) {
         try (RangeCursor cursor = target.range(RangeQuery.of(new KeyRange.Prefix(prefix)))) {
-            cursor.stream().gather(Gatherers.windowFixed(EtcdSource.VALUES_MAX)).forEach(pairs -> {
-                compare(pairs);
-                if (!differing.isEmpty() && !replace) {
-                    throw new EtcdException(
-                            ExitCode.REFUSED,
-                            Phrase.of(
-                                    "the server has keys that differ from etcd's, such as '%s'; nothing was changed."
-                                            + " Import into an empty store or --prefix, or give --replace",
-                                    ShownText.of(differing.getFirst())));
-                }
-            });
+            cursor.stream()
+                    .filter(pair -> sides.covers(pair.key()))
+                    .gather(Gatherers.windowFixed(EtcdSource.VALUES_MAX))
+                    .forEach(pairs -> {
+                        compare(pairs);
+                        if (!differing.isEmpty() && !replace) {
+                            throw new EtcdException(
+                                    ExitCode.REFUSED,
+                                    Phrase.of(
+                                            "the server has keys that differ from etcd's, such as '%s'; nothing was changed."
+                                                    + " Import into an empty store or --prefix, or give --replace",
+                                            ShownText.of(differing.getFirst())));
+                        }
+                    });
         }
     }
 
@@ -164,6 +172,7 @@ final class EtcdImport {
             deleteDiffering();
             copy(missing);
             copyLeasesWithoutKeys();
+            leases.renewAll();
             return compact();
         } catch (LongboatException e) {
             throw stopped(ExitCode.of(e), Phrase.exactly(String.valueOf(e.getMessage())), missing.size());

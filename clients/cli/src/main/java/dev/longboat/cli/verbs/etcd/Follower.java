@@ -23,7 +23,7 @@ final class Follower {
     private static final Duration TICK = Duration.ofMillis(500);
     private static final Duration PAUSE_MAX = Duration.ofSeconds(5);
     private static final Duration COMPACTION_INTERVAL = Duration.ofMinutes(1);
-    private static final Set<String> PASSING_REASONS = Set.of("OVERLOADED", "DISK_FULL", "QUOTA_REACHED");
+    private static final Set<String> TRANSIENT_REASONS = Set.of("OVERLOADED", "DISK_FULL", "QUOTA_REACHED");
 
     private final Sides sides;
     private final ImportLock lock;
@@ -44,6 +44,9 @@ final class Follower {
             throw EtcdException.refused(
                     Phrase.of("--follow needs a server that keeps history by age, not --retention newest-N"));
         }
+        if (sides.prefix().size() > 0) {
+            sides.call().say("the server is compacted every minute, which also holds for keys outside --prefix");
+        }
         while (!Thread.currentThread().isInterrupted()) {
             try {
                 if (!hasBegun) {
@@ -57,7 +60,7 @@ final class Follower {
             } catch (EtcdException e) {
                 waitOut(e, e.code() == ExitCode.UNAVAILABLE, e.phrase());
             } catch (LongboatException e) {
-                waitOut(e, mayPass(e), Phrase.exactly(String.valueOf(e.getMessage())));
+                waitOut(e, isTransient(e), Phrase.exactly(String.valueOf(e.getMessage())));
             }
         }
     }
@@ -75,7 +78,7 @@ final class Follower {
                 .isFinished()) {
             return false;
         } else if (rival.isPresent()) {
-            pause(Phrase.of("waiting for --finish; if that was killed, repeat it or start --follow again"), TICK);
+            pause(Phrase.of("waiting for --finish"), TICK);
         } else {
             follow(false);
         }
@@ -152,18 +155,18 @@ final class Follower {
         return Duration.ofNanos(System.nanoTime() - nanos);
     }
 
-    private static boolean mayPass(LongboatException failure) {
+    private static boolean isTransient(LongboatException failure) {
         return Set.of(ExitCode.UNAVAILABLE, ExitCode.DEADLINE, ExitCode.UNKNOWN_OUTCOME)
                         .contains(ExitCode.of(failure))
-                || PASSING_REASONS.contains(failure.reason())
+                || TRANSIENT_REASONS.contains(failure.reason())
                 || CopyGuard.lacksHistory(failure);
     }
 
-    private void waitOut(RuntimeException failure, boolean mayPass, Phrase why) {
+    private void waitOut(RuntimeException failure, boolean isTransient, Phrase why) {
         if (Thread.currentThread().isInterrupted()) {
             return;
         }
-        if (!hasBegun || !mayPass) {
+        if (!hasBegun || !isTransient) {
             throw failure;
         }
         failures++;

@@ -2,12 +2,15 @@ package dev.longboat.cli.verbs.etcd;
 
 import dev.longboat.client.Commit;
 import dev.longboat.client.Condition;
+import dev.longboat.client.KeptLease;
 import dev.longboat.client.Key;
 import dev.longboat.client.KeyValue;
+import dev.longboat.client.Lifetime;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.Operation;
 import dev.longboat.client.Transaction;
 import dev.longboat.client.Value;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -21,21 +24,27 @@ final class ImportLock implements AutoCloseable {
         FINISH
     }
 
+    /// For how long the following import waits for a `--finish` that was killed.
+    private static final Duration FINISH_TTL = Duration.ofSeconds(30);
+
     private final LongboatClient server;
     private final Key key;
     private final Value name;
+    private final Optional<KeptLease> lease;
     private long token;
 
     ImportLock(Sides sides, Purpose purpose) {
         this.server = sides.server();
         this.key = sides.stateKey("lock");
         this.name = Value.of(purpose + " " + UUID.randomUUID());
+        this.lease = purpose == Purpose.FINISH ? Optional.of(server.keepLease(FINISH_TTL)) : Optional.empty();
     }
 
     /// Takes the lock, and returns the revision of that. Only the first call takes it from another
     /// process.
     long take() {
-        Operation put = Operation.put(key, name);
+        Operation put =
+                Operation.put(key, name).living(lease.map(KeptLease::lifetime).orElse(Lifetime.UNLIMITED));
         Commit commit = server.commit(
                 token == 0
                         ? Transaction.of(put)
@@ -62,11 +71,9 @@ final class ImportLock implements AutoCloseable {
                         : Purpose.FOLLOW);
     }
 
-    /// Gives the lock up if this process holds it.
+    /// Gives up a lock that another process may wait for.
     @Override
     public void close() {
-        if (token != 0) {
-            server.commit(Transaction.when(isHeld()).then(Operation.delete(key)));
-        }
+        lease.ifPresent(KeptLease::close);
     }
 }

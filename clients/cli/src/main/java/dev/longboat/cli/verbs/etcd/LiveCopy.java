@@ -99,12 +99,8 @@ final class LiveCopy implements AutoCloseable {
     /// Returns the checkpoint to resume from, or nothing to begin anew. Fails if neither is safe.
     private static Optional<Checkpoint> resumable(Sides sides, Optional<KeyValue> stored, boolean replace) {
         Optional<Checkpoint> found = stored.flatMap(Checkpoint::decode);
-        if (found.filter(Checkpoint::isFinished).isPresent()) {
-            throw EtcdException.refused(Phrase.of(
-                    "this import is finished, and the server may be in use; to overwrite its keys,"
-                            + " delete '%s' and give --replace",
-                    ShownText.of(Checkpoint.key(sides))));
-        } else if (replace) {
+        found.ifPresent(checkpoint -> checkpoint.requireUnfinished(sides));
+        if (replace) {
             return Optional.empty();
         } else if (stored.isPresent()) {
             found.orElseThrow(() -> CopyGuard.changed(Checkpoint.key(sides))).requireSource(sides);

@@ -1,10 +1,15 @@
 package dev.longboat.cli.verbs.etcd;
 
+import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.verbs.etcd.Checkpoint.Stage;
 import dev.longboat.client.Key;
+import dev.longboat.client.KeyValue;
+import dev.longboat.client.Operation;
+import dev.longboat.client.Value;
 import dev.longboat.etcdproto.Event;
 import dev.longboat.etcdproto.WatchResponse;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /// Applies etcd's changes to a live copy, from its checkpoint on. Each revision of etcd becomes one
@@ -54,6 +59,7 @@ final class Replay implements AutoCloseable {
 
     private void apply(WatchResponse response) {
         if (response.getEventsCount() > 0) {
+            requireSameHistory(response);
             response.getEventsList().forEach(this::apply);
             if (!response.getFragment()) {
                 endRevision();
@@ -86,6 +92,27 @@ final class Replay implements AutoCloseable {
             copy.put(Sides.put(event.getKv()));
         }
         copy.moveTo(Stage.FOLLOWING, revision - 1, events);
+    }
+
+    /// An etcd that was restored has used its revisions again. Its last event at the checkpoint's
+    /// revision is then hardly the one that was copied.
+    private void requireSameHistory(WatchResponse response) {
+        List<Event> copied = response.getEventsList().stream()
+                .takeWhile(event -> event.getKv().getModRevision() == start.revision())
+                .toList();
+        if (copied.isEmpty() || start.events() > 0) {
+            return;
+        }
+        Operation.Put last = Sides.put(copied.getLast().getKv());
+        Optional<Value> expected =
+                copied.getLast().getType() == Event.EventType.PUT ? Optional.of(last.value()) : Optional.empty();
+        if (sides.covers(last.key())
+                && !sides.server().get(last.key()).map(KeyValue::value).equals(expected)) {
+            copy.confirm(); // Another import may have changed the key.
+            throw EtcdException.refused(Phrase.of(
+                    "etcd's revision %d is not the one that was copied, as after a restore; --replace compares all keys",
+                    start.revision()));
+        }
     }
 
     private void endRevision() {

@@ -43,12 +43,12 @@ record Sides(Call call, EtcdSource etcd, Key prefix) {
                 key(original.getKey()), Value.wrap(original.getValue().toByteArray()));
     }
 
-    /// Waits for a response of the server, and throws its failure as a blocking call would.
+    /// Waits for a response, and throws its failure as a blocking call would.
     static <T> T await(CompletableFuture<T> response) {
         try {
             return response.join();
         } catch (CompletionException e) {
-            throw e.getCause() instanceof LongboatException failure ? failure : e;
+            throw e.getCause() instanceof RuntimeException failure ? failure : e;
         }
     }
 
