@@ -26,8 +26,8 @@ record Responses(EtcdContext context, PacedSender sender, Semaphore overdraft, A
         return context.options().answerBytesMax();
     }
 
-    /// Runs work on a reader, behind a barrier that has been passed. If the work finds no memory, it
-    /// must give back what it has. It then runs again when the overdraft is free.
+    /// Runs work on a reader, behind a barrier that has been passed. If the work finds no memory,
+    /// it must give back what it has. It then runs again when the overdraft is free.
     void read(Responder responder, Runnable work) {
         context.resources().readers().readConfirmed(responder, () -> {
             try {

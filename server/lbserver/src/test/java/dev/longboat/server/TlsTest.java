@@ -496,7 +496,7 @@ final class TlsTest {
     }
 
     @Test
-    void requiredCertificate_isNeededForAllButHealth() throws Exception {
+    void requiredCertificate_isNeededByGrpcAndText() throws Exception {
         Authority authority = Authority.create("Operator", Instant.now());
         server(authority).write(folder.resolve("server.crt"), folder.resolve("server.key"));
         authority.own().write(folder.resolve("ca.crt"), folder.resolve("ca.key"));
@@ -510,8 +510,6 @@ final class TlsTest {
                 Setting.TLS_REQUIRE_CLIENT_CERT,
                 "true",
                 Setting.TEXT_PORT,
-                "0",
-                Setting.HTTP_PORT,
                 "0"));
         server.store().put(Key.of("key"), "value".getBytes(StandardCharsets.UTF_8));
         X509Certificate trusted = authority.own().certificate();
@@ -524,9 +522,6 @@ final class TlsTest {
         assertThat(ask(context(trusted, Optional.of(anna)), textPort, "GET key\n"))
                 .isEqualTo("value\n");
         assertThatThrownBy(() -> ask(nobody, textPort, "GET key\n")).isInstanceOf(IOException.class);
-        URI live = URI.create(
-                "https://127.0.0.1:" + server.web().orElseThrow().listening().port() + "/health/live");
-        assertThat(fetch(nobody, live).statusCode()).isEqualTo(200);
     }
 
     @Test

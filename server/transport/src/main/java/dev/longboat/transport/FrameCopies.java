@@ -38,7 +38,8 @@ final class FrameCopies extends Http2FrameListenerDecorator {
 
     /// Notes that a call will take its first request at once. A refused call never does.
     ///
-    /// @param length is told how long the request is; one longer than a frame may then be left waiting
+    /// @param length is told how long the request is; one longer than a frame may then be left
+    ///     waiting
     void expect(int id, IntConsumer length) {
         Http2Stream stream = connection.stream(id);
         if (stream != null) {

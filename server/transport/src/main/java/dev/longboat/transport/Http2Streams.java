@@ -28,7 +28,8 @@ import java.util.function.LongConsumer;
 
 /// The streams of one HTTP/2 connection in Netty. Safe for concurrent use.
 final class Http2Streams implements StreamControl {
-    /// gRPC gives a connection the window of one stream, which may be far too small for all of them.
+    /// gRPC gives a connection the window of one stream, which may be far too small for all of
+    /// them.
     private static final int CONNECTION_WINDOW_BYTES = 4 << 20;
 
     /// How many bytes may arrive before those that wait are counted again.

@@ -105,7 +105,8 @@ public final class SharedLeases {
         }
     }
 
-    /// The store refuses a lease that may not be used as if there were none. This tells the two apart.
+    /// The store refuses a lease that may not be used as if there were none. This tells the two
+    /// apart.
     CompletableFuture<Commit> explained(Transaction transaction, CompletableFuture<Commit> commit) {
         return commit.exceptionallyCompose(thrown -> {
             Throwable cause = thrown instanceof CompletionException ? thrown.getCause() : thrown;

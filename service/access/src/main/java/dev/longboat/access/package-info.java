@@ -14,7 +14,7 @@
 /// `ACCESS`. [AccessKeys] names them, and `docs/formats/access.md` describes their values.
 ///
 /// **Threads.** `access-follow` brings in what others have changed about users. Whether a request
-/// is allowed is decided from memory alone, except that revoking a lease may need its keys.
+/// is allowed is decided from memory alone, except that the use of a lease may need its keys.
 /// `access-audit` finds another place for an event whose place was taken.
 ///
 /// **Invariants.**

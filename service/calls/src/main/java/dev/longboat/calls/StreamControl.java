@@ -57,8 +57,8 @@ public interface StreamControl {
     /// one has had its turn. Called on any thread.
     void inTurn(Runnable work);
 
-    /// Writes the only response of a stream as fast as its client reads, and ends the stream. Blocks
-    /// until then. Whatever the call sends afterwards is dropped.
+    /// Writes the only response of a stream as fast as its client reads, and ends the stream.
+    /// Blocks until then. Whatever the call sends afterwards is dropped.
     ///
     /// @return false if this transport cannot do that; nothing is sent then
     /// @throws IOException when the stream has ended early
@@ -66,12 +66,13 @@ public interface StreamControl {
         return false;
     }
 
-    /// Tells how long the first request of a stream says it is, before its call gets any of it; 0 if
-    /// that is unknown. Both are called on the connection's event loop.
+    /// Tells how long the first request of a stream says it is, before its call gets any of it; 0
+    /// if that is unknown. Both are called on the connection's event loop.
     default void onRequestLength(int stream, IntConsumer told) {
         told.accept(0);
     }
 
-    /// Lets the client of a stream send this many more bytes. Called on the connection's event loop.
+    /// Lets the client of a stream send this many more bytes. Called on the connection's event
+    /// loop.
     default void widenWindow(int stream, int bytes) {}
 }

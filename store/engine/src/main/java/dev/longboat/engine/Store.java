@@ -413,14 +413,14 @@ public final class Store implements AtomicOperations, AutoCloseable {
         return parts.leader().perform(new Request.DeleteAll(keys, afterOwn(author)), this);
     }
 
-    /// Tells a listener, in place of any earlier one, the nanoseconds of each sync of commits. It runs
-    /// on the writing thread, and must neither block nor throw.
+    /// Tells a listener, in place of any earlier one, the nanoseconds of each sync of commits. It
+    /// runs on the writing thread, and must neither block nor throw.
     public void timeSyncs(LongConsumer nanos) {
         parts.log().timeSyncs(new SyncTimer(ports.clock(), nanos));
     }
 
-    /// Like [#deleteAll], for several deletes and puts that touch no key twice. A put has a value of
-    /// at most 64 KiB, and no time to live of its own.
+    /// Like [#deleteAll], for several deletes and puts that touch no key twice. A put has a value
+    /// of at most 64 KiB, and no time to live of its own.
     ///
     /// @param read keys that must not have changed after the revision `seen`
     /// @return the revision of the change; 0 if nothing has changed

@@ -28,8 +28,8 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/// Starts an API server over 1 GB of Secrets, which it reads in one Range, on a server that is sized
-/// as the launcher sizes it for 1 GiB.
+/// Starts an API server over 1 GB of Secrets, which it reads in one Range, on a server that is
+/// sized as the launcher sizes it for 1 GiB.
 @Timeout(1800)
 final class SecretsSuiteTest {
     private static final int SECRETS = 1000;

@@ -144,7 +144,8 @@ final class Exchange {
         begun.start(metadata(), messages);
     }
 
-    /// Sends the response of the call as fast as the client reads. Called on a thread that may wait.
+    /// Sends the response of the call as fast as the client reads. Called on a thread that may
+    /// wait.
     void sendPaced(Reply reply) throws IOException {
         Objects.requireNonNull(call).sendPaced(reply, channel);
     }

@@ -75,7 +75,8 @@ public final class CallMetrics {
                         .sum());
     }
 
-    /// A call that ends once: with its status, or when its client gives up. Safe for concurrent use.
+    /// A call that ends once: with its status, or when its client gives up. Safe for concurrent
+    /// use.
     private final class MeasuredCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
         private final MethodMetrics metrics;
         private final long begunNanos = clock.monotonicNanos();

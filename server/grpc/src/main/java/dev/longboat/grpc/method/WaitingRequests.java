@@ -10,7 +10,8 @@ import java.util.concurrent.TimeUnit;
 /// The long requests of one connection that wait for memory, in their order. Flow control keeps
 /// their bytes with the client meanwhile. Confined to the connection's event loop.
 final class WaitingRequests {
-    /// Memory is freed on many threads and by all connections, so looking costs less than being told.
+    /// Memory is freed on many threads and by all connections, so looking costs less than being
+    /// told.
     private static final int LOOK_MILLIS = 5;
 
     private final ConnectionBudget budget;

@@ -34,7 +34,8 @@ final class Environment {
     /// How two more variables of such a service begin. They are no misspelled settings.
     private static final String SERVICE_PREFIX = "LB_SERVICE_";
 
-    /// Matches the variables of etcd, but not those that Kubernetes sets for a service of that name.
+    /// Matches the variables of etcd, but not those that Kubernetes sets for a service of that
+    /// name.
     private static final Pattern OF_ETCD = Pattern.compile("ETCD_(?!(.*_)?(PORT|SERVICE)(_|$)).+");
 
     private Environment() {}
