@@ -63,7 +63,7 @@ final class ConfigurationFilesTest {
     @Test
     void documents_areChosenByNumber_orMergedByProfile() {
         assertThat(read(PROFILES, "--profile default")).containsExactly("server/port,80", "allow/0,a", "allow/1,b");
-        assertThat(read(PROFILES, "--profile prod")).containsExactly("server.port,81", "allow/0,c");
+        assertThat(read(PROFILES, "--profile prod")).containsExactly("server/port,81", "allow/0,c");
         assertThat(read(PROFILES, "--profile prod,eu")).containsExactly("server/port,80", "allow,none");
         assertThat(importing(PROFILES, "--profile pord")).isEqualTo(2);
         assertThat(served.err()).contains("default, eu, prod, test, us");
@@ -83,6 +83,9 @@ final class ConfigurationFilesTest {
         assertThat(importing("a=1", "--encoding none")).isEqualTo(2);
         assertThat(read("A=1\nB\nA=2", "--last-wins --format env")).containsExactly("A,2");
         assertThat(served.err()).contains("skipped: 1, the first in line 2");
+        assertThat(read("a: [1, 2]\na: [3]\nb/c: 4", "--last-wins")).containsExactly("a/0,3", "b/c,4");
+        assertThat(served.err()).contains("'b/c' has a /");
+        assertThat(read("[a]\nLog:Level=Info", "")).containsExactly("a/Log:Level,Info");
         String records = "[{\"Name\":\"A\",\"Value\":\"1\"}]";
         assertThat(read(records, "")).hasSize(2);
         assertThat(served.err()).contains("--columns name,value");
@@ -143,6 +146,23 @@ final class ConfigurationFilesTest {
     }
 
     @Test
+    void replace_besideALongValue_comparesTheOthers_andAnInterruptCancelsIt() {
+        store.put("app/A", "1");
+        store.put("app/B", "x".repeat(9 << 20));
+        assertThat(read("B=1", "--prefix app/")).containsExactly("app/B,1");
+        assertThat(read("A=1\nB=", "--replace --prefix app/"))
+                .containsExactly("app/B,,changed,(9437184 bytes)", "app/A,1,unchanged,");
+
+        Thread.currentThread().interrupt();
+        int code = importing("A=1", "--replace --prefix app/");
+
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(code).isEqualTo(6);
+        assertThat(served.err()).contains("interrupted; nothing was changed");
+        assertThat(keys()).hasSize(2);
+    }
+
+    @Test
     void replace_takesWhatFitsOneRevision_andRefusesMore() {
         String file = IntStream.range(0, 5000).mapToObj(i -> "A" + i + "=1\n").collect(Collectors.joining());
         importing(file, "--prefix app/");
@@ -178,6 +198,7 @@ final class ConfigurationFilesTest {
         assertThat(served.lbclient("export", "app/", "-o", "env")).isEqualTo(4);
         assertThat(served.out()).isEmpty();
         assertThat(served.err()).contains("'z/b' is no name of a variable");
+        assertThat(served.lbclient("export", "ap/", "-o", "env")).isEqualTo(3);
         assertThat(served.lbclient("get", "app/z/b", "-o", "env")).isEqualTo(2);
     }
 }

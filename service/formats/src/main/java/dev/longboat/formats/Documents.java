@@ -1,12 +1,14 @@
 package dev.longboat.formats;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /// Hands on the pairs of the documents that were chosen. They are held until the end only if later
 /// ones may override them. Confined to one thread.
@@ -19,9 +21,10 @@ final class Documents {
     private final SpringProfiles profiles;
 
     /// The pairs of the present document, by their names in ISO 8859-1.
-    private final Map<String, Pair> held = new LinkedHashMap<>();
+    private final NavigableMap<String, Pair> held = new TreeMap<>();
 
     private long heldBytes;
+    private Optional<String> slashed = Optional.empty();
     private int count;
     private boolean isAtStart = true;
     private boolean allHavePrefix = true;
@@ -30,7 +33,7 @@ final class Documents {
         this.prefix = prefix;
         this.options = options;
         this.sink = sink;
-        this.profiles = new SpringProfiles(options.profiles());
+        this.profiles = new SpringProfiles(prefix, options.profiles());
     }
 
     /// Refuses a further document, unless the user has said which ones count.
@@ -46,6 +49,23 @@ final class Documents {
         if (!options.profiles().isEmpty()) {
             profiles.merge(held);
             held.clear();
+        }
+    }
+
+    /// Notes that a nested name begins. If the last one wins, an earlier list of this name goes.
+    void enter(List<String> path) {
+        if (slashed.isEmpty() && path.getLast().contains("/")) {
+            slashed = Optional.of(FormatException.shown(path.getLast().getBytes(UTF_8)));
+        }
+        if (options.lastWins()) {
+            String name = new String(String.join("/", path).getBytes(UTF_8), ISO_8859_1);
+            boolean isChosen = options.document() == 0 || options.document() == count + (isAtStart ? 1 : 0);
+            if (isChosen) {
+                held.remove(name);
+                if (!held.subMap(name + "/0", name + "/00").isEmpty()) {
+                    held.subMap(name + "/0", name + "/:").clear(); // A colon follows the digits.
+                }
+            }
         }
     }
 
@@ -82,6 +102,7 @@ final class Documents {
         if (options.document() > count) {
             throw new FormatException(0, Problem.DOCUMENT_MISSING, options.document(), count);
         }
+        slashed.ifPresent(name -> warnings.add(Warning.Kind.SLASH.with(name)));
         if (allHavePrefix && count > 0 && prefix.length > 0) {
             warnings.add(Warning.Kind.PREFIX_TWICE.with(FormatException.shown(prefix)));
         }

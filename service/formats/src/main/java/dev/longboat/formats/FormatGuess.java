@@ -12,6 +12,7 @@ final class FormatGuess {
     private static final Pattern TOML_ASSIGNMENT =
             Pattern.compile("(?m)^[ \\t]*+\\w*+(?:[.\"-][\\w.\"-]*+[ \\t]*+|[ \\t]++)=[ \\t]*+[\"'\\[{]");
 
+    private static final Pattern DOTTED_NAME = Pattern.compile("(?m)^[ \\t]*+[\\w-]++\\.[\\w.-]++[ \\t]*+=");
     private static final Pattern SECTION =
             Pattern.compile("(?m)^[ \\t]*+\\[\\[?+ *+[^\\[\\]{\\s][^\\r\\n]*][ \\t]*+(?:[#;].*)?$");
 
@@ -54,6 +55,9 @@ final class FormatGuess {
         String text = QUOTED_VARIABLE.matcher(input.head()).replaceAll("");
         boolean hasSections = SECTION.matcher(text).find();
         if ((hasSections || TOML_ASSIGNMENT.matcher(text).find()) && TomlPairs.fits(input)) {
+            if (!hasSections && DOTTED_NAME.matcher(text).find()) {
+                throw new FormatException(0, Problem.TOML_OR_PROPERTIES);
+            }
             return Format.TOML;
         } else if (hasSections || text.lines().anyMatch(line -> line.startsWith(";"))) {
             return Format.INI;

@@ -3,6 +3,7 @@ package dev.longboat.formats;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,13 +18,21 @@ final class IniPairs {
     private static final Pattern SECTION = Pattern.compile("\\[([^\\[].*?)]\\s*+(?:[#;].*)?");
     private static final Pattern COMMENT = Pattern.compile("\\s[#;]");
     private static final Pattern BARE_NAME = Pattern.compile("[\\w.-]++");
-    private static final Pattern SEPARATOR = Pattern.compile("=|:(?![^\\s=/]++\\s++=)");
+    private static final Pattern ASSIGNMENT = Pattern.compile("\\w[\\w. \\[\\]-]*+(?:=|:\\s)");
+
+    /// Matches the no-break spaces that a web page puts around a separator.
+    private static final Pattern PADDING = Pattern.compile("^\\h++|(?<!\\h)\\h++$");
+
+    /// Matches `=` or `:`, but not the colon within a name such as `fruit:model = x`.
+    private static final Pattern SEPARATOR = Pattern.compile("=|:(?![^\\s=/]++\\s*+=)");
+
+    /// Matches a value that is in quotes as a whole. It may end with a backslash, as paths do.
     private static final Pattern QUOTED =
             Pattern.compile("(\"(?:[^\"\\\\]++|\\\\\"(?!\\s*+$)|\\\\\\\\?+)*+\"|'[^']*+')\\s*+(?:[#;].*)?");
 
     /// Matches the values that tell of TOML with an error, or of a format with blocks.
     private static final Pattern FOREIGN =
-            Pattern.compile("\"\"\"|'{3}|\\{\\s*+(?:$|\\w++\\s*+=)|\\[\\s*+(?:$|[\"'{\\[]|\\d++,)");
+            Pattern.compile("\"\"\"|'{3}|\\{\\s*+(?:$|\\w++\\s*+=)|\\[\\s*+(?:$|[\"'{\\[]|\\d++[,\\]])");
 
     private final Input input;
     private final boolean isGuessed;
@@ -39,6 +48,8 @@ final class IniPairs {
     private @Nullable Entry open;
 
     private int blankLines;
+    private long cutValues;
+    private long firstCutLine;
 
     private record Entry(String key, long line, int indentation) {}
 
@@ -47,13 +58,16 @@ final class IniPairs {
         this.isGuessed = isGuessed;
     }
 
-    static void read(Input input, boolean isGuessed) throws IOException {
+    static void read(Input input, boolean isGuessed, List<Warning> warnings) throws IOException {
         IniPairs file = new IniPairs(input, isGuessed);
         BufferedReader lines = new BufferedReader(input);
         for (String text = lines.readLine(); text != null; text = lines.readLine()) {
             file.take(Input.withoutMark(text));
         }
         file.endEntry();
+        if (file.cutValues > 0) {
+            warnings.add(Warning.Kind.COMMENTS.with(file.cutValues, file.firstCutLine));
+        }
     }
 
     private void take(String written) throws IOException {
@@ -65,9 +79,8 @@ final class IniPairs {
         }
         int indentation = written.length() - written.stripLeading().length();
         boolean isIndented = open != null && indentation > open.indentation();
-        String end = value.substring(Math.max(0, value.length() - 2));
-        if (blankLines == 0 && (end.equals(" \\") || (isIndented && end.endsWith("\\")))) {
-            value.deleteCharAt(value.length() - 1).append(withoutComment(text));
+        if (joins(text, isIndented)) {
+            value.deleteCharAt(value.length() - 1).append(cut(text));
         } else if (isIndented) {
             continueValue(text);
         } else {
@@ -75,6 +88,22 @@ final class IniPairs {
             begin(text, indentation);
         }
         blankLines = 0;
+    }
+
+    /// Whether a backslash at the end of the value joins this line to it.
+    private boolean joins(String text, boolean isIndented) throws FormatException {
+        String end = value.substring(Math.max(0, value.length() - 2));
+        if (blankLines > 0 || !end.endsWith("\\") || SECTION.matcher(text).matches()) {
+            return false;
+        }
+        boolean isName = !isIndented
+                && !text.startsWith("-")
+                && (ASSIGNMENT.matcher(text).lookingAt()
+                        || BARE_NAME.matcher(text).matches());
+        if (isName && end.startsWith(" ")) {
+            throw new FormatException(line - 1, Problem.CONTINUATION);
+        }
+        return !isName;
     }
 
     /// An indented assignment is part of the value for Python, and a key of its own for Git or PHP.
@@ -98,12 +127,13 @@ final class IniPairs {
         } else if (text.startsWith("[") || !separator.find() || separator.start() == 0) {
             throw isGuessed ? unfit() : new FormatException(line, Problem.SECTION);
         } else {
-            String name = text.substring(0, separator.start()).strip();
+            String name = PADDING.matcher(text.substring(0, separator.start())).replaceAll("");
             if (name.endsWith("[]")) {
                 name = name.substring(0, name.length() - 2) + "/" + (items.merge(name, 1, Integer::sum) - 1);
             }
             open = new Entry(section + name, line, indentation);
-            value.append(firstLine(text.substring(separator.end())));
+            value.append(
+                    firstLine(PADDING.matcher(text.substring(separator.end())).replaceAll(" ")));
         }
     }
 
@@ -118,7 +148,17 @@ final class IniPairs {
         } else if (text.startsWith("\"") && text.indexOf('"', 1) < 0) {
             throw new FormatException(line, Problem.QUOTE);
         }
-        return withoutComment(text.matches("#\\S.*|[#;]") ? text : written);
+        // A colour such as #fff is a value, and so is a lone # or ;.
+        return cut(text.matches("#\\S.*|[#;]") ? text : written);
+    }
+
+    /// Drops a comment from a value and counts it, because some programs take it for text.
+    private String cut(String text) {
+        String kept = withoutComment(text);
+        if (!kept.equals(text.strip()) && cutValues++ == 0) {
+            firstCutLine = line;
+        }
+        return kept;
     }
 
     /// A comment begins after a space, outside of double quotes.

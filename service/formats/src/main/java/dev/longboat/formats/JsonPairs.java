@@ -119,6 +119,7 @@ final class JsonPairs {
         for (; !json.nextToken().isStructEnd(); count++) {
             long childLine = line();
             path.add(isObject ? json.currentName() : Long.toString(count));
+            input.documents().enter(path);
             if (isObject) {
                 json.nextToken();
             }

@@ -60,7 +60,7 @@ public record PairReader(Optional<Format> format, ByteBuffer prefix, List<String
         switch (found) {
             case ENV -> EnvPairs.read(input, isGuessed, warnings);
             case PROPERTIES -> PropertiesPairs.read(input, isGuessed);
-            case INI -> IniPairs.read(input, isGuessed);
+            case INI -> IniPairs.read(input, isGuessed, warnings);
             case TOML -> TomlPairs.read(input);
             case CSV -> linesSkipped = CsvPairs.read(input, columns);
             case YAML -> YamlPairs.read(input);
@@ -68,6 +68,9 @@ public record PairReader(Optional<Format> format, ByteBuffer prefix, List<String
                 JsonPairs.read(input, found, found == Format.NDJSON ? columns : List.of());
         }
         input.documents().finish(warnings);
+        if (isGuessed) {
+            RivalFormats.check(input, found, warnings);
+        }
         return new Summary(found, linesSkipped, List.copyOf(warnings));
     }
 

@@ -9,6 +9,7 @@ public enum Problem {
     ENCODING("this line is not UTF-8; save the file as UTF-8, or give its encoding, such as --encoding windows-1252"),
     NOT_IN_ENCODING("this line is not in the encoding %s"),
     COMPRESSED("the file is compressed or an archive (%s); unpack it first"),
+    TOML_OR_PROPERTIES("this may be TOML or .properties, which give different keys; name the format with --format"),
     GUESS_UNFIT("the file begins like %s, but this line does not fit; name the format with --format"),
     TOML_TOO_LONG("a TOML file may have at most %d characters"),
     TOO_MUCH_TO_MERGE("the keys to merge need more than %d MiB of memory"),

@@ -1,10 +1,12 @@
 package dev.longboat.formats;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -23,8 +25,10 @@ final class SpringProfiles {
     private static final String PLATFORM = "spring.config.activate.oncloudplatform";
     private static final Pattern ACTIVATION =
             Pattern.compile("spring\\.(config\\.activate\\.onprofile|profiles)(\\.\\d+)?");
+    private static final Pattern ITEM = Pattern.compile("[/\\[]\\d++(?:[/\\]]|\\z)");
     private static final Pattern FIRST_ITEM = Pattern.compile("\\.0(\\.|\\z)");
 
+    private final byte[] prefix;
     private final List<String> active;
     private final Set<String> named = new TreeSet<>(Set.of(DEFAULT));
     private final List<Warning> skipped = new ArrayList<>();
@@ -32,7 +36,11 @@ final class SpringProfiles {
     /// By [#property], which several names of one document may share.
     private final NavigableMap<String, List<Pair>> merged = new TreeMap<>();
 
-    SpringProfiles(List<String> active) {
+    /// How each value or list was first named. An override keeps that name, and so its key.
+    private final Map<String, String> spellings = new HashMap<>();
+
+    SpringProfiles(byte[] prefix, List<String> active) {
+        this.prefix = prefix;
         this.active = active;
     }
 
@@ -56,11 +64,23 @@ final class SpringProfiles {
             return;
         }
         document.keySet().forEach(name -> removeOverridden(property(name)));
-        document.forEach((name, pair) -> {
+        Map<String, String> own = new HashMap<>();
+        for (Map.Entry<String, Pair> entry : document.entrySet()) {
+            String name = entry.getKey();
             if (!isActivation(name)) {
+                Matcher item = ITEM.matcher(name);
+                String root = item.find() ? name.substring(0, item.start()) : name;
+                own.put(property(root), root);
+                String kept = spellings.getOrDefault(property(root), root) + name.substring(root.length());
+                Pair pair = Pair.checked(
+                        prefix,
+                        kept.getBytes(ISO_8859_1),
+                        entry.getValue().value(),
+                        entry.getValue().line());
                 merged.computeIfAbsent(property(name), _ -> new ArrayList<>()).add(pair);
             }
-        });
+        }
+        own.forEach(spellings::putIfAbsent);
     }
 
     private boolean isActive(Map<String, Pair> document) throws FormatException {

@@ -71,6 +71,7 @@ final class TomlPairs {
         for (TomlElement element : elements) {
             if (element instanceof TomlEntry entry) {
                 path.add(entry instanceof TomlKeyValue named ? named.key() : Integer.toString(index++));
+                input.documents().enter(path);
                 value(entry.value(), Objects.requireNonNull(entry.position()).line());
                 path.removeLast();
             }

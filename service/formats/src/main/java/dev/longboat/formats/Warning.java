@@ -10,6 +10,9 @@ public record Warning(Kind kind, List<Object> arguments) {
     public enum Kind {
         LATIN_1("the file is not UTF-8, and was read as ISO 8859-1 as Java does; --encoding NAME chooses another"),
         BARE_NAMES("names without = were skipped: %d, the first in line %d"),
+        RIVAL("read as %s, but as %s the key '%s' would differ; name the format with --format"),
+        COMMENTS("values that were cut at a comment: %d, the first in line %d; quotes keep a # or ; in a value"),
+        SLASH("the name '%s' has a /, so it cannot be told from nested names, and an export nests it"),
         RECORDS("this looks like a list of records; --columns %s,%s reads each as one key"),
         PREFIX_TWICE("the keys of the file begin with '%s' already, and get it twice"),
         PROFILE_UNUSED("no document is for the profile '%s'"),

@@ -193,6 +193,7 @@ final class YamlPairs {
 
     private void child(String name, Event first, long line) throws IOException {
         path.add(name);
+        input.documents().enter(path);
         node(first, line);
         path.removeLast();
     }

@@ -251,7 +251,7 @@ final class PairReaderTest {
                         "host/0/up=true",
                         "host/1/tags=[]",
                         "none={}");
-        assertThat(read(name, "a = 1\nb.c = [\n2]")).containsExactly("a=1", "b/c/0=2");
+        assertThat(read(name, "a = 1\nb = [\n2]")).containsExactly("a=1", "b/0=2");
     }
 
     @Test
@@ -305,6 +305,33 @@ final class PairReaderTest {
         refuses(name, "[db]\na=x\n  b=2", 3, Problem.INDENTED_NAME);
         refuses(name, "[db]\na=\"x\nb=2\"", 2, Problem.QUOTE);
         refuses(name, "[db]\na=1\na=2", 3, Problem.KEY_TWICE);
+    }
+
+    @Test
+    void textWithTwoReadings_isRefusedOrWarnedOf() throws IOException {
+        refuses("", "app.name=\"x\"\napp.port=80", 0, Problem.TOML_OR_PROPERTIES);
+        refuses("", "[db]\nports = [80]\nbad = yes", 2, Problem.GUESS_UNFIT);
+        for (String text : List.of("[db]\npath = \"C:\\temp\"", "ports=[80, 443]", "msg=Issue #65")) {
+            assertThat(warnings(text)).containsExactly(Warning.Kind.RIVAL);
+        }
+        assertThat(warnings("[a]\ntitle = Issue #65")).containsExactly(Warning.Kind.COMMENTS);
+        for (String text : List.of("A='x' # y", "a=1", "[db]\nports = [80]\nhost = \"x\"")) {
+            assertThat(warnings(text)).isEmpty();
+        }
+    }
+
+    private static List<Warning.Kind> warnings(String text) throws IOException {
+        return new PairReader(Optional.empty(), ByteBuffer.allocate(0), List.of())
+                .read(new ByteArrayInputStream(text.getBytes(UTF_8)), "", _ -> {}).warnings().stream()
+                        .map(Warning::kind)
+                        .toList();
+    }
+
+    @Test
+    void ini_backslash_swallowsNoSectionOrName() throws IOException {
+        assertThat(read("a.ini", "[a]\ns = a \\\n[b]\nl = log\\\n--a=b\nk\u00a0=\u00a0v"))
+                .containsExactly("a/s=a \\", "b/l=log--a=b", "b/k=v");
+        refuses("a.ini", "s = a \\\nk=v", 1, Problem.CONTINUATION);
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
@@ -63,7 +64,7 @@ final class BatchWriter implements PairSink {
             }
             List<Operation.Put> puts = batch.subList(0, Math.min(keysMax, batch.size()));
             try {
-                revisions.add(uninterruptibly(() -> commit(puts)));
+                revisions.add(uninterruptibly(() -> commit(puts), () -> {}));
                 keysStored += puts.size();
                 puts.clear();
                 progress.accept(keysStored);
@@ -80,12 +81,26 @@ final class BatchWriter implements PairSink {
     }
 
     /// Commits on another thread, because an interrupt would cancel the call and lose its answer.
-    static <T> T uninterruptibly(Supplier<T> commit) {
+    ///
+    /// @param onInterrupt lets the work give up before it commits
+    static <T> T uninterruptibly(Supplier<T> commit, Runnable onInterrupt) {
+        CompletableFuture<T> result = CompletableFuture.supplyAsync(commit, Thread::startVirtualThread);
+        boolean isInterrupted = false;
         try {
-            return CompletableFuture.supplyAsync(commit, Thread::startVirtualThread)
-                    .join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+            while (true) {
+                try {
+                    return result.get();
+                } catch (InterruptedException _) {
+                    isInterrupted = true;
+                    onInterrupt.run();
+                }
+            }
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : new CompletionException(e);
+        } finally {
+            if (isInterrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 

@@ -81,20 +81,31 @@ final class Difference {
         return difference;
     }
 
+    /// Whether [#compare] looks at the value of this key, and not just at its length.
+    boolean needsValue(KeyValue stored) {
+        Value wanted = file.get(stored.key());
+        long bytes = stored.version().valueBytes();
+        return bytes <= LISTED_VALUE_BYTES_MAX || (wanted != null && wanted.size() == bytes);
+    }
+
     /// Takes note of a stored key. One that would lose its lease counts as changed.
     void compare(KeyValue stored) {
         Value wanted = file.get(stored.key());
         boolean hasLease = stored.version().lease() != 0;
         boolean isSame = wanted != null
                 && !hasLease
-                && !stored.valueOmitted()
+                && needsValue(stored)
                 && stored.value().equals(wanted);
         Effect effect = wanted == null ? Effect.DELETED : isSame ? Effect.UNCHANGED : Effect.CHANGED;
         steps.put(
                 stored.key(),
                 new Step(
                         effect,
-                        isSame ? "" : cell(stored.value(), stored.version().valueBytes())));
+                        isSame
+                                ? ""
+                                : cell(
+                                        stored.valueOmitted() ? Value.EMPTY : stored.value(),
+                                        stored.version().valueBytes())));
         leased += hasLease ? 1 : 0;
     }
 

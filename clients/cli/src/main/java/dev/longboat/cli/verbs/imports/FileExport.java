@@ -56,6 +56,9 @@ final class FileExport {
         try (RangeCursor pairs = call.client().range(query)) {
             if (!pairs.hasNext()) {
                 call.say("no key begins with '%s'", ShownText.of(prefix));
+                if (format.isConfiguration()) {
+                    return ExitCode.NOT_FOUND;
+                }
             }
             return write(call, pairs, format, stripped);
         } catch (FormatException e) {

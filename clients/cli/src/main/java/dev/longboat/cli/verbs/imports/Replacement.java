@@ -8,11 +8,13 @@ import dev.longboat.cli.run.Call;
 import dev.longboat.cli.verbs.imports.Difference.Effect;
 import dev.longboat.client.Key;
 import dev.longboat.client.KeyRange;
+import dev.longboat.client.KeyValue;
 import dev.longboat.client.RangeQuery;
 import dev.longboat.client.Transacted;
 import dev.longboat.client.TransactionContext;
 import dev.longboat.client.Value;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -25,6 +27,7 @@ final class Replacement {
     private final Key prefix;
     private final PairSpool spool;
     private final NavigableMap<Key, Value> file;
+    private volatile boolean isCancelled;
 
     Replacement(Call call, Key prefix, PairSpool spool) throws IOException {
         if (spool.count() > BatchWriter.KEYS_MAX || spool.bytes() > BatchWriter.BYTES_MAX) {
@@ -49,8 +52,9 @@ final class Replacement {
             throw new ImportException(
                     ExitCode.USAGE, Phrase.of("%s; give --yes if that is meant. Nothing was changed", danger.get()));
         }
-        Transacted<Difference> done =
-                BatchWriter.uninterruptibly(() -> call.client().transactAndReport(this::apply));
+        isCancelled = Thread.currentThread().isInterrupted();
+        Transacted<Difference> done = BatchWriter.uninterruptibly(
+                () -> call.client().transactAndReport(this::apply), () -> isCancelled = true);
         describe(done.result(), facts.number("keys_copied", spool.count()));
         call.report().facts(facts.change(done.revision()));
         call.stdout().flush();
@@ -79,9 +83,21 @@ final class Replacement {
         Difference difference = new Difference(file);
         RangeQuery folder = RangeQuery.of(new KeyRange.Prefix(prefix));
         // A folder that reaches this limit needs too many deletes.
-        tx.range(folder.limit(spool.count() + BatchWriter.KEYS_MAX + 1)).forEach(difference::compare);
+        RangeQuery limited = folder.limit(spool.count() + BatchWriter.KEYS_MAX + 1);
+        List<KeyValue> keys = tx.range(limited.withoutValues()).toList();
+        boolean isSmall =
+                keys.stream().mapToLong(key -> key.version().valueBytes()).sum() <= 2L * BatchWriter.BYTES_MAX;
+        for (KeyValue stored : isSmall ? tx.range(limited).toList() : keys) {
+            requireNotCancelled();
+            difference.compare(
+                    !isSmall && difference.needsValue(stored)
+                            ? tx.get(stored.key()).orElseThrow()
+                            : stored);
+        }
         int puts = file.size() - difference.keys(Effect.UNCHANGED).size();
-        if (puts + difference.keys(Effect.DELETED).size() > BatchWriter.KEYS_MAX) {
+        List<Key> deletes = difference.keys(Effect.DELETED);
+        if (puts + deletes.size() > BatchWriter.KEYS_MAX
+                || spool.bytes() + deletes.stream().mapToLong(Key::size).sum() > BatchWriter.BYTES_MAX) {
             throw tooLarge();
         }
         return difference;
@@ -93,7 +109,14 @@ final class Replacement {
         difference.keys(Effect.UNCHANGED).forEach(puts::remove);
         puts.forEach(tx::put);
         difference.keys(Effect.DELETED).forEach(tx::delete);
+        requireNotCancelled();
         return difference;
+    }
+
+    private void requireNotCancelled() {
+        if (isCancelled) {
+            throw new ImportException(ExitCode.UNAVAILABLE, Phrase.of("interrupted; nothing was changed"));
+        }
     }
 
     private void describe(Difference difference, Facts facts) {
