@@ -102,8 +102,10 @@ public sealed interface AtomicOperations permits LongboatClient {
     }
 
     /// Like [#takeFirst(KeyRange)], for the keys that begin with a text.
+    ///
+    /// @throws IllegalArgumentException if the prefix is empty
     default Optional<KeyValue> takeFirst(String prefix) {
-        return takeFirst(KeyRange.prefix(prefix));
+        return transact(tx -> tx.takeFirst(prefix));
     }
 
     /// Stores a value with the options of `put`, such as a lifetime.

@@ -141,6 +141,9 @@ public final class TransactionContext {
 
     /// Does [AtomicOperations#takeFirst(String)] in this transaction.
     public Optional<KeyValue> takeFirst(String prefix) {
+        if (prefix.isEmpty()) {
+            throw new IllegalArgumentException("an empty prefix takes any key; pass a KeyRange if that is meant");
+        }
         return takeFirst(KeyRange.prefix(prefix));
     }
 

@@ -18,7 +18,9 @@ public final class TextValues {
             Attempt<?> attempt, byte[] key, String name, Function<Optional<String>, String> change) {
         byte[] written = attempt.update(key, old -> {
             String text = change.apply(old.map(bytes -> decode(name, bytes)));
-            return Objects.requireNonNull(text, "the new value").getBytes(StandardCharsets.UTF_8);
+            return Objects.requireNonNull(
+                            text, "the function of update has returned null; to delete a key, use transact")
+                    .getBytes(StandardCharsets.UTF_8);
         });
         return new String(written, StandardCharsets.UTF_8);
     }
