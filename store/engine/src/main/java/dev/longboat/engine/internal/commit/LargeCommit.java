@@ -50,8 +50,8 @@ public record LargeCommit(List<Operation> writes, List<KeyRange> read, long seen
                     && bytes.length <= VALUE_BYTES_MAX -> KeyRange.only(put.key());
             default -> throw refusal("it may only delete, and put values of at most " + VALUE_BYTES_MAX + " bytes");
         };
-        if (!keys.isEmpty() && !StoredKeys.isData(keys.storedFrom())) {
-            throw refusal("it may only change the keys of programs");
+        if (write instanceof Operation.Put && !StoredKeys.isData(keys.storedFrom())) {
+            throw refusal("it may only put the keys of programs");
         }
         return keys;
     }
