@@ -60,7 +60,7 @@ final class ExportEtcdTest {
     void keysAndLeases_areCopied_withLocksInTheirOrder_andALowRevisionIsReported() {
         source.put(".longboat/import/checkpoint", "not copied");
 
-        assertThat(export()).describedAs(served.err()).isZero();
+        assertThat(export()).describedAs(served.err()).isEqualTo(12);
 
         assertThat(served.out()).contains("keys_copied=3", "leases=3", "revision_raised=false", "source_changed=false");
         assertThat(served.err())
@@ -94,7 +94,7 @@ final class ExportEtcdTest {
         assertThat(served.err()).contains("'long'", "--max-request-bytes");
 
         source.put("long", "short");
-        assertThat(export()).describedAs(served.err()).isZero();
+        assertThat(export()).describedAs(served.err()).isEqualTo(12);
         assertThat(served.out()).contains("keys_present=3", "keys_copied=1");
     }
 
@@ -108,11 +108,13 @@ final class ExportEtcdTest {
 
     @Test
     void deleteAtTheServerMeanwhile_isReported() {
+        target.advanceRevision(1000);
+        target.trimTo(target.revision());
         etcd.before(KVGrpc.getTxnMethod(), () -> source.delete("shop/a"));
 
-        assertThat(export()).isEqualTo(5);
+        assertThat(export()).isEqualTo(12);
 
-        assertThat(served.out()).contains("keys_copied=3", "source_changed=true");
+        assertThat(served.out()).contains("keys_copied=3", "revision_raised=true", "source_changed=true");
         assertThat(served.err()).contains("written to during the export");
     }
 }

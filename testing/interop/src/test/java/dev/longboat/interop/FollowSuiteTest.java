@@ -40,6 +40,7 @@ final class FollowSuiteTest {
             assertThat(migration.log()).contains("keeps trying", "lag: ").doesNotContain("gap");
             assertThat(keys(copy, "version")).isNotEmpty().isEqualTo(keys(source, "version"));
             survivesCompaction(source, copy, migration);
+            assertThat(migration.finish("--dry-run")).contains("revisions_behind=0");
 
             String lease = grant(source, "lock");
             long revision = Migration.revision(source);
@@ -51,7 +52,8 @@ final class FollowSuiteTest {
             List<String> moved = keys(source, "lease");
             etcd.all().forEach(Server::kill);
             try (Servers back = Servers.start(Product.ETCD, directory.resolve("back"), 3)) {
-                assertThat(migration.exportTo(back)).contains("revision_raised=false", "--bump-revision");
+                assertThatThrownBy(() -> migration.exportTo(back))
+                        .hasMessageContainingAll("exit code 12", "--bump-revision");
                 migration.raiseRevision(back);
                 assertThat(migration.exportTo(back)).contains("keys_present=" + moved.size(), "revision_raised=true");
                 assertTakesOver(back.first(), copy, lease);

@@ -46,7 +46,7 @@ final class EtcdExport {
         this.revision = sides.serverRevision();
     }
 
-    /// Copies, and reports what was done. The exit code says whether the copy lacks later writes.
+    /// Copies, and reports what was done. The exit code says whether clients can switch.
     ExitCode run() throws IOException {
         Comparison comparison = Comparison.of(sides, sides.etcdRevision(), View.at(revision));
         for (Comparison.Entry entry : comparison.entries()) {
@@ -90,7 +90,7 @@ final class EtcdExport {
                         .number("revision", sides.etcdRevision())
                         .flag("revision_raised", isRaised)
                         .flag("source_changed", changed));
-        return changed ? ExitCode.EXHAUSTED : ExitCode.OK;
+        return isRaised && !changed ? ExitCode.OK : ExitCode.DEGRADED;
     }
 
     private EtcdException stopped(ExitCode code, Phrase why) {

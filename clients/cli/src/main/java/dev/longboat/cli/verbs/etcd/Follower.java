@@ -106,6 +106,7 @@ final class Follower {
     private void resync(LiveCopy copy) {
         long revision = copy.checkpoint().requireSource(sides);
         sides.advanceServerPast(revision);
+        sides.call().say("copying etcd's revision %d", revision);
         Comparison comparison = Comparison.of(sides, revision, View.NEWEST);
         new Resync(sides, copy, comparison, _ -> Optional.of(Lifetime.UNLIMITED)).run();
         copy.moveTo(Stage.FOLLOWING, revision, 0);
