@@ -117,7 +117,7 @@ final class FollowSuiteTest {
         return lease;
     }
 
-    /// Makes random changes: among them revisions of more keys than a transaction of Longboat holds,
+    /// Makes random changes, with revisions of more keys than a transaction of Longboat holds,
     /// and enough bytes for etcd to send fragments. Returns the last revision.
     private long write(Server server, int count) throws IOException {
         ManagedChannel channel = Grpc.newChannelBuilderForAddress(

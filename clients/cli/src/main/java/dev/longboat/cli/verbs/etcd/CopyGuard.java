@@ -93,7 +93,7 @@ final class CopyGuard implements AutoCloseable {
         notifyAll();
     }
 
-    /// Returns the revision up to which nobody else has changed the copy, and fails if somebody has.
+    /// Returns the revision up to which nobody else has changed the copy. Fails if one has.
     synchronized long checked() {
         if (failure != null) {
             throw failure;
