@@ -7,7 +7,7 @@ SEED ?=
 OUT ?= target/bench
 rounds = --rounds $(ROUNDS) $(if $(SEED),--seed $(SEED)) $(if $(AGAINST),--against $(AGAINST)) $(if $(FS),--fs $(FS)) \
 	$(if $(MINUTES),--minutes $(MINUTES)) $(if $(FAULTS),--faults $(FAULTS))
-pages = --page docs/report.md --page docs/performance.md --page README.md
+pages = --page docs/report.md --page docs/performance.md --page README.md --page docs/decisions/0036-what-bounds-the-speed.md
 # Installs etcd 3.5.16 where that is possible. Elsewhere lbbench takes the one on the path.
 etcd = scripts/etcd-tool etcd >/dev/null || true;
 history = ROOM=server TEST=ServerHistoryTest COUNT='$(ROUNDS)' SEED='$(SEED)' BASE='$(BASE)' scripts/sim
