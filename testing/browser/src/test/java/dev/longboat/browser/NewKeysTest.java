@@ -95,7 +95,7 @@ final class NewKeysTest {
         client.put("shop/rope", "9");
         page.open("browse?prefix=shop/");
         page.click("Import");
-        page.choose(Files.writeString(directory.resolve("bad.env"), "A=1\nnonsense\n"));
+        page.choose(Files.writeString(directory.resolve("bad.env"), "A=1\nno assignment\n"));
         page.sees("dialog .refused", "line 2: expected NAME=VALUE");
         page.choose(
                 Files.writeString(directory.resolve("prices.csv"), "key;value\r\nrope;1.10\r\noar;007\r\n", UTF_16));
