@@ -7,5 +7,6 @@ module dev.longboat.backup {
     requires static org.jspecify;
 
     exports dev.longboat.backup;
-    exports dev.longboat.backup.internal to dev.longboat.engine;
+    exports dev.longboat.backup.internal to
+            dev.longboat.engine;
 }

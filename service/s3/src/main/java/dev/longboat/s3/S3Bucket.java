@@ -9,11 +9,9 @@ import java.net.URI;
 import java.nio.file.NoSuchFileException;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
@@ -62,8 +60,8 @@ final class S3Bucket implements ObjectStore {
         keys = new AwsKeys(settings, transport, timeouts.stall());
         try {
             AwsCredentialsProvider provider = keys.find();
- AwsCredentialsProvider remembering = () -> known.keys(settings, provider);
- client = builder(settings)
+            AwsCredentialsProvider remembering = () -> known.keys(settings, provider);
+            client = builder(settings)
                     .httpClient(transport)
                     .credentialsProvider(remembering)
                     .build();

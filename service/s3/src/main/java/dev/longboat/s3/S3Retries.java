@@ -34,7 +34,7 @@ final class S3Retries {
     S3Retries(String place, KnownBucket known, S3Timeouts timeouts, Clock clock, Sleeper sleeper, System.Logger log) {
         this.log = log;
         this.place = place;
-this.known = known;
+        this.known = known;
         this.timeouts = timeouts;
         this.clock = clock;
         this.sleeper = sleeper;
@@ -73,14 +73,14 @@ this.known = known;
             S3Failure failure = S3Failure.of(thrown);
             String message = place + ": cannot " + action + ": " + failure.reason();
             if (failure.kind() == S3Failure.Kind.PERMANENT) {
-known.forgetKeys();
+                known.forgetKeys();
                 throw new BucketException(message, thrown, false);
             }
             failures++;
             if (failure.kind() == S3Failure.Kind.BUSY) {
-known.noteResponse();
-}
-boolean hasResponded = known.hasResponded();
+                known.noteResponse();
+            }
+            boolean hasResponded = known.hasResponded();
             Duration left = (hasResponded ? timeouts.outage() : timeouts.firstContact())
                     .minusNanos(clock.monotonicNanos() - startNanos);
             if (!left.isPositive()) {

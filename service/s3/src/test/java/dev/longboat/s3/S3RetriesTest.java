@@ -19,7 +19,8 @@ final class S3RetriesTest {
 
     private final SimClock clock = new SimClock(0);
     private final LoggedLines log = new LoggedLines();
-    private final S3Retries retries = new S3Retries("s3://b", new KnownBucket(), S3Timeouts.DEFAULTS, clock, clock::advance, log);
+    private final S3Retries retries =
+            new S3Retries("s3://b", new KnownBucket(), S3Timeouts.DEFAULTS, clock, clock::advance, log);
 
     private String sendDuring(Duration outage, RuntimeException failure) throws BucketException {
         return retries.send("read x", () -> {

@@ -25,12 +25,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// kind of change is found.
 ///
 /// The few facts that no longer hold are in the file `waived` of the release, each with its reason.
+/// A recording never changes, so later waivers are among the resources of this test.
 final class ReleasedInterfacesTest {
     /// The release whose Java programs use `longboat-compat`.
     private static final String FIRST = "748e4b7";
 
     private static final Path ROOT = root();
     private static final Path RELEASES = ROOT.resolve("testing/testdata/releases");
+    private static final Path LATER_WAIVERS = ROOT.resolve("testing/releases/src/test/resources/waived");
 
     @TempDir
     private static Path shared;
@@ -99,11 +101,21 @@ final class ReleasedInterfacesTest {
     private static List<String> broken(String release, String list, Facts present) throws IOException {
         Facts released = Facts.read(RELEASES.resolve(release + "/interfaces/" + list + ".txt"));
         assertThat(released.lines()).isNotEmpty();
-        Path waivers = RELEASES.resolve(release + "/waived/" + list + ".txt");
-        Facts waived = Files.exists(waivers) ? Facts.read(waivers) : new Facts();
+        Facts waived = waivers(release, list);
         Facts missing = released.without(present);
         Stream<String> needless = waived.without(missing).lines().stream().map(line -> "needlessly waived: " + line);
         return Stream.concat(missing.without(waived).lines().stream(), needless).toList();
+    }
+
+    private static Facts waivers(String release, String list) throws IOException {
+        StringBuilder text = new StringBuilder();
+        for (Path folder : List.of(RELEASES.resolve(release + "/waived"), LATER_WAIVERS.resolve(release))) {
+            Path file = folder.resolve(list + ".txt");
+            if (Files.exists(file)) {
+                text.append(Files.readString(file));
+            }
+        }
+        return Facts.parse(text.toString());
     }
 
     /// Returns what the Java programs of a release have on their class path today.

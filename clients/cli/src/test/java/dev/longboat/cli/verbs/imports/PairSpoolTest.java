@@ -42,7 +42,8 @@ final class PairSpoolTest {
             fill(spool);
             spool.accept(new Pair(("k" + line).getBytes(UTF_8), new byte[0], 501));
             assertThatThrownBy(spool::requireDistinctKeys)
-                    .hasMessage("line 501: the key 'k%d' is in line %d too", line, line);
+                    .hasMessage(
+                            "line 501: the key 'k%d' is in line %d too; --last-wins takes the later one", line, line);
         }
     }
 }
