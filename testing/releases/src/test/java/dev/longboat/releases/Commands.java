@@ -29,7 +29,6 @@ import picocli.CommandLine.Model.OptionSpec;
 ///
 /// The grammars are reached by reflection, because the help leaves out deprecated names.
 final class Commands {
-    private static final String SERVER = "dev.longboat.server.";
     private static final Pattern VARIABLE = Pattern.compile("\\b(LB|LONGBOAT)_[A-Z][A-Z_]*");
     private static final Pattern TARGETS = Pattern.compile("^([a-z][a-z -]*):(?!=)", Pattern.MULTILINE);
 
@@ -39,20 +38,17 @@ final class Commands {
     static Facts of(Build build, Path checkout) throws IOException, ReflectiveOperationException {
         Facts facts = new Facts();
         List<String> cli = build.typesBelow("dev.longboat.cli");
+        List<String> server = build.typesBelow("dev.longboat.server");
         Method grammar = open(ClientScript.ofLbClient("grammar", 1));
         Field english = open(grammar.getParameterTypes()[0].getDeclaredField("ENGLISH"));
         addGrammar(facts, "lbclient", (CommandSpec) grammar.invoke(null, english.get(null)));
-        addGrammar(facts, "lbserver", (CommandSpec) call(Class.forName(SERVER + "ServerCommand"), null, "spec"));
+        addGrammar(facts, "lbserver", (CommandSpec) call(named(server, "ServerCommand"), null, "spec"));
         addGrammar(facts, "lbbench", bench());
 
-        String codes = cli.stream()
-                .filter(type -> type.endsWith(".ExitCode"))
-                .findAny()
-                .orElseThrow();
-        addExitCodes(facts, "lbclient", Class.forName(codes), "number");
-        addExitCodes(facts, "lbserver", Class.forName(SERVER + "ExitCode"), "status");
+        addExitCodes(facts, "lbclient", named(cli, "ExitCode"), "number");
+        addExitCodes(facts, "lbserver", named(server, "ExitCode"), "status");
 
-        Class<?> settings = Class.forName(SERVER + "Setting");
+        Class<?> settings = named(server, "Setting");
         for (Object setting : settings.getEnumConstants()) {
             facts.add("lbserver", "variable " + call(settings, setting, "variable"));
             facts.add("lbserver", "setting " + call(settings, setting, "key"));
@@ -60,7 +56,7 @@ final class Commands {
         for (String type : cli) {
             addVariables(facts, "lbclient", Class.forName(type, false, Commands.class.getClassLoader()));
         }
-        addVariables(facts, "lbserver", Class.forName(SERVER + "Environment"));
+        addVariables(facts, "lbserver", named(server, "Environment"));
         addVariables(facts, "launcher", Files.readString(checkout.resolve("scripts/launch")));
         addTargets(facts, Files.readString(checkout.resolve("Makefile")));
         for (String folder : List.of("bin", "scripts/classic")) {
@@ -107,6 +103,14 @@ final class Commands {
         for (String value : argument.typeInfo().getEnumConstantNames()) {
             facts.add(command, what + " " + value.toLowerCase(Locale.ROOT));
         }
+    }
+
+    /// Finds a type by its simple name, because its package differs between releases.
+    private static Class<?> named(List<String> types, String name) throws ClassNotFoundException {
+        return Class.forName(types.stream()
+                .filter(type -> type.endsWith("." + name))
+                .findAny()
+                .orElseThrow());
     }
 
     /// Adds the constants of an enum, with the numbers that one of its methods returns.
