@@ -37,6 +37,7 @@ import javax.net.ssl.SSLContext;
 /// A bucket and an STS on the loopback, over TLS with a private CA, that fail as they are told.
 /// Safe for concurrent use.
 final class MockS3 implements AutoCloseable {
+    @SuppressWarnings("TimeInStaticInitializer") // The CA only has to be valid while the tests run.
     private static final Authority CA = Authority.create("test", Instant.now());
 
     /// What the service makes of `If-None-Match`.
