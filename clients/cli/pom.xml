@@ -12,6 +12,10 @@
   <name>Longboat cli</name>
   <description>lbclient.</description>
 
+  <properties>
+    <forkCount>${longboat.test.forks}</forkCount>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-backup</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-engine</artifactId></dependency>

@@ -25,6 +25,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,6 +54,7 @@ final class OneVocabularyTest {
     private Path directory;
 
     @Test
+    @Tag("ci")
     void program_doesTheSame_embeddedAndServed() throws Exception {
         String embedded;
         try (Store store = Store.open(directory.resolve("embedded"), StoreOptions.defaults())) {
@@ -68,6 +70,7 @@ final class OneVocabularyTest {
     }
 
     @Test
+    @Tag("ci")
     void shop_runsOnAServer_withOnlyItsImportsAndItsOpeningLineChanged() throws Exception {
         String embedded = Files.readString(Path.of("src/main/java/dev/longboat/examples/Shop.java"))
                 .replace("package dev.longboat.examples;", ""); // Or the built class would be loaded.

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ final class RemoteStoreTest {
     private Path directory;
 
     @Test
+    @Tag("ci")
     void example_saysWhatItPromises_andAgainOverWhatItLeft() throws IOException {
         try (ServedStore server = ServedStore.start(directory)) {
             assertThat(said(server)).containsExactly(Expected.lines(1));

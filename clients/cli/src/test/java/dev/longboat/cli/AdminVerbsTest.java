@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -127,6 +128,7 @@ final class AdminVerbsTest {
     }
 
     @Test
+    @Tag("ci")
     void encryptedBackup_needsItsKey_isListed_andIsDeletedOnlyWithYes() {
         String key = "--backup-key-file=" + path("key");
         assertThat(served.lbclient("backup-key", path("key"))).isZero();

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -163,6 +164,7 @@ final class ConfigurationFilesTest {
     }
 
     @Test
+    @Tag("ci")
     void replace_takesWhatFitsOneRevision_andRefusesMore() {
         String file = IntStream.range(0, 5000).mapToObj(i -> "A" + i + "=1\n").collect(Collectors.joining());
         importing(file, "--prefix app/");

@@ -93,6 +93,7 @@ final class FollowEtcdTest {
     }
 
     @Test
+    @Tag("ci")
     void changes_areCopiedOnceOverARestart_andLeasesBeginWithTheFinish() {
         caughtUp(start()).close();
         assertThat(version("shop/a").revision()).isGreaterThan(source.revision() + 1_000_000_000);

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -100,6 +101,7 @@ final class ImportEtcdTest {
     }
 
     @Test
+    @Tag("ci")
     void manyKeys_areCopiedInPages_withProgress() {
         source.commit(Transaction.of(IntStream.range(0, 10_000)
                 .mapToObj(i -> new Operation.Put(Key.of("many/" + i), NewValue.of(new byte[1])))

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,6 +71,7 @@ final class ImportFileTest {
     }
 
     @Test
+    @Tag("ci")
     void largeFile_showsProgress_andIsTakenBackAsItSays() {
         served.afterTransaction(() -> store.put("other", "stays"));
 
@@ -163,6 +165,7 @@ final class ImportFileTest {
     }
 
     @Test
+    @Tag("ci")
     void export_saysWhatItLeavesOut() {
         served.lbclient("set", "session", "ada", "--ttl", "1h");
         store.put("longest", "x".repeat(Pair.VALUE_BYTES_MAX));

@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -257,6 +258,7 @@ final class KeyVerbsTest {
 
     /// An attempt to start this command would end with exit code 10.
     @Test
+    @Tag("ci")
     void lock_thatHasEndedBeforeItsClaimIsAnswered_startsNoCommand() {
         served.afterTransaction(() -> {
             served.fullAfter(LongboatGrpc.getRenewLeaseMethod(), 0);
@@ -297,6 +299,7 @@ final class KeyVerbsTest {
     /// The lease is still there, and its renewals succeed.
     @ParameterizedTest
     @ValueSource(strings = {"del l", "set l other", "purge l", "ttl l --none", "revert l --at-rev 1"})
+    @Tag("ci")
     void lock_whoseKeyIsTakenAway_endsTheCommand(String line) {
         CompletableFuture<Integer> code = CompletableFuture.supplyAsync(() ->
                 served.lbclient("lock", "l", "--ttl", "1h", "--", "sh", "-c", "touch " + file + "; sleep 600; true"));
@@ -323,6 +326,7 @@ final class KeyVerbsTest {
 
     /// The script handles the signal and goes on with its next step.
     @Test
+    @Tag("ci")
     void lock_thatIsLost_endsWhatTheCommandStartsWhileItIsStopped() throws IOException {
         String step = "sleep 600 >/dev/null 2>&1 & echo $! >>" + file + "; wait; ";
         CompletableFuture<Integer> code = CompletableFuture.supplyAsync(

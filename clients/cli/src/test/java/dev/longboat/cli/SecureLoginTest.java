@@ -38,6 +38,7 @@ import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -175,6 +176,7 @@ final class SecureLoginTest {
     }
 
     @Test
+    @Tag("ci")
     void loginAtSeveralNodes_confirmsTheAuthorityOfOneThatAnswers() throws IOException {
         assertThat(cert("ca")).isEqualTo(ExitCode.OK);
         assertThat(cert("server", "127.0.0.1")).isEqualTo(ExitCode.OK);

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Each call sends what the caller asked for, and returns what the server answered. A whole client
@@ -55,6 +56,7 @@ final class LongboatClientTest {
     }
 
     @Test
+    @Tag("ci")
     void briefClient_thatIsClosedInACallback_endsItsThreadToo() throws Exception {
         Set<Thread> before = Thread.getAllStackTraces().keySet();
         LongboatClient brief = LongboatClient.connectBriefly(server.endpoint(), TestClients.OPTIONS);
@@ -67,6 +69,7 @@ final class LongboatClientTest {
     }
 
     @Test
+    @Tag("ci")
     void briefClient_thatIsClosedByAnInterruptedThread_endsItsThreadToo() throws Exception {
         Set<Thread> before = Thread.getAllStackTraces().keySet();
         LongboatClient brief = LongboatClient.connectBriefly(server.endpoint(), TestClients.OPTIONS);

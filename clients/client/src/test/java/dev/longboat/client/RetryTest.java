@@ -15,6 +15,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.FutureTask;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Only calls that are safe to repeat are sent again (K1), and a write whose answer was lost is
@@ -187,6 +188,7 @@ final class RetryTest {
     /// The write was sent before the deadline passed, so it is reported as unknown (K2). The
     /// connection exists beforehand, so that sending takes almost no time.
     @Test
+    @Tag("ci")
     void write_thatHangs_isUnknownAtItsDeadline() {
         try (LongboatClient hasty =
                 LongboatClient.connect(server.endpoint(), Faults.quick().deadline(Duration.ofSeconds(2)))) {

@@ -26,6 +26,7 @@ import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A client with several endpoints finds the leader, and goes on when a node is lost. The nodes are
@@ -169,6 +170,7 @@ final class SeveralNodesTest {
     }
 
     @Test
+    @Tag("ci")
     void withoutALeader_writesAreNotApplied_andTheStatusIsTold() {
         loseLeader();
         first.stop();
@@ -218,6 +220,7 @@ final class SeveralNodesTest {
     }
 
     @Test
+    @Tag("ci")
     void silentNode_isLeft_withItsWritesUnknown() throws IOException {
         try (DeadConnections way = new DeadConnections(second.port());
                 LongboatClient far = LongboatClient.connect(way.endpoint() + "," + third.endpoint(), PATIENT)) {

@@ -10,6 +10,7 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A client spreads its reads, and no node can make them fail. The nodes are servers with one store
@@ -140,6 +141,7 @@ final class SpreadTest {
     }
 
     @Test
+    @Tag("ci")
     void nodeThatDies_failsNoRead() {
         readUntilAtTheFront(() -> read(client));
         front.stop();

@@ -202,6 +202,7 @@ final class DamageTest {
     }
 
     @Test
+    @Tag("ci")
     void damagedNotesOfKeysToBeTidied_holdUpNoOtherKey() {
         bergen.start();
         List<String> keys = IntStream.range(0, 100)
@@ -225,6 +226,7 @@ final class DamageTest {
     }
 
     @Test
+    @Tag("ci")
     void winnerThatCouldNotBeReadForAWhile_becomesTheNewest() {
         bergen.start();
         oslo.start();

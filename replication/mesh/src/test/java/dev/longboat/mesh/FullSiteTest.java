@@ -80,6 +80,7 @@ final class FullSiteTest implements MessageSender {
     }
 
     @Test
+    @Tag("ci")
     void valueForWhichThereIsNoRoom_isPulledEverMoreSeldom_andComesWhenThereIs() {
         try (Wire wire = new Wire()) {
             Store bergen = wire.open(StoreOptions.tiny());
@@ -105,6 +106,7 @@ final class FullSiteTest implements MessageSender {
     }
 
     @Test
+    @Tag("ci")
     void halfOfAValue_givesItsRoomBack_whileTheLineIsDown() {
         try (Wire wire = new Wire()) {
             Store bergen = wire.open(StoreOptions.tiny());
@@ -161,6 +163,7 @@ final class FullSiteTest implements MessageSender {
     }
 
     @Test
+    @Tag("ci")
     void purgeThatMustBeTakenApart_arrives_althoughALinkCannotBeSaved() {
         try (Wire wire = new Wire()) {
             Store bergen = wire.open(StoreOptions.tiny().toBuilder()
@@ -194,6 +197,7 @@ final class FullSiteTest implements MessageSender {
     }
 
     @Test
+    @Tag("ci")
     void purge_arrives_behindOneThatComesAgainAfterARestart() {
         StoreOptions full = StoreOptions.tiny().toBuilder().quotaBytes(1).build();
         try (Wire wire = new Wire()) {
@@ -259,6 +263,7 @@ final class FullSiteTest implements MessageSender {
     }
 
     @Test
+    @Tag("ci")
     void repriseForWhichThereIsNoRoom_isCopiedEverMoreSeldom_andComesWhenThereIs() {
         SimDisk disk = new SimDisk();
         StoreOptions options =

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -76,6 +77,7 @@ final class OtherBrokersTest {
 
     /// The broker sets a keep-alive of one second, and answers no ping.
     @Test
+    @Tag("ci")
     void timeouts_makeTheNextConnectionsMorePatient() throws IOException {
         assertThat(played.accept()[KEEP_ALIVE_OFFSET]).isEqualTo((byte) 4);
         played.send(0x20, 0, 0, 3, 0x13, 0, 1);

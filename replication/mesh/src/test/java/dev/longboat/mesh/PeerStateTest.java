@@ -176,6 +176,7 @@ final class PeerStateTest {
     }
 
     @Test
+    @Tag("ci")
     void longValueOnALineThatIsOftenCut_arrives() {
         SimulatedSite ship = station("ship");
         meet();

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -51,6 +52,7 @@ final class PullCursorTest implements Clock, MessageSender {
     }
 
     @Test
+    @Tag("ci")
     void slowComparison_isGivenUp_whenAFullStoreNeedsItsFiles() {
         StorePorts ports = new StorePorts(new SimDisk(), new SimClock(), new SimRandomness(1), false);
         StoreOptions options = StoreOptions.tiny().toBuilder()

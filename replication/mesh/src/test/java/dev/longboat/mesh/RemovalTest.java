@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -227,6 +228,7 @@ final class RemovalTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, Operation.Revoke.KEYS_MAX + 1})
+    @Tag("ci")
     void keysAtTheLastRank_keepNoLeaseFromEnding(int count) {
         SimulatedSite bergen = station("bergen", ROOMY);
         bergen.start();
@@ -273,6 +275,7 @@ final class RemovalTest {
 
     @ParameterizedTest
     @ValueSource(ints = {5000, 600_000})
+    @Tag("ci")
     void rottenValue_holdsUpNoOther(int length) {
         SimulatedSite bergen = station("bergen", StoreOptions.tiny());
         SimulatedSite oslo = station("oslo", StoreOptions.tiny());

@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class MemberTest extends MemberFixture {
     /// PE2.
     @Test
+    @Tag("ci")
     void removedLeader_handsOver_saysSo_andStaysOut() throws IOException {
         List<Member> three = three();
         assertThat(change(three.get(2), asking().setTransfer("n1")).getLeader()).isEqualTo("n1");
@@ -414,6 +415,7 @@ final class MemberTest extends MemberFixture {
     }
 
     @Test
+    @Tag("ci")
     void startsThatDoNotSuitTheDirectory_areExplained() throws IOException {
         Member founder = listed("n1", "n1", true);
         founder.node().join();

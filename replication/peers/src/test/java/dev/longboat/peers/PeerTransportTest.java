@@ -33,6 +33,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Calls a switchboard over real sockets, as a node and as all kinds of strangers.
@@ -133,6 +134,7 @@ final class PeerTransportTest {
 
     /// PE5. Each update of the keys is answered, and the answers would pile up unread.
     @Test
+    @Tag("ci")
     void stranger_whoKeepsUpdatingItsKeys_isCutOff() throws IOException {
         listen(showing(authority.node("n1", Instant.now())));
         JdkSslContext tls = (JdkSslContext)
@@ -223,6 +225,7 @@ final class PeerTransportTest {
     }
 
     @Test
+    @Tag("ci")
     void lineIntoABlackHole_ends() throws IOException {
         try (ServerSocket _ =
                 new ServerSocket(address.port(), 1, address.resolve().getAddress())) {
@@ -234,6 +237,7 @@ final class PeerTransportTest {
 
     /// PE3.
     @Test
+    @Tag("ci")
     void tls_vouchesOnlyForTheNodeThatTheAuthorityHasNamed() throws IOException {
         Instant now = Instant.now();
         listen(showing(authority.node("n1", now)));
@@ -259,6 +263,7 @@ final class PeerTransportTest {
     }
 
     @Test
+    @Tag("ci")
     void certificate_isRenewedLongBeforeItEnds() throws IOException {
         SimClock clock = new SimClock(Instant.now().toEpochMilli());
         PeerTls tls = PeerTls.of(authority, "n1", clock);

@@ -31,6 +31,7 @@ final class TicketIssuerTest extends MemberFixture {
 
     /// PE4.
     @Test
+    @Tag("ci")
     void ticket_letsInOneNode_untilItExpires() throws IOException {
         Member founder = listed("n1", "n1", true);
         founder.node().join().store().put("greeting", "hello");

@@ -330,6 +330,7 @@ final class DiskTroubleTest {
 
     /// The pieces share their segment with a live value, so their space does not come back.
     @Test
+    @Tag("ci")
     void largeValueThatWasTakenBack_leavesRoomForDeletes() throws IOException {
         StoreOptions options = OPTIONS.toBuilder().segmentBytes(4 << 20).build();
         try (Trio trio = new Trio(NodeOptions.of(options))) {

@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Shows that short requests with long answers do not fill the leader's memory, or a message (RA9).
@@ -55,6 +56,7 @@ final class LargeRepliesTest {
     }
 
     @Test
+    @Tag("ci")
     void longListOfLeases_comesInLettersThatFitIntoTheWindow() {
         Store store = trio.store(trio.followers().getFirst());
         String author = "a".repeat(Transaction.AUTHOR_BYTES_MAX);

@@ -122,6 +122,7 @@ final class NodeTest {
     }
 
     @Test
+    @Tag("ci")
     void reform_thatWouldLoseTheMajorityOrTheLeader_isRefused() throws IOException {
         NodeId one = open(cluster.founders().get(0)).id();
         NodeId other = open(cluster.founders().get(1)).id();

@@ -29,6 +29,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Shows that what goes ahead of an entry or a request harms neither a node nor other callers
@@ -68,6 +69,7 @@ final class PartsTest {
 
     /// The disks have room for the entry or for its pieces, but for both only without the ballast.
     @Test
+    @Tag("ci")
     void longEntryBehindItsPieces_endsNoFollower() throws IOException {
         Store store = trio.store(leader);
         List<Operation> puts = new ArrayList<>();

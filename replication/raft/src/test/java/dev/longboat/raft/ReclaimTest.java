@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,6 +32,7 @@ final class ReclaimTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"quota", "leader's disk", "follower's disk"})
+    @Tag("ci")
     void steadyWriter_thatCompacts_isNeverRefused_andNoNodeCopiesTheStore(String limit) throws IOException {
         try (Trio trio = open(limit.equals("quota") ? CAPACITY_BYTES : 0)) {
             NodeId small = limit.startsWith("leader")
@@ -50,6 +52,7 @@ final class ReclaimTest {
     }
 
     @Test
+    @Tag("ci")
     void frontWithASmallDisk_costsNoHistory() throws IOException {
         try (Trio trio = open(0)) {
             trio.disk(trio.addLearner(true)).capacityBytes(CAPACITY_BYTES);

@@ -37,6 +37,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -159,6 +160,7 @@ final class RecoveryTest {
     }
 
     @Test
+    @Tag("ci")
     void crashAtAnyPoint_leavesTheWholeStore_orLetsTheRecoveryRunAgain() throws IOException {
         SimDisk node = survivor();
         SimDisk target = new SimDisk();

@@ -128,6 +128,7 @@ final class ReformWithoutSpaceTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("ci")
     void election_endsNoNodeWithoutRoomForItsVote(boolean hasLed) throws IOException {
         try (Trio trio = new Trio(OPTIONS)) {
             NodeId full = hasLed ? trio.leader() : trio.followers().getFirst();
@@ -266,6 +267,7 @@ final class ReformWithoutSpaceTest {
     }
 
     @Test
+    @Tag("ci")
     void nodeThatRestartsWithAStuckValue_leavesTheElectionToThoseThatLackIt() throws IOException {
         try (Trio trio = new Trio(OPTIONS)) {
             NodeId leader = trio.leader();

@@ -57,6 +57,7 @@ final class SnapshotSpaceTest {
     /// A quota of the user, or a lack of inodes, does not show in the free space.
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
+    @Tag("ci")
     void writeOfTheCopy_thatFindsTheDiskFull_endsNoNode(int firstRefused) throws IOException {
         try (Trio trio = new Trio(OPTIONS)) {
             NodeId lagging = leaveBehind(trio, 2);
@@ -75,6 +76,7 @@ final class SnapshotSpaceTest {
     }
 
     @Test
+    @Tag("ci")
     void longCopy_thatMeetsAUsersQuota_leavesTheLeaderAloneForLongerStill() throws IOException {
         try (Trio trio = new Trio(OPTIONS)) {
             NodeId lagging = copyForTenSeconds(trio);
@@ -126,6 +128,7 @@ final class SnapshotSpaceTest {
     /// A longer backlog would only take the leader's room. Its length shows in whether a learner
     /// that has been away can do without a snapshot.
     @Test
+    @Tag("ci")
     void nodeThatWaits_doesNotStretchTheBacklog() throws IOException {
         try (Trio trio = new Trio(new NodeOptions(STORE, 128 << 10, 1 << 20))) {
             NodeId lagging = leaveBehind(trio, 30);

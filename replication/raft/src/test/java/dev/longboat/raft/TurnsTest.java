@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Shows that the callers of a follower take turns, as those of a leader do. The window is so small
@@ -38,6 +39,7 @@ final class TurnsTest {
     }
 
     @Test
+    @Tag("ci")
     void write_passesTheManyOfAnotherCaller() {
         List<CompletableFuture<Commit>> many = askOften(put("1x3000"));
 

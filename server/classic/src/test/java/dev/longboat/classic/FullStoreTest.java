@@ -38,6 +38,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Goal: no reader at a classic service keeps a store full. Method: while it reads, the store is
@@ -75,6 +76,7 @@ final class FullStoreTest {
     }
 
     @Test
+    @Tag("ci")
     void dumpThatIsReadSlowly_endsWhenTheStoreNeedsItsFiles() throws IOException {
         beginDump();
 
@@ -84,6 +86,7 @@ final class FullStoreTest {
     }
 
     @Test
+    @Tag("ci")
     void dumpOfAStoreWithRoom_isLeftAlone() throws IOException {
         beginDump();
         KEYS.forEach(server.store::delete);
@@ -107,6 +110,7 @@ final class FullStoreTest {
     }
 
     @Test
+    @Tag("ci")
     void rangeThatIsNotRead_endsWhenTheStoreNeedsItsFiles() {
         Unread.ask(server.channel, KeyValueStoreGrpc.getGetRangeMethod(), ALL)
                 .begun
@@ -116,6 +120,7 @@ final class FullStoreTest {
     }
 
     @Test
+    @Tag("ci")
     void putsWhoseAnswersAreNotRead_endWhenTheStoreNeedsTheirFiles() {
         List<KeyValueRequest> puts = KEYS.stream()
                 .map(key -> KeyValueRequest.newBuilder().setKey(key.text()).build())
@@ -141,6 +146,7 @@ final class FullStoreTest {
     }
 
     @Test
+    @Tag("ci")
     void deletedRangeThatIsNotRead_endsWhenTheStoreNeedsItsFiles() {
         Unread.ask(server.channel, KeyValueStoreGrpc.getDelRangeMethod(), ALL)
                 .begun
@@ -150,6 +156,7 @@ final class FullStoreTest {
     }
 
     @Test
+    @Tag("ci")
     void snapshotThatIsNotRead_endsWhenTheStoreNeedsItsFiles() {
         Unread.ask(server.channel, KVSGrpc.getSnapshotMethod(), Versao.getDefaultInstance())
                 .begun
@@ -159,6 +166,7 @@ final class FullStoreTest {
     }
 
     @Test
+    @Tag("ci")
     void largeAnswerThatWaits_isRefusedWhenTheStoreNeedsItsFiles() {
         GetPrefixRequest request =
                 GetPrefixRequest.newBuilder().setPrefix("read").build();

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Goal: a silent client of the text protocol does not keep its room in the budget (N3). Method:
@@ -53,6 +54,7 @@ final class SilentTextTest {
     }
 
     @Test
+    @Tag("ci")
     void unreadValue_isCutOff() throws IOException {
         putLongValue();
         send("GET k\n");
@@ -60,6 +62,7 @@ final class SilentTextTest {
     }
 
     @Test
+    @Tag("ci")
     void unreadDump_isCutOff() throws IOException {
         putLongValue();
         send("DUMP\n");

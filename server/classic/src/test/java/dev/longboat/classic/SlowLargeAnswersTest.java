@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Goal: callers who read very large answers slowly do not keep others waiting for ever (C4).
@@ -54,6 +55,7 @@ final class SlowLargeAnswersTest implements StreamControl {
     }
 
     @Test
+    @Tag("ci")
     void slowReaders_areCutOff_althoughThoseWhoWaitGiveUpSooner() {
         server.streams = this;
         IntStream.range(0, 30).forEach(i -> server.store.put(Key.of("k" + i), new byte[1 << 20]));

@@ -26,6 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -156,6 +157,7 @@ final class ConsoleSiteTest {
     /// Tests invariant I2.
     @ParameterizedTest
     @MethodSource("strangeBytes")
+    @Tag("ci")
     void everyKeyAndValue_comesBackAsItWas(byte[] bytes) {
         String base64 = Base64.getEncoder().encodeToString(bytes);
         page.send("PUT", "/value", "key_base64", base64, "value_base64", base64);
@@ -229,6 +231,7 @@ final class ConsoleSiteTest {
     }
 
     @Test
+    @Tag("ci")
     void presentMoment_isTheNewest_whileOthersWrite() {
         CompletableFuture<Void> writing = CompletableFuture.runAsync(() -> {
             for (int i = 0; i < 1000; i++) {
@@ -267,6 +270,7 @@ final class ConsoleSiteTest {
 
     /// Tests invariant I6.
     @Test
+    @Tag("ci")
     void answers_stayShort_howeverLongTheKeysAre() {
         String then = "r" + console.store.revision();
         fillWithLongKeys();

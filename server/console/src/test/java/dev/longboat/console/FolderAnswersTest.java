@@ -6,6 +6,7 @@ import dev.longboat.engine.StoreOptions;
 import dev.longboat.testkit.SimDisk;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Looks at folders: at their trees, their timelines, and what a revert would do to them.
@@ -49,6 +50,7 @@ final class FolderAnswersTest {
     }
 
     @Test
+    @Tag("ci")
     void timelineOfVeryManyChanges_saysThatItIsEstimated() {
         IntStream.range(0, 60).forEach(i -> console.putMany("a/" + i + "/", 1000));
         long end = console.store.put("b/0", "v").stampMs() + 1;

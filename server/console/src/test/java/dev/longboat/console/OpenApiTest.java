@@ -35,6 +35,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -95,6 +96,7 @@ final class OpenApiTest {
 
     /// Tests invariants I3 and I4.
     @Test
+    @Tag("ci")
     void everyAnswer_hasExactlyTheFieldsOfItsSchema() throws Exception {
         Caller root = console.root();
         checked("POST", "/transaction", root.transact("{'then': [{'op': 'delete', 'prefix': ''}]}"));

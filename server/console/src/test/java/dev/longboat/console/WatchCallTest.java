@@ -96,6 +96,7 @@ final class WatchCallTest {
     }
 
     @Test
+    @Tag("ci")
     void streamThatIsCutBeforeItsFirstEvent_goesOnWhereItBegan() throws Exception {
         EventSink quiet = new EventSink(1, () -> {});
         assertThat(page.follow(quiet, "/watch")).isEmpty();
@@ -107,6 +108,7 @@ final class WatchCallTest {
     }
 
     @Test
+    @Tag("ci")
     void quietStream_goesOn_afterTheRevisionsOfOtherKeysAreTrimmed() throws Exception {
         EventSink quiet = new EventSink(1, () -> console.store.put("other", "1"));
         assertThat(page.follow(quiet, "/watch", "key", "quiet")).isEmpty();
@@ -156,6 +158,7 @@ final class WatchCallTest {
     }
 
     @Test
+    @Tag("ci")
     void watcherWhoTakesItsLinesSlowly_isLetGo_whenTheStoreNeedsItsFiles(@TempDir Path directory) throws Exception {
         try (OpenConsole small = withQuota(directory)) {
             List<Key> keys =
@@ -176,6 +179,7 @@ final class WatchCallTest {
     }
 
     @Test
+    @Tag("ci")
     void watcherWhoWaitsForATurn_isLetGo_whenTheStoreNeedsItsFiles(@TempDir Path directory) {
         try (OpenConsole small = withQuota(directory)) {
             List<Key> keys =

@@ -30,6 +30,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.assertj.core.api.ThrowableAssert;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The service `Lease`, as a client sees it.
@@ -154,6 +155,7 @@ final class LeaseTest {
     }
 
     @Test
+    @Tag("ci")
     void expiry_isADeleteForWatchers() {
         grant(7, 2);
         attach(7, 1);

@@ -32,6 +32,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The service `Watch`, as a client sees it.
@@ -295,6 +296,7 @@ final class WatchTest {
     }
 
     @Test
+    @Tag("ci")
     void thousandsOfWatchers_eachGetTheirOwnEvents() {
         int count = 3000;
         IntStream.range(0, count).forEach(i -> call.ask(key("k" + i)));

@@ -41,6 +41,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -278,6 +279,7 @@ final class BackupHistoriesTest {
     }
 
     @Test
+    @Tag("ci")
     void manySmallRounds_leaveFewPiecesInABackup() throws IOException {
         try (Store store = open("data")) {
             BackupSchedule schedule = schedule(store, "data");
@@ -331,6 +333,7 @@ final class BackupHistoriesTest {
     }
 
     @Test
+    @Tag("ci")
     void oneConfiguration_servesTheFirstDayAndTheDisaster() throws Exception {
         Path key = folder.resolve("key");
         BackupKey.create(key);

@@ -42,6 +42,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -218,6 +219,7 @@ final class BackupScheduleTest {
     }
 
     @Test
+    @Tag("ci")
     void roundEverySecond_costsWhatHasChanged_andEveryKeptBackupStaysWhole() throws IOException {
         write("old/", 1000);
         keep = KeepPolicy.DEFAULT;
@@ -426,6 +428,7 @@ final class BackupScheduleTest {
     }
 
     @Test
+    @Tag("ci")
     void bucketThatHangs_holdsUpNoWrite_andKeepsNoFilesThatTheStoreNeeds() throws IOException {
         write("old/", 3000);
         duringNextUpload = () -> {

@@ -238,6 +238,7 @@ final class ContainerTest {
     }
 
     @Test
+    @Tag("ci")
     void singleServer_takesRootsPasswordOnce_andItsPublicNamesAtEachStart() throws Exception {
         Path password = Files.writeString(folder.resolve("password"), PASSWORD + "\r\n", StandardCharsets.UTF_16);
         List<String> shared = List.of("secure", "true", "root-password-file", password.toString());
@@ -257,6 +258,7 @@ final class ContainerTest {
     }
 
     @Test
+    @Tag("ci")
     void publicName_opensMetricsAndTheConsole_toAProxy() throws Exception {
         try (RunningServer server = RunningServer.start(config("data", "public-name", "db.example,longboat"), "test")) {
             int port = server.web().orElseThrow().listening().port();

@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -152,6 +153,7 @@ final class EtcdGatewayTest {
     }
 
     @Test
+    @Tag("ci")
     void withTls_aCertificateNamesAUserByGrpc_butNotThroughTheGateway() throws Exception {
         RunningServer server = servers.start(Map.of(Setting.SECURE, "true"));
         Authority authority = Authority.find(folder.resolve("data/tls")).orElseThrow();

@@ -54,6 +54,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -179,6 +180,7 @@ final class EtcdPortTest {
     }
 
     @Test
+    @Tag("ci")
     void vacuum_atOneNode_reachesAll_andNamesOneThatIsDown() throws Exception {
         List<RunningNode> nodes = startNodes();
         AtomicLong id = new AtomicLong(1);
@@ -233,6 +235,7 @@ final class EtcdPortTest {
     }
 
     @Test
+    @Tag("ci")
     void nodes_listEachOther_agreeOnHashes_andChangeTheirCluster() throws Exception {
         List<RunningNode> nodes = startNodes();
         List<ManagedChannel> channels =

@@ -17,11 +17,13 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A founder waits for a bucket that is away, but not for a mistake in its settings.
 final class FoundFromTest {
     @Test
+    @Tag("ci")
     void bucketThatIsAway_isTemporary_butMissingKeysAreNot() throws IOException {
         try (Socket notListening = new Socket()) {
             notListening.bind(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0));

@@ -90,6 +90,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,6 +99,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Goal: neither connections nor unread answers can use up the server. Method: the real network
 /// side, with room for two connections. Calls of `StallTimeout.look` take the place of time that
 /// passes.
+@Tag("ci")
 final class GrpcServerTest {
     private static final int MIB = 1 << 20;
     private static final int SLOW_READS = 70;

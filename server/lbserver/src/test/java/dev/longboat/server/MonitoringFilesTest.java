@@ -123,6 +123,7 @@ final class MonitoringFilesTest {
     }
 
     @Test
+    @Tag("ci")
     void storeOverItsQuota_saysThatItIsFull() throws Exception {
         try (EtcdServers servers = new EtcdServers(folder)) {
             RunningServer server = servers.start(Map.of(Setting.HTTP_PORT, "0", Setting.QUOTA, "8MiB"));

@@ -71,6 +71,7 @@ import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -181,6 +182,7 @@ final class ReplicaServicesTest {
 
     /// The node recovers before it would cut its callers off, so nothing else ends the text's read.
     @Test
+    @Tag("ci")
     void readsThatWaitInVainForALeader_areRefused() throws Exception {
         follower.store().barrier().join();
         follower.hold();
@@ -425,6 +427,7 @@ final class ReplicaServicesTest {
 
     /// G4, C9. The leader commits these writes, and its answers are lost.
     @Test
+    @Tag("ci")
     void writeWhoseAnswerIsLost_isToldAsUnknown_byEveryService() {
         List<String> removed = List.of("lost/del", "lost/all", "lost/remove");
         removed.forEach(key -> leader.store().put(key, "value"));

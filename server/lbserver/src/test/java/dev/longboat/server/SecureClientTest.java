@@ -29,6 +29,7 @@ import java.time.Instant;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -71,6 +72,7 @@ final class SecureClientTest {
     }
 
     @Test
+    @Tag("ci")
     void trustedServer_letsInWhoHasACertificateOrAPassword() throws Exception {
         try (RunningServer server = start(true)) {
             Path tls = folder.resolve("data/tls");

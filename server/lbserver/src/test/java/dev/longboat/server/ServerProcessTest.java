@@ -67,6 +67,7 @@ final class ServerProcessTest {
 
     /// Tests invariants V3 and V5.
     @Test
+    @Tag("ci")
     void server_saysWhereItIs_serves_andStopsWithStatusZero() throws IOException {
         try (ServerChild server = ServerChild.start(data())) {
             assertThat(server.screen().getFirst()).startsWith("Longboat ");

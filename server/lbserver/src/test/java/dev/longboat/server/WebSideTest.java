@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -96,6 +97,7 @@ final class WebSideTest {
 
     /// A visit is repeated if it finds no place.
     @Test
+    @Tag("ci")
     void rehearsal_asksOnlyForWhatTheConsoleAnswers() {
         WarmUp warmUp =
                 new WarmUp(server.web().orElseThrow().listening().sockets().getFirst());

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ final class EventStreamTest {
     private static final Duration LONG = Duration.ofHours(1);
 
     @Test
+    @Tag("ci")
     void waitForASilentClient_ends_whenTheSourceSaysSo(@TempDir Path directory) throws Exception {
         CompletableFuture<Boolean> sent = new CompletableFuture<>();
         Site site = _ -> new Answer.Events(sink -> {

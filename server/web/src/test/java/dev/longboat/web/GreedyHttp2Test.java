@@ -167,6 +167,7 @@ final class GreedyHttp2Test {
     }
 
     @Test
+    @Tag("ci")
     void burstOfShortRequestsThatAreReset_endsItsConnection_whenThereIsNoRoom() throws Exception {
         try (OpenWeb web = open(HOUR);
                 Socket socket = connect(web)) {
@@ -201,6 +202,7 @@ final class GreedyHttp2Test {
 
     /// The heads are let in while they are short, and get their answers all at once.
     @Test
+    @Tag("ci")
     void unreadAnswersOfOnePart_forWhichThereIsNoRoom_areLimited() throws Exception {
         Site site = _ -> new Answer.Bytes(200, "text/plain", new byte[60_000], Map.of());
         try (OpenWeb web = open(HOUR, Map.of("/site", site));
@@ -314,6 +316,7 @@ final class GreedyHttp2Test {
     }
 
     @Test
+    @Tag("ci")
     void streamWhoseResetCannotLeave_endsItsConnection() throws Exception {
         try (OpenWeb web = open(Duration.ofMillis(1));
                 Socket socket = connect(web)) {

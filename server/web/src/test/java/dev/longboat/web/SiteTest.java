@@ -29,6 +29,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -257,6 +258,7 @@ final class SiteTest {
 
     /// Tests invariant W6.
     @Test
+    @Tag("ci")
     void halfARequest_endsItsConnection_andHoldsUpNobody() throws Exception {
         try (Socket half = web.connect();
                 Socket halfABody = web.connect()) {
@@ -369,6 +371,7 @@ final class SiteTest {
 
     /// Tests invariant W6. What the network itself holds is a few MiB.
     @Test
+    @Tag("ci")
     void events_waitForAClientThatIsSlow_andEndIfItTakesNothing() throws Exception {
         try (Socket silent = web.connect()) {
             silent.getOutputStream().write("GET /api/v1/flood HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(UTF_8));

@@ -72,6 +72,7 @@ final class WebServerTest {
     }
 
     @Test
+    @Tag("ci")
     void metrics_areForThoseWhoMayReadEverything_onceThereAreUsers() throws Exception {
         String token = web.login();
         assertThat(web.get("/metrics").statusCode()).isEqualTo(401);

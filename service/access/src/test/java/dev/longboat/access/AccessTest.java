@@ -451,6 +451,7 @@ final class AccessTest extends AccessGround {
     }
 
     @Test
+    @Tag("ci")
     void damage_isLookedAtAgain_howeverManyChangesThereAre() {
         Principal root = root();
         AtomicInteger readings = new AtomicInteger();

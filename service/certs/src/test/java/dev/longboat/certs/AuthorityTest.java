@@ -26,6 +26,7 @@ import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -134,6 +135,7 @@ final class AuthorityTest {
     /// An operator's own authority may have a key of any of these kinds.
     @ParameterizedTest
     @ValueSource(strings = {"EC", "RSA", "Ed25519", "RSASSA-PSS"})
+    @Tag("ci")
     void keysOfEveryKind_canSign(String kind) throws Exception {
         KeyPairGenerator generator = KeyPairGenerator.getInstance(kind);
         if (kind.startsWith("RSA")) {

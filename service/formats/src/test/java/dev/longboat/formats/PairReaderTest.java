@@ -153,6 +153,7 @@ final class PairReaderTest {
     }
 
     @Test
+    @Tag("ci")
     void aliasesThatMultiply_areRefused() {
         String text = IntStream.range(1, 10)
                 .mapToObj(i -> "a" + i + ": &a" + i + " [" + ("*a" + (i - 1) + ", ").repeat(10) + "]\n")

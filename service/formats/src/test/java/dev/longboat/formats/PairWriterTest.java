@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -59,6 +60,7 @@ final class PairWriterTest {
 
     @ParameterizedTest
     @EnumSource(names = {"NDJSON", "JSON", "CSV"})
+    @Tag("ci")
     void anyBytes_comeBack(Format format) throws IOException {
         Random random = new Random(1);
         comesBack(

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,7 @@ final class S3FaultsTest {
     }
 
     @Test
+    @Tag("ci")
     void uploadThatIsNotRead_isEnded_logged_andSentAgain() throws IOException {
         byte[] piece = new byte[8 << 20];
         new Random(1).nextBytes(piece);
@@ -107,6 +109,7 @@ final class S3FaultsTest {
 
     @ParameterizedTest
     @CsvSource({"409,ConditionalRequestConflict", "412,PreconditionFailed", "400,RequestTimeout", "503,SlowDown"})
+    @Tag("ci")
     void create_thatIsRefusedThoughTheNameIsFree_isRepeated(int status, String code) throws IOException {
         try (S3Bucket bucket = openUsed(S3Timeouts.DEFAULTS)) {
             service.faults.add(MockS3.error(status, code));

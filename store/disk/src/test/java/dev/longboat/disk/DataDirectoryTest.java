@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -122,6 +123,7 @@ final class DataDirectoryTest {
     }
 
     @Test
+    @Tag("ci")
     void open_withAnyBitOfTheIdentityFlipped_isRefused() throws IOException {
         Disk buffered = new LinuxDisk(temporary, false);
         byte[] good = WORKED_EXAMPLE.getBytes(StandardCharsets.US_ASCII);

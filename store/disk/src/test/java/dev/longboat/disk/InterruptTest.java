@@ -48,6 +48,7 @@ final class InterruptTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("ci")
     void read_ofInterruptedThreads_disturbsNobody(boolean direct) throws Exception {
         LinuxDisk disk = new LinuxDisk(root, direct);
         byte[] content = fill(disk, "f");

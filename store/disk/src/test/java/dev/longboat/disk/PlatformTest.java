@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,6 +50,7 @@ final class PlatformTest {
     /// Flight Recorder has an event for each `force` of a channel, which is `F_FULLFSYNC` on a Mac.
     /// It has none for `FileDescriptor.sync` and `O_DSYNC`, which are not enough there.
     @Test
+    @Tag("ci")
     void everyDurableStep_onMacOs_isAForceOfAChannel() throws Exception {
         Path directory = Files.createDirectory(root.resolve("directory"));
         String recording = root.resolve("recording.jfr").toString();

@@ -22,6 +22,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -55,6 +56,7 @@ final class ProcessLocksTest {
     }
 
     @Test
+    @Tag("ci")
     void directory_heldHere_isRefusedToAnotherProcess_evenAfterASecondTryHere() throws Exception {
         try (DataDirectory _ = DataDirectory.open(root)) {
             assertThatThrownBy(() -> DataDirectory.open(root)).isInstanceOf(LockedException.class);

@@ -275,6 +275,7 @@ final class BackupTest {
     /// store at its new revision, or nothing. Some segments have so many live values that they stay
     /// as they were copied.
     @Test
+    @Tag("ci")
     void cutAnywhereInARestore_leavesAStoreOrNone() throws IOException {
         cutInRestore(STRIDE);
     }

@@ -23,6 +23,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -86,6 +87,7 @@ final class ContendedTransactionsTest {
     }
 
     @Test
+    @Tag("ci")
     void functionThatWaitsForARival_losesItsTurn_andRunsAgain() {
         AtomicBoolean first = new AtomicBoolean(true);
         store.transact(tx -> {

@@ -68,6 +68,7 @@ final class PresentCostTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("ci")
     void list_costsNoMoreThanGetsOfItsKeys_straightAfterTheDeletes_andAgainAfterAStart(Order order) {
         assertThat(list(View.NEWEST, order)).isEmpty();
         put(jobs(0, ALIVE + DEAD));

@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,6 +33,7 @@ final class ReliefTest {
 
     @ParameterizedTest
     @CsvSource({"true, 0", "false, 0", "true, 1000000000000"})
+    @Tag("ci")
     void steadyWriter_thatCompacts_isNeverRefused_andKeepsItsNewestHistory(boolean byQuota, long gap) {
         try (Store store = open(byQuota, A_DAY)) {
             store.put("first", "stays");
@@ -80,6 +82,7 @@ final class ReliefTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("ci")
     void fullStore_takesWritesAgain_afterADeleteAndACompactionAtItsRevision(boolean byQuota) {
         try (Store store = open(byQuota, A_DAY)) {
             fill(store, 1000);

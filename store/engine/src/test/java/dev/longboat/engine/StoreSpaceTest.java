@@ -116,6 +116,7 @@ final class StoreSpaceTest {
     /// notice it by itself.
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("ci")
     void purge_freesItsRoom_beforeAPutMustBeRefused(boolean byQuota) throws IOException {
         SimDisk disk = new SimDisk();
         StoreOptions.Builder options = OPTIONS.toBuilder().ballastBytes(1 << 20);
@@ -199,6 +200,7 @@ final class StoreSpaceTest {
 
     /// The upload stands for whatever takes room for a while, such as the old files of a reader.
     @Test
+    @Tag("ci")
     void storeThatHasExceededItsQuotaForAWhile_takesPutsAgain_whenItIsBackBelow() {
         SimDisk disk = new SimDisk();
         long whole;

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -83,6 +84,7 @@ final class StoreTest {
     }
 
     @Test
+    @Tag("ci")
     void manyKeys_surviveFlushesMergesAndReopening() {
         Random random = new Random(7);
         List<byte[]> values = new ArrayList<>();

@@ -19,6 +19,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests that the cost of one transaction for all writers is limited, and that the limit holds
@@ -39,6 +40,7 @@ final class TransactionBudgetTest {
     }
 
     @Test
+    @Tag("ci")
     void comparingTooManyKeys_isRefusedWithNothingDone_andSaysWhatToDo() {
         fill(3000);
         long revision = store.revision();

@@ -26,6 +26,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -102,6 +103,7 @@ final class UndosTest {
     }
 
     @Test
+    @Tag("ci")
     void keysThatFitNoRevision_comeBackInBatches() {
         for (int i = 0; i < 600; i++) {
             store.put("k".repeat(8000) + i, "new");

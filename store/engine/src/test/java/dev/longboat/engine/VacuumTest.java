@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,6 +47,7 @@ final class VacuumTest {
         "1, 40, horizon",
         "100, 400, horizon"
     })
+    @Tag("ci")
     void removedValue_isInNoFile_andTheRestStays(int repeats, int others, String way) {
         Map<Key, String> before;
         try (Store store = open(OPTIONS)) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.longboat.testkit.Effort;
 import dev.longboat.testkit.SimDisk;
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -36,6 +37,7 @@ class JournalCrashTest {
     @EnumSource(
             names = {"NONE", "FULL_BATCH_IS_NOT_TAKEN_BACK", "FAILED_SYNC_IS_RETRIED"},
             mode = EnumSource.Mode.EXCLUDE)
+    @Tag("ci")
     void plantedBug_isFound(PlantedBug bug) {
         assertThatThrownBy(() -> {
                     for (long seed = 1; seed <= SEEDS; seed++) {

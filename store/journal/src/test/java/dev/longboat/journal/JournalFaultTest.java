@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -28,6 +29,7 @@ class JournalFaultTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("ci")
     void failureOfAnyCall_losesNothingAcknowledged(CallKind kind) throws IOException {
         for (FaultEffect effect : effects(kind)) {
             long nth = 1;

@@ -41,6 +41,7 @@ class JournalFullDiskTest {
     }
 
     @Test
+    @Tag("ci")
     void plantedBug_fullBatchIsNotTakenBack_isFound() {
         assertThatThrownBy(() -> fillEverySize(PlantedBug.FULL_BATCH_IS_NOT_TAKEN_BACK, 1))
                 .isInstanceOf(AssertionError.class);

@@ -69,6 +69,7 @@ final class InterestTest {
 
     @ParameterizedTest
     @ValueSource(longs = {21, 22, 23, 24})
+    @Tag("ci")
     void cursorForTheEarlyPast_findsEveryOldRow_andSkipsBlocksOfNewerOnes(long seed) throws IOException {
         write(new Random(seed), 400);
         try (BlockCache cache = new BlockCache(4 << 20);

@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.NavigableMap;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The index stays small whatever the keys are (T10). Method: the longest keys, in the orders that
@@ -70,6 +71,7 @@ final class TableIndexTest {
     }
 
     @Test
+    @Tag("ci")
     void longKeysThatShareAlmostAll_areNotWrittenWholeForEachRow() throws IOException {
         NavigableMap<Rows.Place, Rows.Row> rows = Rows.model();
         byte[] shared = randomBytes(LONG);

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -91,12 +92,14 @@ final class InterfaceChangesTest {
             void hear();              | void hear(); default void end() {}  |
             // more                   | public void more() {}               |
             """)
+    @Tag("ci")
     void java_changed_isReportedUnlessOnlyAdded(String from, String to, @Nullable String fact, @TempDir Path scratch)
             throws Exception {
         check(JAVA, from, to, fact, source -> java(scratch, source, "public void stay() {}"));
     }
 
     @Test
+    @Tag("ci")
     void javaTypeThatIsOnlyExposed_changed_isReported(@TempDir Path scratch) throws Exception {
         check("public void stay() {}", "stay", "go", "Exposed: void stay()", members -> java(scratch, JAVA, members));
     }

@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -56,6 +57,7 @@ final class RecordedPassagesTest {
 
     @ParameterizedTest
     @MethodSource("sources")
+    @Tag("ci")
     void storeOrBackup_ofARelease_foundsACluster(Recording recording) throws IOException {
         boolean isBackup = recording.name().startsWith("backup-");
         Path source = recording.unpack(directory).resolve(isBackup ? "backup" : "data");
@@ -82,6 +84,7 @@ final class RecordedPassagesTest {
 
     @ParameterizedTest
     @MethodSource("clusters")
+    @Tag("ci")
     void node_ofARelease_isReadAndRecovered_andStaysAsItIs(Recording recording) throws IOException {
         Path node = recording.unpack(directory).resolve("n2");
         Map<Path, String> before = sums(node);

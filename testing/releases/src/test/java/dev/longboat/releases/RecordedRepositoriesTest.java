@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -30,6 +31,7 @@ final class RecordedRepositoriesTest {
 
     @ParameterizedTest
     @MethodSource("repositoriesAndArchives")
+    @Tag("ci")
     void newestBackup_ofARelease_isRestored(Recording recording) throws IOException {
         try (Processes processes = new Processes(recording.unpack(directory));
                 Store store = restore(processes, "backup")) {
@@ -48,6 +50,7 @@ final class RecordedRepositoriesTest {
 
     @ParameterizedTest
     @MethodSource("repositories")
+    @Tag("ci")
     void server_onTheStoreOfARelease_continuesItsRepository(Recording recording) throws IOException {
         try (Store store = RecordedStoresTest.open(recording.unpack(directory).resolve("data"))) {
             store.put("later", "yes");

@@ -49,6 +49,7 @@ final class RecordedServersTest {
     }
 
     @Test
+    @Tag("ci")
     void server_onAKilledStoreOfTheOlderFormat_upgradesAndServesIt(@TempDir Path directory) throws IOException {
         Recording recording = new Recording(Recording.OLDER, "zstd");
         int port = Ports.free();
@@ -106,6 +107,7 @@ final class RecordedServersTest {
 
     @ParameterizedTest
     @MethodSource("secure")
+    @Tag("ci")
     void authority_ofARelease_isReadAndSigns(Recording recording, @TempDir Path directory)
             throws IOException, GeneralSecurityException {
         Path tls = recording.unpack(directory).resolve("data/tls");

@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,6 +69,7 @@ final class RecordedStoresTest {
 
     @ParameterizedTest
     @MethodSource("stores")
+    @Tag("ci")
     void store_ofARelease_readsBackAndTakesWrites(Recording recording, @TempDir Path directory) throws IOException {
         Path data = recording.unpack(directory).resolve("data");
         StoreReport before = StoreVerifier.verify(data, _ -> {});
@@ -86,6 +88,7 @@ final class RecordedStoresTest {
     /// leaves out.
     @ParameterizedTest
     @MethodSource("olderStores")
+    @Tag("ci")
     void upgradedStore_keepsItsValues_whenSegmentsAreCollectedAndTablesCompacted(Recording recording)
             throws IOException {
         SimDisk disk = recording.disk();

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,6 +64,7 @@ final class ReleasedInterfacesTest {
     }
 
     @Test
+    @Tag("ci")
     void jsonFieldsRoutesAndMetrics_areKept(@TempDir Path scratch) throws Exception {
         checkKept(Interfaces.ofRunningServers(scratch));
     }
@@ -82,6 +84,7 @@ final class ReleasedInterfacesTest {
 
     @ParameterizedTest
     @MethodSource("releases")
+    @Tag("ci")
     void readmeAndExamples_compileAndPrintTheSame(String release, @TempDir Path scratch) throws Exception {
         Path sources = RELEASES.resolve(release).resolve("programs");
         assertThat(broken(release, "programs", Programs.run(library(release), sources, scratch)))
@@ -89,6 +92,7 @@ final class ReleasedInterfacesTest {
     }
 
     @Test
+    @Tag("ci")
     void firstRelease_withoutCompat_failsTheGate(@TempDir Path scratch) throws Exception {
         assertThat(broken(FIRST, "java", Interfaces.java(Build.present())))
                 .contains("dev.longboat.engine.Key: byte[] toBytes()");

@@ -13,6 +13,7 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +28,7 @@ final class EmbeddedEngineTest {
     }
 
     @Test
+    @Tag("ci")
     void otherBuild_hasClassesOfItsOwnAndWorks() throws Exception {
         Path launcher = launcher();
         Manifest manifest = new Manifest();

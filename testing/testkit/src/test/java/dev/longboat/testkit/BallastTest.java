@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -70,6 +71,7 @@ final class BallastTest {
     }
 
     @Test
+    @Tag("ci")
     void powerCutAnywhere_leavesAWholeBallastUnderItsName_orNone() throws IOException {
         SimDisk disk = new SimDisk();
         int[] states = new int[2];

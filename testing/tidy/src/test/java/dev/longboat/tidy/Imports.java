@@ -7,6 +7,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -19,6 +20,9 @@ record Imports(List<String> order) {
 
     /// The modules that only tests may import, whatever their position in the order.
     private static final Set<String> FOR_TESTS = Set.of("testkit", "races");
+
+    /// What [#module] has found, since each rule asks for it at every reference.
+    private static final Map<JavaClass, String> MODULES = new ConcurrentHashMap<>();
 
     Imports {
         order = List.copyOf(order);
@@ -34,6 +38,10 @@ record Imports(List<String> order) {
     /// Returns the module in which a class was compiled, or an empty string if the class is not
     /// ours. Of a class that was not read from a module's directory, the package decides.
     static String module(JavaClass type) {
+        return MODULES.computeIfAbsent(type, Imports::findModule);
+    }
+
+    private static String findModule(JavaClass type) {
         JavaClass element = type.getBaseComponentType();
         String name = element.getPackageName();
         if (!name.startsWith(OURS)) {

@@ -16,10 +16,12 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Checks the order of the modules and the limits of each in compiled classes (H1, H2, H3, H6), and
 /// that each of these rules finds a violation (H5).
+@Tag("ci")
 final class ModulesTest {
     private static final Repository REPOSITORY = Repository.here();
     private static final Imports IMPORTS = new Imports(REPOSITORY.modules());

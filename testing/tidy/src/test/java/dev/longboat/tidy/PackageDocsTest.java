@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Checks that the package doc of every module is complete, and that a test cites each of its
@@ -35,6 +36,7 @@ final class PackageDocsTest {
     }
 
     @Test
+    @Tag("ci")
     void everyInvariant_isCitedByATestOfItsModuleOrOfThoseThatHoldTheWhole() {
         Stream<String> uncited = packageDocs().flatMap(doc -> {
             String module = doc.source().module();

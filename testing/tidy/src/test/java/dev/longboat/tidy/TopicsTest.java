@@ -12,12 +12,14 @@ import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Checks the modules that are divided by topic: their packages are small, and have no cycle among
 /// them.
+@Tag("ci")
 final class TopicsTest {
     /// The most top-level types in one package.
     private static final long TYPES_MAX = 25;

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A command may end whenever it likes, also before it has read what is written to it.
@@ -34,6 +35,7 @@ final class ChildProcessTest {
     }
 
     @Test
+    @Tag("ci")
     void program_ofAProcessThatIsKilled_endsWithAllThatItHasStarted() throws IOException {
         String java = ProcessHandle.current().info().command().orElseThrow();
         Process holder =

@@ -183,6 +183,7 @@ final class AccessServiceTest {
     }
 
     @Test
+    @Tag("ci")
     void aLoginAfterFailures_waitsAndThenSucceeds() {
         AccessGrpc.AccessBlockingStub root = root();
         for (int i = 0; i < 3; i++) {

@@ -41,6 +41,7 @@ import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -318,6 +319,7 @@ final class SessionTest {
     /// A set of a few bytes takes far more than these on the heap while it waits. So the sets of
     /// one connection are refused before they fill the heap, even if the disk hangs.
     @Test
+    @Tag("ci")
     void smallSetsThatWaitForTheDisk_areRefusedInTime() throws Exception {
         SimDisk disk = new SimDisk();
         CountDownLatch released = new CountDownLatch(1);

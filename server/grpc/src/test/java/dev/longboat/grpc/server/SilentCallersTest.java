@@ -48,6 +48,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -269,6 +270,7 @@ final class SilentCallersTest {
 
     /// Each of its pieces keeps a whole segment of the journal, with all the garbage in it.
     @Test
+    @Tag("ci")
     void uploadThatDrips_endsWhenTheStoreNeedsTheRoom(@TempDir Path directory) {
         try (OpenService small = withQuota(directory)) {
             Unread<SetStreamRequest, ?> upload =
@@ -292,11 +294,13 @@ final class SilentCallersTest {
     }
 
     @Test
+    @Tag("ci")
     void rangeThatIsReadSlowly_endsWhenTheStoreNeedsItsFiles(@TempDir Path directory) {
         endsWhenTheStoreNeedsItsFiles(directory, this::range);
     }
 
     @Test
+    @Tag("ci")
     void watchThatIsReadSlowly_endsWhenTheStoreNeedsItsFiles(@TempDir Path directory) {
         WatchRequest request = WatchRequest.newBuilder()
                 .setPrefix(bytes("r"))

@@ -24,6 +24,7 @@ import java.util.Iterator;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,6 +45,7 @@ final class ValueStreamsTest {
 
     /// G1, G5.
     @Test
+    @Tag("ci")
     void stream_storesWhatGetStreamReads() {
         int[][] cases = {
             {0, 1},

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -248,6 +249,7 @@ final class WatchTest {
     }
 
     @Test
+    @Tag("ci")
     void watchThatIsNotRead_holdsABoundedPart_andMissesNothing() {
         Iterator<WatchResponse> watch = watch(prefix("k"));
         watch.next();

@@ -49,6 +49,7 @@ final class WorkerTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 16})
+    @Tag("ci")
     void serverThatForgetsEverything_isSeen(int window) throws Exception {
         workAndCut(window);
         try (MemoryServer empty = MemoryServer.start()) {

@@ -10,6 +10,7 @@ import dev.longboat.rig.Connection;
 import dev.longboat.rig.Door;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -28,6 +29,7 @@ final class CheckedClientTest {
 
     @ParameterizedTest
     @EnumSource(names = {"NATIVE", "SESSION"})
+    @Tag("ci")
     void serverThatAnswersRight_isFoundRight(Door door) throws IOException {
         CheckedClient client = new CheckedClient(door, PREFIX, 10, 7, tally);
         client.run(server.endpoint(), 400);

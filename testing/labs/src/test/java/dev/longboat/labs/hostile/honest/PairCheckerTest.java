@@ -33,6 +33,7 @@ final class PairCheckerTest {
     }
 
     @Test
+    @Tag("ci")
     void serverThatKeepsItsWord_isFoundRight() {
         act();
         checker.verify();
@@ -86,6 +87,7 @@ final class PairCheckerTest {
     }
 
     @Test
+    @Tag("ci")
     void keyThatIsGone_isSeen() {
         act();
         try (LongboatClient other = TestClients.connect(server.endpoint());
