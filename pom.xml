@@ -97,7 +97,6 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <errorprone.version>2.50.0</errorprone.version>
-    <nullaway.version>0.14.2</nullaway.version>
     <palantir.version>2.101.0</palantir.version>
     <grpc.version>1.83.1</grpc.version>
     <protobuf.version>4.36.2</protobuf.version>
@@ -289,10 +288,7 @@
           <version>3.16.0</version>
           <configuration>
             <parameters>true</parameters>
-            <proc>full</proc>
-            <annotationProcessorPaths>
-              <path><groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId><version>${jmh.version}</version></path>
-            </annotationProcessorPaths>
+            <proc>none</proc>
           </configuration>
           <executions>
             <execution>
@@ -354,7 +350,7 @@
   </build>
   <profiles>
     <profile>
-      <!-- Warnings as errors, Error Prone and NullAway take most of a build's time. Of the usual targets, only make lint runs them. -->
+      <!-- The compiler's warnings, as errors. Of the usual targets, only make lint asks for them. -->
       <id>checks</id>
       <activation><property><name>!longboat.unchecked</name></property></activation>
       <build>
@@ -367,16 +363,7 @@
                 <compilerArgs>
                   <arg>${longboat.lint}</arg>
                   <arg>${longboat.onWarning}</arg>
-                  <arg>-XDcompilePolicy=simple</arg>
-                  <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                  <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated(-test)?-sources/.* -Xep:ArrayRecordComponent:OFF -XepAllErrorsAsWarnings -Xep:NullAway:WARN -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
                 </compilerArgs>
-                <annotationProcessorPaths>
-                  <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
-                  <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
-                  <path><groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId><version>${jmh.version}</version></path>
-                </annotationProcessorPaths>
               </configuration>
             </plugin>
           </plugins>

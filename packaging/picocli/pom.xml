@@ -41,10 +41,8 @@
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <proc>none</proc>
           <showWarnings>false</showWarnings>
           <compilerArgs combine.self="override"/>
-          <annotationProcessorPaths combine.self="override"/>
         </configuration>
       </plugin>
     </plugins>

@@ -51,12 +51,10 @@
       </plugin>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
-        <!-- All of this module is generated: no lint, no Error Prone. -->
+        <!-- All of this module is generated: no warnings. -->
         <configuration>
           <showWarnings>false</showWarnings>
-          <proc>none</proc>
           <compilerArgs combine.self="override"/>
-          <annotationProcessorPaths combine.self="override"/>
         </configuration>
       </plugin>
     </plugins>

@@ -45,7 +45,8 @@
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <annotationProcessorPaths combine.children="append">
+          <proc>full</proc>
+          <annotationProcessorPaths>
             <path><groupId>org.openjdk.jcstress</groupId><artifactId>jcstress-core</artifactId><version>${jcstress.version}</version></path>
           </annotationProcessorPaths>
         </configuration>
