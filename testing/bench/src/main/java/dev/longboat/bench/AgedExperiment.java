@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 /// Measures lists, counts, locks and queues in a store with a day of history, beside etcd and
 /// beside a store with a tenth of that history. Confined to the main thread.
 @Command(
-        name = "aged",
+        name = AgedExperiment.NAME,
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = {
@@ -32,6 +32,8 @@ import picocli.CommandLine.Option;
             "Exits with 1 if a call is refused or an aim is missed. scripts/etcd-tool etcd installs etcd."
         })
 final class AgedExperiment implements Callable<Integer> {
+    static final String NAME = "aged";
+
     private static final int CANNOT_RUN = 77;
     private static final int WARM_UP_OBJECTS = 1000;
     private static final double WARM_UP_DAYS = 0.002;
@@ -92,6 +94,15 @@ final class AgedExperiment implements Callable<Integer> {
     @Option(names = "--lbserver", paramLabel = "FILE", description = "The lbserver of another build.")
     private Path lbserver = ServerSettings.ours();
 
+    @Option(names = "--ignore-aims", description = "Exit with 0 although an aim for the speed is missed.")
+    private boolean ignoreAims;
+
+    @Option(names = "--out", paramLabel = "DIR", description = "Where the results go (default ${DEFAULT-VALUE}).")
+    private Path out = Path.of("target", "bench");
+
+    @Option(names = "--resume", description = "Measure nothing if a run without refusals has left its results there.")
+    private boolean resume;
+
     private final AgedReport report = new AgedReport();
     private final List<AgedServer> servers = new ArrayList<>();
     private final long startNanos = System.nanoTime();
@@ -99,6 +110,12 @@ final class AgedExperiment implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         checkOptions();
+        Results results = new Results(out);
+        Rows earlier = results.rows(Sheet.AGED);
+        if (resume && !earlier.isEmpty() && earlier.most("refused") == 0) {
+            AgedReport.table(earlier).print();
+            return 0;
+        }
         if (!without.contains(Part.ETCD)) {
             Optional<String> missing = Peer.ETCD.missing();
             if (missing.isPresent()) {
@@ -124,10 +141,13 @@ final class AgedExperiment implements Callable<Integer> {
                 server.close();
             }
         }
+        results.forget(NAME);
+        results.append(Sheet.AGED, report.rows());
+        Facts.write(results, NAME, days + " days of history, " + seconds + " s for each job", List.of());
         System.out.println(
                 "\nEvery response was right. Aims missed: " + report.misses().size());
         report.misses().forEach(System.out::println);
-        return report.misses().isEmpty() ? 0 : 1;
+        return report.misses().isEmpty() || (ignoreAims && !report.hasRefusals()) ? 0 : 1;
     }
 
     private void checkOptions() {

@@ -15,6 +15,8 @@ final class AgedReport {
     static final String ETCD = "etcd";
     static final String TENTH = "a tenth";
 
+    private static final String WARM = "warm";
+    private static final String RESTARTED = "restarted";
     private static final int MEDIAN = 50;
     private static final int TAIL = 95;
     private static final int LONGEST = 100;
@@ -24,6 +26,7 @@ final class AgedReport {
     private final List<List<String>> warm = new ArrayList<>();
     private final List<List<String>> restarted = new ArrayList<>();
     private final List<String> misses = new ArrayList<>();
+    private final List<Row> rows = new ArrayList<>();
 
     /// Adds the figures of a job, and returns them as a line.
     ///
@@ -43,6 +46,9 @@ final class AgedReport {
                     number(times.first().millis(LONGEST)),
                     number(times.writer().millis(LONGEST)),
                     "" + times.refusals().size()));
+            rows.add(row(job, server, WARM, times)
+                    .with("p50_ms", calls.millis(MEDIAN))
+                    .with("p95_ms", calls.millis(TAIL)));
             line.add(server + " " + number(calls.millis(MEDIAN)) + " ms");
             noteRefusals(job, server, times);
             compare(job, ours, server, calls);
@@ -70,11 +76,67 @@ final class AgedReport {
                 number(times.first().millis(LONGEST)),
                 number(times.writer().millis(LONGEST)),
                 "" + times.refusals().size()));
+        rows.add(row(job, server, RESTARTED, times).with("start_ms", startup.toMillis()));
         noteRefusals(job + " after a restart", server, times);
     }
 
     private void noteRefusals(String job, String server, Times times) {
         times.refusals().stream().findFirst().ifPresent(why -> misses.add(job + ": " + server + " refused: " + why));
+    }
+
+    private static Row row(String job, String server, String phase, Times times) {
+        return Row.EMPTY
+                .with("experiment", AgedExperiment.NAME)
+                .with("job", job.replace(',', ':'))
+                .with("system", server)
+                .with("phase", phase)
+                .with("first_ms", times.first().millis(LONGEST))
+                .with("writer_max_ms", times.writer().millis(LONGEST))
+                .with("refused", times.refusals().size());
+    }
+
+    /// Returns the figures as rows of [Sheet#AGED].
+    List<Row> rows() {
+        return List.copyOf(rows);
+    }
+
+    boolean hasRefusals() {
+        return rows.stream().anyMatch(row -> row.whole("refused") > 0);
+    }
+
+    /// Returns the summary of [Sheet#AGED] for a page, with a row for each job.
+    static Grid table(Rows figures) {
+        List<List<String>> lines = new ArrayList<>();
+        figures.by(row -> row.text("job"))
+                .forEach((job, all) -> lines.add(List.of(
+                        job,
+                        cell(all, LONGBOAT, WARM, "p50_ms", "p95_ms"),
+                        cell(all, ETCD, WARM, "p50_ms", "p95_ms"),
+                        cell(all, TENTH, WARM, "p50_ms", "p95_ms"),
+                        cell(all, LONGBOAT, RESTARTED, "start_ms", "first_ms", "writer_max_ms"),
+                        cell(all, ETCD, RESTARTED, "start_ms", "first_ms", "writer_max_ms"))));
+        return new Grid(
+                List.of(
+                        "job, ms",
+                        "Longboat: median · p95",
+                        "etcd",
+                        "with a tenth of the history",
+                        "Longboat: start · first call · the writer's longest wait",
+                        "etcd"),
+                lines);
+    }
+
+    private static String cell(Rows job, String server, String phase, String... columns) {
+        StringJoiner cell = new StringJoiner(" · ").setEmptyValue("-");
+        for (Row row : job.where("system", server).where("phase", phase)) {
+            for (String column : columns) {
+                cell.add(number(row.number(column)));
+            }
+            if (row.whole("refused") > 0) {
+                cell.add(row.whole("refused") + " refused");
+            }
+        }
+        return cell.toString();
     }
 
     List<String> misses() {

@@ -1,6 +1,8 @@
 package dev.longboat.bench;
 
+import dev.longboat.rig.Scratch;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,13 +20,18 @@ import picocli.CommandLine.Option;
         sortOptions = false,
         description = "The experiments, plots and the report. What --out holds already is not measured again.")
 final class AllExperiments implements Callable<Integer> {
-    @Option(names = "--report", description = "All figures that the docs mark, in about 23 minutes instead of a few.")
+    @Option(
+            names = "--report",
+            description = "All figures that the docs mark, in about 50 minutes and with 50 GB of disk.")
     private boolean report;
 
-    @Option(names = "--full", description = "An hour and a half, and 45 GB of disk, instead of a few minutes.")
+    @Option(names = "--full", description = "An hour and a half, and 50 GB of disk, instead of a few minutes.")
     private boolean full;
 
-    @Option(names = "--trial", description = "With --report: tiny stores and slices, to see that every part runs.")
+    @Option(
+            names = "--trial",
+            description = "With --report: tiny stores and slices, to see that every part runs. Fills no page, and"
+                    + " keeps its results in trial/ below --out.")
     private boolean trial;
 
     @Option(names = "--list", description = "Print the parts and how long they may take, and measure nothing.")
@@ -42,12 +49,13 @@ final class AllExperiments implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         List<Plan.Part> parts = parts();
-        Results results = new Results(out);
+        Results results = new Results(trial ? out.resolve("trial") : out);
         if (list) {
             times(parts, results).print();
             return 0;
         }
         ReportCommand.checkPages(pages);
+        checkFreeSpace(parts, results, Files.getFileStore(Scratch.parent()).getUsableSpace());
         int worst = 0;
         for (int i = 0; i < parts.size(); i++) {
             Plan.Part part = parts.get(i);
@@ -62,7 +70,7 @@ final class AllExperiments implements Callable<Integer> {
             }
         }
         times(parts, results).print();
-        ReportCommand.make(results, pages);
+        ReportCommand.make(results, trial ? List.of() : pages);
         return worst;
     }
 
@@ -75,6 +83,18 @@ final class AllExperiments implements Callable<Integer> {
             parts.addAll(Plan.PERFORMANCE);
         }
         return trial ? parts.stream().map(Plan.Part::trial).toList() : parts;
+    }
+
+    /// Refuses a plan with a part that is still to run and would fill the disk.
+    static void checkFreeSpace(List<Plan.Part> parts, Results results, long freeBytes) throws IOException {
+        long freeGigabytes = freeBytes / 1_000_000_000;
+        for (Plan.Part part : parts) {
+            if (part.gigabytes() > freeGigabytes && runs(part, results).isEmpty()) {
+                throw new IllegalArgumentException("'" + part.command() + "' needs " + part.gigabytes() + " GB, and "
+                        + Scratch.parent() + " has " + freeGigabytes + " GB free. Free some space, or set"
+                        + " LB_JAVA_OPTS=-Dlongboat.bench.directory=DIR");
+            }
+        }
     }
 
     /// A part is never done while a system is left out, because that may have been installed since.
@@ -92,7 +112,7 @@ final class AllExperiments implements Callable<Integer> {
 
     private int run(Plan.Part part, Results results) throws IOException {
         List<String> words = new ArrayList<>(List.of(part.command().split(" ")));
-        words.addAll(List.of("--resume", "--out=" + out));
+        words.addAll(List.of("--resume", "--out=" + results.directory()));
         long startNanos = System.nanoTime();
         int status = new CommandLine(new LbBench()).execute(words.toArray(String[]::new));
         double seconds = (System.nanoTime() - startNanos) / 1e9;

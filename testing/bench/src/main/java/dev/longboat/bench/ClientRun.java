@@ -90,7 +90,11 @@ final class ClientRun {
     void tick(LiveLine line) {
         if (System.nanoTime() - lastNanos >= TICK_NANOS) {
             gather();
-            line.show(ticks.getLast());
+            if (workload.operations() > 0) {
+                line.show(allReads.getTotalCount() + allWrites.getTotalCount(), workload.operations());
+            } else {
+                line.show(ticks.getLast());
+            }
         }
     }
 

@@ -62,10 +62,13 @@ final class Fill implements Callable<Integer> {
     /// Stores all pairs of a dataset durably, through one session.
     static void store(Dataset dataset, String endpoint) throws IOException {
         Deque<CompletableFuture<Answer>> underWay = new ArrayDeque<>();
+        LiveLine line = LiveLine.here();
+        line.begin("loading");
         try (Connection connection = Door.SESSION.open(endpoint, WINDOW)) {
             for (long i = 0; i < dataset.pairs() || !underWay.isEmpty(); i++) {
                 if (i < dataset.pairs()) {
                     underWay.add(connection.write(List.of(dataset.pair(i).change())));
+                    line.show(i, dataset.pairs());
                 }
                 if (i >= dataset.pairs() || underWay.size() == WINDOW) {
                     Answer answer = underWay.remove().join();
@@ -75,5 +78,6 @@ final class Fill implements Callable<Integer> {
                 }
             }
         }
+        line.end();
     }
 }

@@ -4,22 +4,26 @@ import java.io.Console;
 import java.io.PrintStream;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /// The line at the bottom of a terminal that shows the progress of a run. Without a terminal it
-/// shows nothing. Confined to the thread that measures.
+/// prints a line every ten seconds. Confined to the thread that measures.
 final class LiveLine {
     private static final int WIDTH = 100;
+    private static final long LOG_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long REDRAW_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final PrintStream out;
     private final boolean isTerminal;
     private String what = "";
+    private long shownNanos = System.nanoTime();
 
     LiveLine(PrintStream out, boolean isTerminal) {
         this.out = out;
         this.isTerminal = isTerminal;
     }
 
-    /// Returns a line on standard error, which shows something only if this process has a terminal.
+    /// Returns a line on standard error.
     static LiveLine here() {
         return new LiveLine(
                 System.err,
@@ -33,7 +37,7 @@ final class LiveLine {
 
     /// Shows the newest tick of a run.
     void show(Measured.Tick tick) {
-        draw(String.format(
+        update(String.format(
                 Locale.ROOT,
                 "%s  %.1f s  %,.0f/s  p50 %,.0f us  p99 %,.0f us",
                 what,
@@ -43,9 +47,31 @@ final class LiveLine {
                 tick.p99Micros()));
     }
 
+    /// Shows how far a run with a known number of operations has come.
+    void show(long done, long total) {
+        if (isDue()) {
+            update(String.format(Locale.ROOT, "%s  %,d of %,d  %d %%", what, done, total, 100 * done / total));
+        }
+    }
+
     /// Clears the line, to make room for output that stays.
     void end() {
         draw("");
+    }
+
+    private boolean isDue() {
+        return System.nanoTime() - shownNanos >= (isTerminal ? REDRAW_NANOS : LOG_NANOS);
+    }
+
+    private void update(String line) {
+        if (isDue()) {
+            shownNanos = System.nanoTime();
+            if (isTerminal) {
+                draw(line);
+            } else {
+                out.println(line);
+            }
+        }
     }
 
     private void draw(String line) {

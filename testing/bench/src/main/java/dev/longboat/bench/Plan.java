@@ -6,14 +6,20 @@ import java.util.List;
 final class Plan {
     private static final String SHORT = " --slices=3 --seconds=0.7 --warm-up=1 --settle=6";
     private static final String FULL = " --slices=3 --seconds=3 --warm-up=2";
-    private static final String MANY_SLICES = " --slices=5 --seconds=0.3 --warm-up=0.4";
-    private static final String MORE_SLICES = " --slices=9 --seconds=0.3 --warm-up=0.5";
+    private static final String THREE_SLICES = " --slices=3 --seconds=1 --warm-up=0.4";
+    private static final String FIVE_SLICES = " --slices=5 --seconds=1 --warm-up=0.5";
+    private static final String BESIDE_PEERS = " --batch=100 --gets=1000 --systems=longboat,etcd,redis";
 
     /// One run of an experiment.
     ///
     /// @param command its arguments
     /// @param seconds about how long it takes on two cores
-    record Part(String command, int seconds) {
+    /// @param gigabytes about how much free disk space it needs
+    record Part(String command, int seconds, int gigabytes) {
+        Part(String command, int seconds) {
+            this(command, seconds, 2);
+        }
+
         /// Returns this part with so little data and time that it only shows whether it runs.
         Part trial() {
             String tiny = command.replaceAll("--pairs=(\\d+)000\\b", "--pairs=$1")
@@ -22,6 +28,7 @@ final class Plan {
                     .replaceAll("--(slices|rounds)=\\S+", "--$1=1")
                     .replaceAll("--(seconds|traffic)=\\S+", "--$1=0.05")
                     .replaceAll("--(warm-up|settle)=\\S+", "--$1=0")
+                    .replaceAll("--days=\\S+", "--days=0.001 --objects=1000 --scenes=lock,churn")
                     .replaceAll("--gets=\\S+", "--gets=20");
             return new Part(tiny, 15);
         }
@@ -42,38 +49,35 @@ final class Plan {
             new Part("engine --pairs=100000" + FULL, 600),
             new Part("overwrite", 360),
             new Part("prefix", 70),
-            new Part("restart --pairs=100000,1000000 --systems=longboat,etcd,redis", 1300),
-            new Part("restart --pairs=10000000 --systems=longboat", 500));
+            new Part("restart --pairs=100000,1000000 --systems=longboat,etcd,redis", 1300, 12),
+            new Part("restart --pairs=10000000 --systems=longboat", 600, 50));
 
-    /// The same figures with short slices and smaller stores.
+    /// The same figures with slices of a second, and smaller stores except in experiment 2.
     static final List<Part> REPORT = List.of(
-            new Part("latency --reuse --data-bytes=16m --settle=45" + MANY_SLICES, 250),
-            new Part("scale --pairs=10000 --clients=1,2,8,32,64 --settle=45" + MANY_SLICES, 190),
-            new Part(
-                    "restart --pairs=100000 --value-bytes=1k --batch=100 --times=2 --gets=1000"
-                            + " --systems=longboat,etcd,redis",
-                    85),
-            new Part(
-                    "restart --pairs=1000000 --value-bytes=1k --batch=100 --times=1 --gets=1000"
-                            + " --systems=longboat,etcd,redis",
-                    170),
-            new Part("engine --pairs=10000 --settle=6" + MANY_SLICES, 110),
-            new Part("engine --pairs=100000 --reads=100 --systems=store,rocksdb --settle=0" + MANY_SLICES, 25),
+            new Part("latency --reuse --data-bytes=16m --settle=45" + THREE_SLICES, 390),
+            new Part("scale --pairs=10000 --clients=1,2,8,32,64 --settle=45" + THREE_SLICES, 280),
+            new Part("restart --pairs=100000 --times=2" + BESIDE_PEERS, 80),
+            // Ten million would exceed etcd's quota of 8 GiB, and Redis keeps all pairs in memory.
+            new Part("restart --pairs=1000000 --times=1" + BESIDE_PEERS, 330, 12),
+            new Part("restart --pairs=10000000 --times=2 --gets=1000 --systems=longboat", 600, 50),
+            new Part("engine --pairs=10000 --settle=6" + THREE_SLICES, 170),
+            new Part("engine --pairs=100000 --reads=100 --systems=store,rocksdb --settle=0" + THREE_SLICES, 25),
             new Part("overwrite --pairs=32000 --rounds=6", 55),
             new Part("prefix --pairs=64000 --rounds=3", 40));
 
     /// The figures of docs/performance.md that are not in the report.
     static final List<Part> PERFORMANCE = List.of(
-            new Part("three-nodes --pairs=2000 --traffic=30 --settle=75" + MORE_SLICES, 220),
+            new Part("three-nodes --pairs=2000 --traffic=30 --settle=75" + FIVE_SLICES, 230),
             new Part(
                     "scale --as=" + Ratios.PUTS + " --systems=longboat,etcd --value-bytes=512 --pairs=5000 --reads=0"
-                            + " --clients=1,32 --settle=45" + MORE_SLICES,
+                            + " --clients=1,32 --settle=45" + FIVE_SLICES,
                     70),
             new Part(
                     "engine --as=" + Ratios.EMBEDDED + " --systems=store,rocksdb,lmdb,disk --value-bytes=128"
-                            + " --pairs=10000 --clients=1 --settle=6" + MORE_SLICES,
+                            + " --pairs=10000 --clients=1 --settle=6" + FIVE_SLICES,
                     60),
-            new Part("growth --changes=100000,1000000", 160));
+            new Part("growth --changes=100000,1000000", 120),
+            new Part("aged --days=1 --seconds=4 --warm-up=3 --ignore-aims", 420, 6));
 
     private Plan() {}
 }

@@ -59,7 +59,11 @@ final class ReportCommand implements Callable<Integer> {
         Path directory = results.directory();
         Path plots = directory.resolve("plots");
         Map<String, String> titles = Charts.draw(results, plots);
-        Map<String, Grid> tables = Tables.all(results);
+        Map<String, Grid> tables = new LinkedHashMap<>(Tables.all(results));
+        Rows aged = results.rows(Sheet.AGED);
+        if (!aged.isEmpty()) {
+            tables.put(AgedExperiment.NAME, AgedReport.table(aged));
+        }
         Map<String, String> facts = Facts.read(directory);
         Path html = directory.resolve("report.html");
         Files.writeString(html, Paper.html(report(facts, titles, tables), directory));

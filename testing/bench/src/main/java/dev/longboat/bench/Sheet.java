@@ -26,6 +26,8 @@ enum Sheet {
     PREFIXES("prefixes.csv", Sheet.CELL, "slice seconds user_bytes server_cpu_s extra_rss_bytes"),
     /// A row has one figure of a job in a store of one size.
     GROWTH("growth.csv", "experiment changes job figure", "amount"),
+    /// A row has the times of a job at a server with a long history, warm or after a restart.
+    AGED("aged.csv", "experiment job system phase", "p50_ms p95_ms start_ms first_ms writer_max_ms refused"),
     /// A row names a part of a [Plan] that has ended well, and says how long it took.
     PARTS("parts.csv", "command", "seconds"),
     /// A row names a system that was left out, and says why.

@@ -1,8 +1,10 @@
 package dev.longboat.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -28,18 +30,49 @@ final class PlanTest {
     @Test
     void partsThatAreDone_areNotRunAgain() throws IOException {
         Results results = new Results(directory);
-        results.append(
-                Sheet.PARTS,
-                Plan.BRIEF.stream()
-                        .map(part -> Row.EMPTY
-                                .with("command", part.command().replace(',', '+'))
-                                .with("seconds", 1))
-                        .toList());
+        markDone(results, Plan.BRIEF);
 
         assertThat(LbBench.program().execute("all", "--out=" + directory)).isZero();
 
         assertThat(results.rows(Sheet.FIGURES)).isEmpty();
         assertThat(directory.resolve("report.html")).exists();
+    }
+
+    @Test
+    void trial_leavesPagesAndRealResultsAlone() throws IOException {
+        String text = "<!-- figures: restarts -->\nreal\n<!-- end of figures -->\n";
+        Path page = Files.writeString(directory.resolve("page.md"), text);
+        markDone(
+                new Results(directory.resolve("trial")),
+                Stream.concat(Plan.REPORT.stream(), Plan.PERFORMANCE.stream())
+                        .map(Plan.Part::trial)
+                        .toList());
+
+        assertThat(LbBench.program().execute("all", "--report", "--trial", "--out=" + directory, "--page=" + page))
+                .isZero();
+
+        assertThat(page).hasContent(text);
+        assertThat(directory.resolve("report.html")).doesNotExist();
+    }
+
+    @Test
+    void partThatWouldFillTheDisk_isRefused_unlessItIsDone() throws IOException {
+        Results results = new Results(directory);
+        assertThatThrownBy(() -> AllExperiments.checkFreeSpace(Plan.REPORT, results, 40_000_000_000L))
+                .hasMessageContainingAll("--pairs=10000000", "needs 50 GB", "40 GB free");
+
+        markDone(results, Plan.REPORT);
+        AllExperiments.checkFreeSpace(Plan.REPORT, results, 0);
+    }
+
+    private static void markDone(Results results, List<Plan.Part> parts) throws IOException {
+        results.append(
+                Sheet.PARTS,
+                parts.stream()
+                        .map(part -> Row.EMPTY
+                                .with("command", part.command().replace(',', '+'))
+                                .with("seconds", 1))
+                        .toList());
     }
 
     @Test

@@ -39,8 +39,7 @@ public final class Child implements Closeable {
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
         builder.environment().putAll(environment);
-        this.process = builder.start();
-        Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(process::destroyForcibly));
+        this.process = ExitCleanup.open(builder::start, started -> () -> kill(started));
         process.getOutputStream().close();
     }
 
@@ -85,6 +84,10 @@ public final class Child implements Closeable {
 
     /// Kills the process with SIGKILL, whatever it is doing. Returns when it is gone.
     public void kill() {
+        kill(process);
+    }
+
+    private static void kill(Process process) {
         process.destroyForcibly();
         process.onExit().join();
     }
@@ -124,5 +127,6 @@ public final class Child implements Closeable {
         if (isAlive()) {
             kill();
         }
+        ExitCleanup.forget(process);
     }
 }

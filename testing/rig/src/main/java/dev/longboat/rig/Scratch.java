@@ -9,18 +9,22 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A directory for one measurement, removed when closed. Confined to the thread that made it.
+/// A directory for one measurement, removed when closed or when the process ends. Confined to the
+/// thread that made it.
 ///
 /// It lies below the directory named by `-Dlongboat.bench.directory`, because the disk of that
 /// directory is to be measured. Without that property, it lies below the system's temporary
 /// directory.
 public final class Scratch implements Closeable {
+    private static final int REMOVALS_MAX = 100;
+
     private final Path directory;
     private boolean kept;
 
     public Scratch() {
         try {
-            directory = Files.createTempDirectory(parent(), "longboat-bench-");
+            directory = ExitCleanup.open(
+                    () -> Files.createTempDirectory(parent(), "longboat-bench-"), made -> () -> removeInUse(made));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -37,13 +41,28 @@ public final class Scratch implements Closeable {
 
     /// Keeps the directory when this is closed, so that its files can be examined.
     public void keep() {
+        ExitCleanup.forget(directory);
         kept = true;
     }
 
     @Override
     public void close() throws IOException {
         if (!kept) {
-            remove(directory);
+            removeInUse(directory);
+        }
+        ExitCleanup.forget(directory);
+    }
+
+    /// During a shutdown, an embedded store may still add and delete files.
+    private static void removeInUse(Path directory) throws IOException {
+        for (int attempt = 1; Files.exists(directory); attempt++) {
+            try {
+                remove(directory);
+            } catch (IOException | UncheckedIOException e) {
+                if (attempt == REMOVALS_MAX) {
+                    throw e;
+                }
+            }
         }
     }
 

@@ -31,6 +31,44 @@ final class ChildTest {
     }
 
     @Test
+    void interruptedProgram_leavesNoChildAndNoData() throws Exception {
+        Process program = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        "-Dlongboat.bench.directory=" + directory,
+                        Restarter.class.getName())
+                .start();
+        ProcessHandle child;
+        try {
+            child = ProcessHandle.of(Long.parseLong(program.inputReader().readLine()))
+                    .orElseThrow();
+            assertThat(directory).isNotEmptyDirectory();
+        } finally {
+            program.destroy();
+            program.waitFor();
+        }
+        assertThat(child.isAlive()).isFalse();
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    /// Starts another child when one ends, as a plan goes on after a part has failed.
+    static final class Restarter {
+        private Restarter() {}
+
+        public static void main(String[] arguments) throws Exception {
+            for (int part = 0; part < 2; part++) {
+                Child child = new Child(
+                        List.of("sleep", "600"),
+                        Map.of(),
+                        new Scratch().directory().resolve("log"));
+                System.out.println(child.pid());
+                child.awaitEnd(Duration.ofMinutes(10));
+            }
+        }
+    }
+
+    @Test
     void childThatIsStopped_hasTheCodeThatWasAgreedOn() throws IOException {
         child("exec sleep 1000").stop(128 + 15);
     }

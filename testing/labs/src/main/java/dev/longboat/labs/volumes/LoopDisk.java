@@ -1,5 +1,6 @@
 package dev.longboat.labs.volumes;
 
+import dev.longboat.rig.ExitCleanup;
 import dev.longboat.rig.Scratch;
 import dev.longboat.rig.Tool;
 import java.io.IOException;
@@ -93,7 +94,6 @@ public final class LoopDisk implements Volume {
     private final FileSystem kind;
     private final long bytes;
     private final Layer layer;
-    private final Thread end = Thread.ofPlatform().unstarted(this::letGo);
     private boolean kept;
 
     /// @param bytes the size of the file system; XFS needs at least 300 MiB
@@ -102,7 +102,7 @@ public final class LoopDisk implements Volume {
         this.bytes = bytes;
         this.layer = layer;
         Files.createDirectories(mount());
-        Runtime.getRuntime().addShutdownHook(end);
+        ExitCleanup.open(() -> this, _ -> this::letGo);
     }
 
     /// Returns why this machine cannot have such a file system; empty when it can.
@@ -213,19 +213,17 @@ public final class LoopDisk implements Volume {
     @Override
     public void close() throws IOException {
         unmount();
-        Runtime.getRuntime().removeShutdownHook(end);
+        ExitCleanup.forget(this);
         scratch.close();
         if (kept) {
             System.err.println("mount -o loop " + image() + " " + mount() + " shows it");
         }
     }
 
-    /// Cleans up when a laboratory is interrupted. The servers end at the same time, each by a
-    /// shutdown hook of its own.
+    /// Cleans up when a laboratory is interrupted.
     private void letGo() {
         try {
             unmount();
-            scratch.close();
         } catch (IOException e) {
             Tool.of("umount", "--lazy", mount().toString()).attempt();
             System.err.println("left behind: " + e.getMessage());
