@@ -6,6 +6,7 @@ import dev.longboat.calls.CallResources;
 import dev.longboat.calls.CallStatistics;
 import dev.longboat.calls.Draining;
 import dev.longboat.calls.ReaderPool;
+import dev.longboat.calls.SessionHeader;
 import dev.longboat.calls.SingleServer;
 import dev.longboat.calls.StreamControl;
 import dev.longboat.cli.language.Words;
@@ -102,6 +103,7 @@ final class ServedStore {
                                 EtcdOptions.DEFAULTS)
                         .definitions())
                 .intercept(new FullAfterBatches())
+                .intercept(SessionHeader.ignoring()) // The faults are those of unary calls.
                 .intercept(new Others())
                 .build()
                 .start();

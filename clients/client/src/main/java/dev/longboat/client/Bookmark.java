@@ -43,8 +43,7 @@ import java.util.concurrent.atomic.LongAccumulator;
 /// A write that fails may have made a revision that no answer names. This is a *gap*. While one is
 /// open, a read of the client's own writes asks for the newest, and its answer closes the gap.
 final class Bookmark implements ClientInterceptor {
-    private static final Metadata.Key<String> HEADER =
-            Metadata.Key.of("longboat-freshness", Metadata.ASCII_STRING_MARSHALLER);
+    static final Metadata.Key<String> HEADER = Metadata.Key.of("longboat-freshness", Metadata.ASCII_STRING_MARSHALLER);
 
     private static final CallOptions.Key<Freshness> WANTED =
             CallOptions.Key.createWithDefault("freshness", Freshness.NEWEST);

@@ -53,6 +53,17 @@ final class Channels {
         return channel.intercept(MetadataUtils.newAttachHeadersInterceptor(credentials));
     }
 
+    /// Builds a channel whose calls pass the bookmark, and then perhaps share a session.
+    static ManagedChannel open(NettyChannelBuilder builder, Bookmark bookmark, Multiplexing multiplexing) {
+        if (multiplexing == Multiplexing.NEVER) {
+            return builder.intercept(bookmark).build();
+        }
+        Multiplexer multiplexer = new Multiplexer(multiplexing == Multiplexing.ALWAYS, Multiplexer.LIFETIME);
+        ManagedChannel channel = builder.intercept(multiplexer, bookmark).build(); // The last runs first.
+        multiplexer.follow(channel);
+        return channel;
+    }
+
     /// Closes a channel with its streams, and ends its thread if it has one of its own.
     static void close(ManagedChannel channel, OpenStreams streams, Optional<EventLoopGroup> threads) {
         channel.shutdownNow();

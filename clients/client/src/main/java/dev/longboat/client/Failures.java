@@ -110,6 +110,17 @@ final class Failures {
                 message, ErrorReason.NO_LEADER.name(), Map.of(), new TimeoutException(message)));
     }
 
+    /// Returns whether the server has ended a session with the word that its unanswered requests
+    /// were not begun.
+    static boolean saysNotApplied(Status status, Metadata trailers) {
+        try {
+            ErrorInfo info = errorInfo(StatusProto.fromStatusAndTrailers(status, trailers));
+            return info != null && info.getMetadataOrDefault("applied", "").equals("no");
+        } catch (IllegalArgumentException e) {
+            return false; // The details are damaged, or belong to another status.
+        }
+    }
+
     /// Returns whether a call has used up its time by waiting for a node.
     static boolean hasWaited(LongboatException failure) {
         return failure.getCause() instanceof TimeoutException;

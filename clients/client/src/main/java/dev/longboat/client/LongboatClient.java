@@ -3,7 +3,6 @@ package dev.longboat.client;
 import dev.longboat.optimistic.Transactor;
 import io.grpc.Deadline;
 import io.grpc.ManagedChannel;
-import io.grpc.ManagedChannelBuilder;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -56,18 +55,19 @@ public final class LongboatClient implements AtomicOperations, AutoCloseable {
 
     /// @param threads the client's own network thread; empty if it shares those of other clients
     private static LongboatClient open(
-            List<Endpoint> endpoints, ClientOptions options, Optional<EventLoopGroup> threads) {
+            List<Endpoint> endpoints,
+            ClientOptions options,
+            Multiplexing multiplexing,
+            Optional<EventLoopGroup> threads) {
         List<Endpoint> distinct = List.copyOf(new LinkedHashSet<>(endpoints));
         if (distinct.isEmpty()) {
             throw new IllegalArgumentException("a client needs an endpoint");
         }
         Bookmark bookmark = new Bookmark();
-        Function<Endpoint, ManagedChannelBuilder<?>> channels =
-                endpoint -> Channels.builder(endpoint, options, threads).intercept(bookmark);
+        Function<Endpoint, ManagedChannel> channels =
+                endpoint -> Channels.open(Channels.builder(endpoint, options, threads), bookmark, multiplexing);
         boolean several = distinct.size() > 1 || options.spreading() == Spreading.ALWAYS;
-        ManagedChannel channel = several
-                ? Nodes.of(distinct, channels, options)
-                : channels.apply(distinct.getFirst()).build();
+        ManagedChannel channel = several ? Nodes.of(distinct, channels, options) : channels.apply(distinct.getFirst());
         OpenStreams streams = new OpenStreams();
         return new LongboatClient(
                 new CallDriver(channel, options, several, streams),
@@ -90,7 +90,12 @@ public final class LongboatClient implements AtomicOperations, AutoCloseable {
     /// Returns a client with these options for one server, or for the nodes of a cluster. It
     /// connects when the first call is made.
     public static LongboatClient connect(List<Endpoint> endpoints, ClientOptions options) {
-        return open(endpoints, options, Optional.empty());
+        return open(endpoints, options, Multiplexing.configured(), Optional.empty());
+    }
+
+    /// Like [#connect(String, ClientOptions)], and says whether small calls share a session.
+    public static LongboatClient connect(String endpoints, ClientOptions options, Multiplexing multiplexing) {
+        return open(Endpoint.parseAll(endpoints), options, multiplexing, Optional.empty());
     }
 
     /// Returns a client for a program that makes a few calls and exits. It connects when the first
@@ -101,6 +106,7 @@ public final class LongboatClient implements AtomicOperations, AutoCloseable {
         return open(
                 Endpoint.parseAll(endpoints),
                 options,
+                Multiplexing.configured(),
                 Optional.of(new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory())));
     }
 

@@ -4,7 +4,6 @@ import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Deadline;
 import io.grpc.ManagedChannel;
-import io.grpc.ManagedChannelBuilder;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import java.time.Duration;
@@ -47,10 +46,9 @@ final class Nodes extends ManagedChannel {
     private volatile @Nullable NodeLink chosen;
     private volatile boolean closed;
 
-    private Nodes(
-            List<Endpoint> endpoints, Function<Endpoint, ManagedChannelBuilder<?>> channels, ClientOptions options) {
+    private Nodes(List<Endpoint> endpoints, Function<Endpoint, ManagedChannel> channels, ClientOptions options) {
         Function<Endpoint, NodeLink> connect =
-                endpoint -> new NodeLink(endpoint, channels.apply(endpoint)::build, monitor::wake);
+                endpoint -> new NodeLink(endpoint, () -> channels.apply(endpoint), monitor::wake);
         this.links = endpoints.stream().map(connect).toList();
         this.discovered = new DiscoveredNodes(links, connect, monitor::wake, options);
         this.spread = new ReadBalancer(links, discovered);
@@ -64,7 +62,7 @@ final class Nodes extends ManagedChannel {
 
     /// Returns a channel to these nodes, to each of which `channels` knows the way.
     static ManagedChannel of(
-            List<Endpoint> endpoints, Function<Endpoint, ManagedChannelBuilder<?>> channels, ClientOptions options) {
+            List<Endpoint> endpoints, Function<Endpoint, ManagedChannel> channels, ClientOptions options) {
         return new Nodes(endpoints, channels, options);
     }
 

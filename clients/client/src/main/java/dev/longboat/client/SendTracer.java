@@ -13,6 +13,11 @@ final class SendTracer extends ClientStreamTracer.Factory {
         return sent;
     }
 
+    /// Records it for a call that has no stream of its own.
+    void sent(boolean now) {
+        sent = now;
+    }
+
     @Override
     public ClientStreamTracer newClientStreamTracer(ClientStreamTracer.StreamInfo info, Metadata headers) {
         if (info.isTransparentRetry()) {

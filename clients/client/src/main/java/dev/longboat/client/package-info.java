@@ -48,6 +48,8 @@
 ///   that gets all other calls. That uses none of its attempts.
 /// - K16. An address that the client was not given gets only reads, and only after the server there
 ///   has shown the id that the cluster has named for it.
+/// - K17. A call that the [Multiplexer] sends over a shared session ends as a unary call would. It
+///   leaves the session for a call of its own only if it has certainly had no effect.
 ///
 /// **Inside.** [CallDriver] sends each call and retries it. In a cluster, [Nodes] chooses the node,
 /// and the [ReadBalancer] spreads reads. A [Pipeline] carries the operations of a session.

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /// A client shows its token with every call, and never repeats one that was refused for it (K10).
-final class AccessTest {
+class AccessTest {
     private static final String PASSWORD = "correct horse";
 
     private final MemoryServer server = MemoryServer.start();

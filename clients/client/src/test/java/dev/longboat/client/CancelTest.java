@@ -11,7 +11,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /// Cancelling a future of the async client ends its call, and so it is not sent again either.
-final class CancelTest {
+class CancelTest {
     private static final Key KEY = Key.of("key");
 
     private final MemoryServer server = MemoryServer.start();

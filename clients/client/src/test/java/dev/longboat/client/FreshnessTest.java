@@ -10,7 +10,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /// What a client tells a node of how fresh its reads must be (K14).
-final class FreshnessTest {
+class FreshnessTest {
     private final MemoryServer server = MemoryServer.start();
     private final LongboatClient client = LongboatClient.connect(server.endpoint(), Faults.quick());
     private final LongboatClient own = client.reading(Freshness.OWN_WRITES);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 /// Leases are granted and kept as the caller asks, and the client never takes a lease for alive
 /// longer than the server does. A whole client talks to a server in memory over a real connection.
 @Timeout(value = HangTimeout.TEST_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-final class LeaseTest {
+class LeaseTest {
     private static final Duration HOUR = Duration.ofHours(1);
 
     private final LeaseClock clock = new LeaseClock();

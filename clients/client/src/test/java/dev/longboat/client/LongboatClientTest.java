@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /// Each call sends what the caller asked for, and returns what the server answered. A whole client
 /// talks to a server in memory over a real connection.
-final class LongboatClientTest {
+class LongboatClientTest {
     private final MemoryServer server = MemoryServer.start();
     private final LongboatClient client = TestClients.connect(server.endpoint());
 

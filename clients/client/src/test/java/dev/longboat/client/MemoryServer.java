@@ -1,6 +1,7 @@
 package dev.longboat.client;
 
 import io.grpc.Server;
+import io.grpc.ServerInterceptors;
 import io.grpc.netty.NettyServerBuilder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,6 +18,7 @@ public final class MemoryServer implements AutoCloseable {
     private final MemorySites sites = new MemorySites();
     private final MemoryNode node = new MemoryNode();
     private final FaultInterceptor faults = new FaultInterceptor();
+    private final MemorySessions sessions;
     private Server server;
 
     private MemoryServer(MemoryStore store, MemoryAccess access, MemoryDoor door) {
@@ -24,6 +26,7 @@ public final class MemoryServer implements AutoCloseable {
         this.access = access;
         this.door = door;
         door.node = node::state;
+        this.sessions = new MemorySessions(ServerInterceptors.intercept(door, access, faults));
         this.server = listen(0);
     }
 
@@ -53,6 +56,7 @@ public final class MemoryServer implements AutoCloseable {
                     .addService(sites)
                     .intercept(access)
                     .intercept(faults)
+                    .intercept(sessions)
                     .maxInboundMessageSize(8 << 20)
                     .permitKeepAliveTime(10, TimeUnit.SECONDS)
                     .build()
@@ -79,6 +83,15 @@ public final class MemoryServer implements AutoCloseable {
 
     FaultInterceptor faults() {
         return faults;
+    }
+
+    MemorySessions sessions() {
+        return sessions;
+    }
+
+    /// Sends GOAWAY and stops listening, but leaves the open streams alone.
+    void goAway() {
+        server.shutdown();
     }
 
     int calls() {

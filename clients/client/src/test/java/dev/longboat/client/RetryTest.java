@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /// Only calls that are safe to repeat are sent again (K1), and a write whose answer was lost is
 /// reported as unknown (K2). The tests use a server that breaks on order, and an endpoint without a
 /// server.
-final class RetryTest {
+class RetryTest {
     private final MemoryServer server = MemoryServer.start();
     private final LongboatClient client = LongboatClient.connect(server.endpoint(), Faults.quick());
 

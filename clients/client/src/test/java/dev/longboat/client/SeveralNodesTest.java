@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 /// A client with several endpoints finds the leader, and goes on when a node is lost. The nodes are
 /// three servers with one store in memory, which say of themselves what the test tells them to. The
 /// second one leads at first. Reads are not spread here, but in [SpreadTest].
-final class SeveralNodesTest {
+class SeveralNodesTest {
     private static final ClientOptions PATIENT = Faults.quick().spreading(Spreading.NEVER);
 
     private final MemoryServer first = MemoryServer.start(1024);
@@ -87,7 +87,10 @@ final class SeveralNodesTest {
     @Test
     void uploadThatHasEndedOnTheWire_isNotKept() {
         ManagedChannel nodes = Nodes.of(
-                Endpoint.parseAll(all), endpoint -> Channels.builder(endpoint, PATIENT, Optional.empty()), PATIENT);
+                Endpoint.parseAll(all),
+                endpoint ->
+                        Channels.builder(endpoint, PATIENT, Optional.empty()).build(),
+                PATIENT);
         try {
             WeakReference<?> upload = emptyUpload(nodes);
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /// A client spreads its reads, and no node can make them fail. The nodes are servers with one store
 /// in memory. The client is given the leader alone, whose status names a front server. It sends no
 /// call twice by itself, so each read that survives a fault has been moved (K15).
-final class SpreadTest {
+class SpreadTest {
     private static final ClientOptions ONCE = Faults.quick().retryAttemptsMax(1).spreading(Spreading.ALWAYS);
 
     private final MemoryServer leader = MemoryServer.start(1024);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /// Values of any length are transferred whole and in bounded memory (K4). If an upload breaks
 /// before its end was sent, certainly nothing was stored. The tests use sources and sinks that
 /// fail, and a server that breaks on order.
-final class StreamedValueTest {
+class StreamedValueTest {
     private static final int MIB = 1 << 20;
 
     private final MemoryServer server = MemoryServer.start();

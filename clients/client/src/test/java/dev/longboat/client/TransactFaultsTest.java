@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /// A transaction's function runs again only if nothing was written (OC3). The server breaks on
 /// order.
-final class TransactFaultsTest {
+class TransactFaultsTest {
     private final MemoryServer server = MemoryServer.start();
     private final LongboatClient client = LongboatClient.connect(server.endpoint(), Faults.quick());
     private final AtomicInteger runs = new AtomicInteger();

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /// A watch reports each change once, in order, with each revision whole, wherever the connection
 /// breaks (K7). The server sends each event in a message of its own and breaks on order.
-final class WatchTest {
+class WatchTest {
     private final MemoryServer server = MemoryServer.start();
     private final LongboatClient client = LongboatClient.connect(server.endpoint(), Faults.quick());
 

@@ -3,10 +3,12 @@ package dev.longboat.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.client.LongboatException;
+import dev.longboat.client.Multiplexing;
 import dev.longboat.testkit.History;
 import dev.longboat.testkit.Invocation;
 import dev.longboat.testkit.StoreAnswer;
 import dev.longboat.testkit.StoreCall;
+import dev.longboat.testkit.StoreCall.Step;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,7 +35,7 @@ import java.util.concurrent.TimeUnit;
 ///
 /// @param kills how many times the server is killed under load
 /// @param callsEach how many calls each client makes in a round, unless the kill comes first
-record RecordedKills(long seed, int kills, int clients, int callsEach) {
+record RecordedKills(long seed, int kills, int clients, int callsEach, Multiplexing multiplexing) {
     private static final int ANSWERS_SECONDS_MAX = 60;
     private static final int STARTS_PER_CUT = 3;
     private static final int CUT_MILLIS_MAX = 1500;
@@ -50,8 +52,9 @@ record RecordedKills(long seed, int kills, int clients, int callsEach) {
         History<StoreCall, StoreAnswer> history = new History<>();
         SplittableRandom random = new SplittableRandom(seed);
         for (int round = 0; round < kills; round++) {
-            try (ServerChild server = ServerChild.start(data)) {
+            try (ServerChild server = ServerChild.start(data, "--http-port=0")) {
                 open(server, history, round);
+                requirePath(server);
                 loadAndKill(server, history, round, random);
             }
             mishap.afterKill(round, data);
@@ -75,6 +78,16 @@ record RecordedKills(long seed, int kills, int clients, int callsEach) {
         }
     }
 
+    /// Checks by the server's count that a client like those of the round takes the wanted path.
+    private void requirePath(ServerChild server) throws IOException {
+        try (RecordedService service =
+                RecordedService.draw(server.endpoint(), multiplexing, new SplittableRandom(seed))) {
+            service.ask(StoreCall.of(new Step.Delete("absent"))).join();
+        }
+        assertThat(server.metric("longboat_multiplexed_calls_total"))
+                .isEqualTo(multiplexing == Multiplexing.NEVER ? 0 : 1);
+    }
+
     private static void cutStart(Path data, int millis) throws IOException, InterruptedException {
         try (ServerChild server = ServerChild.launch(data)) {
             // The server may be killed at any moment of its start, so there is no condition to wait
@@ -93,7 +106,7 @@ record RecordedKills(long seed, int kills, int clients, int callsEach) {
             for (int client = 1; client <= clients; client++) {
                 HotKeys keys = new HotKeys(round + "." + client, random.split());
                 Client each = new Client(client, history, keys, answers, random.split());
-                working.add(threads.submit(() -> each.work(server.endpoint(), callsEach)));
+                working.add(threads.submit(() -> each.work(server.endpoint(), multiplexing, callsEach)));
             }
             int before = 1 + random.nextInt(clients * callsEach * 3 / 4);
             boolean _ = answers.tryAcquire(before, ANSWERS_SECONDS_MAX, TimeUnit.SECONDS);
@@ -112,8 +125,8 @@ record RecordedKills(long seed, int kills, int clients, int callsEach) {
             Semaphore answers,
             SplittableRandom random) {
         /// Makes calls until the server is gone.
-        void work(String endpoint, int calls) {
-            try (RecordedService service = RecordedService.draw(endpoint, random)) {
+        void work(String endpoint, Multiplexing multiplexing, int calls) {
+            try (RecordedService service = RecordedService.draw(endpoint, multiplexing, random)) {
                 boolean serves = true;
                 for (int asked = 0; asked < calls && serves; ) {
                     List<CompletableFuture<Boolean>> burst = new ArrayList<>();

@@ -7,6 +7,7 @@ import dev.longboat.client.Key;
 import dev.longboat.client.KeyValue;
 import dev.longboat.client.KeyVersion;
 import dev.longboat.client.LongboatClient;
+import dev.longboat.client.Multiplexing;
 import dev.longboat.client.Operation;
 import dev.longboat.client.OperationResult;
 import dev.longboat.client.RangeCursor;
@@ -49,11 +50,13 @@ final class RecordedService implements AutoCloseable {
     }
 
     /// Draws a connection: a session or single calls, with or without retries of calls that were
-    /// not begun.
-    static RecordedService draw(String endpoint, SplittableRandom random) {
+    /// not begun. With multiplexing it is always single calls.
+    static RecordedService draw(String endpoint, Multiplexing multiplexing, SplittableRandom random) {
         LongboatClient client =
-                LongboatClient.connect(endpoint, OPTIONS.retryAttemptsMax(random.nextBoolean() ? 1 : 3));
-        Optional<Session> session = random.nextBoolean() ? Optional.of(client.session()) : Optional.empty();
+                LongboatClient.connect(endpoint, OPTIONS.retryAttemptsMax(random.nextBoolean() ? 1 : 3), multiplexing);
+        Optional<Session> session = random.nextBoolean() && multiplexing == Multiplexing.NEVER
+                ? Optional.of(client.session())
+                : Optional.empty();
         return new RecordedService(client, session, 1 + random.nextInt(WIDTH_MAX));
     }
 

@@ -236,7 +236,7 @@ final class ReplicaServicesTest {
     void freshnessThatIsMalformed_isRefused() {
         for (String wrong : List.of("", "old", "age-ms=-1", "age-ms=1s", "revision=", "revision=" + "9".repeat(19))) {
             assertThat(keyReads(wrong, 0))
-                    .allSatisfy(read -> assertThat(read.join()).startsWith("MESSAGE_MALFORMED"));
+                    .allSatisfy(read -> assertThat(read.join()).contains("MESSAGE_MALFORMED"));
         }
     }
 
@@ -250,7 +250,11 @@ final class ReplicaServicesTest {
                 visit.askFresh(freshness, LongboatGrpc.getGetMethod(), get),
                 visit.askFresh(freshness, LongboatGrpc.getGetStreamMethod(), get),
                 visit.askFresh(freshness, LongboatGrpc.getRangeMethod(), range),
-                visit.askFresh(freshness, LongboatGrpc.getSessionMethod(), item));
+                visit.askFresh(freshness, LongboatGrpc.getSessionMethod(), item),
+                visit.askFresh(
+                        freshness.isEmpty() ? "" : "newest",
+                        LongboatGrpc.getSessionMethod(),
+                        item.toBuilder().setFreshness(freshness).build()));
     }
 
     private Map<String, CompletableFuture<String>> readsOf(String key) {

@@ -1,8 +1,14 @@
 package dev.longboat.server;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import dev.longboat.testkit.HangTimeout;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -139,6 +145,25 @@ final class ServerChild implements AutoCloseable {
 
     String endpoint() {
         return "localhost:" + port;
+    }
+
+    /// Returns the value of a series, once the server serves HTTP.
+    double metric(String series) {
+        Matcher address = Pattern.compile("http://[\\w.]+:(\\d+)").matcher(String.join("\n", screen));
+        assertThat(address.find()).as("%s", screen).isTrue();
+        URI metrics = URI.create("http://127.0.0.1:" + address.group(1) + "/metrics");
+        String page = await().ignoreExceptions()
+                .until(
+                        () -> {
+                            try (InputStream in = metrics.toURL().openStream()) {
+                                return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+                            }
+                        },
+                        text -> !text.isEmpty());
+        return page.lines()
+                .filter(line -> line.startsWith(series + " "))
+                .mapToDouble(line -> Double.parseDouble(line.substring(series.length())))
+                .sum();
     }
 
     List<String> screen() {

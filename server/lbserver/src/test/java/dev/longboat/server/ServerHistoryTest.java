@@ -3,6 +3,7 @@ package dev.longboat.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
+import dev.longboat.client.Multiplexing;
 import dev.longboat.testkit.Effort;
 import dev.longboat.testkit.Invocation;
 import dev.longboat.testkit.Linearizability;
@@ -25,6 +26,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// Compares the histories of clients at a server that is killed under load again and again (V3)
 /// with a single store that makes one call at a time. Writes that were acknowledged before a kill
@@ -39,14 +42,18 @@ final class ServerHistoryTest {
     private static final int CALLS_EACH = 120;
     private static final Duration HISTORY_MAX = Duration.ofMinutes(5);
 
-    @Test
-    void answersOverKills_haveAnOrderThatExplainsThem(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) {
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "AUTO")
+    void answersOverKills_haveAnOrderThatExplainsThem(
+            Multiplexing multiplexing, @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) {
         AtomicLong histories = new AtomicLong();
         AtomicLong calls = new AtomicLong();
         AtomicLong unknown = new AtomicLong();
         Seeds.of(ServerHistoryTest.class).run(HISTORIES, seed -> {
-            List<Invocation<StoreCall, StoreAnswer>> history =
-                    record(new RecordedKills(seed, KILLS, CLIENTS, CALLS_EACH), directory, RecordedKills.Mishap.NONE);
+            List<Invocation<StoreCall, StoreAnswer>> history = record(
+                    new RecordedKills(seed, KILLS, CLIENTS, CALLS_EACH, multiplexing),
+                    directory,
+                    RecordedKills.Mishap.NONE);
             requireOrder(seed, history);
             long unanswered =
                     history.stream().filter(each -> each.output().isEmpty()).count();
@@ -67,7 +74,7 @@ final class ServerHistoryTest {
     @Tag("long")
     void staleReadAfterAKill_isFound(@TempDir Path directory) {
         List<Invocation<StoreCall, StoreAnswer>> history =
-                record(new RecordedKills(1, 1, CLIENTS, 60), directory, RecordedKills.Mishap.NONE);
+                record(new RecordedKills(1, 1, CLIENTS, 60, Multiplexing.NEVER), directory, RecordedKills.Mishap.NONE);
         check(history).requireLinearizable();
         Invocation<StoreCall, StoreAnswer> last = history.getLast();
         Step.Put stale =
@@ -90,7 +97,7 @@ final class ServerHistoryTest {
     void writesThatAKillLost_areFound(@TempDir Path directory) {
         Path earlier = directory.resolve("earlier");
         List<Invocation<StoreCall, StoreAnswer>> history =
-                record(new RecordedKills(1, 2, CLIENTS, 60), directory, (round, data) -> {
+                record(new RecordedKills(1, 2, CLIENTS, 60, Multiplexing.NEVER), directory, (round, data) -> {
                     if (round == 0) {
                         copy(data, earlier);
                     } else {

@@ -1,5 +1,6 @@
 package dev.longboat.web;
 
+import dev.longboat.calls.SessionHeader;
 import dev.longboat.disk.Clock;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
@@ -37,7 +38,7 @@ public final class CallTimer implements ServerInterceptor {
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         Times told = times;
-        if (told == null) {
+        if (told == null || isMultiplexedSession(call, headers)) {
             return next.startCall(call, headers);
         }
         TimedCall<Q, A> timed = new TimedCall<>(call, told);
@@ -48,6 +49,12 @@ public final class CallTimer implements ServerInterceptor {
                 super.onCancel();
             }
         };
+    }
+
+    /// Such a session reports the time of each request instead of its own.
+    private static boolean isMultiplexedSession(ServerCall<?, ?> call, Metadata headers) {
+        return call.getMethodDescriptor().getFullMethodName().equals("longboat.v1.Longboat/Session")
+                && SessionHeader.isMultiplexed(headers);
     }
 
     /// A call that is measured once: when it gets its status, or when its caller gives up. Safe for

@@ -152,6 +152,9 @@ public final class Metrics implements AutoCloseable {
         FunctionCounter.builder("longboat.watch.events", services.watchEvents(), LongAdder::sum)
                 .description("changes that were reported to watches")
                 .register(registry);
+        FunctionCounter.builder("longboat.multiplexed.calls", services.multiplexedCalls(), LongAdder::sum)
+                .description("calls that came through multiplexed sessions")
+                .register(registry);
         FunctionCounter.builder("longboat.errors", services.errors(), LongAdder::sum)
                 .description("requests that were answered with an error")
                 .register(registry);

@@ -21,6 +21,7 @@ public final class CallStatistics {
     private final LongAdder watches = new LongAdder();
     private final ProgressReports progressReports = new ProgressReports();
     private final LongAdder watchEvents = new LongAdder();
+    private final LongAdder multiplexedCalls = new LongAdder();
     private final LongAdder errors = new LongAdder();
     private final LongAdder leaderChanges = new LongAdder();
     private final AtomicReference<String> leader = new AtomicReference<>("");
@@ -121,6 +122,11 @@ public final class CallStatistics {
         return errors;
     }
 
+    /// The number of requests that came through multiplexed sessions.
+    public LongAdder multiplexedCalls() {
+        return multiplexedCalls;
+    }
+
     /// Notes which node leads now.
     ///
     /// @param name empty while none is known
@@ -160,7 +166,8 @@ public final class CallStatistics {
         times = told;
     }
 
-    CountedCall.Times times() {
+    /// Takes the times of calls that no gRPC interceptor sees.
+    public CountedCall.Times times() {
         return times;
     }
 

@@ -32,6 +32,14 @@ public interface Responder {
         answer(reply);
     }
 
+    /// Tells the caller to read a value by a call of its own, if it is too long for a stream that
+    /// other calls share.
+    ///
+    /// @return whether the request has been answered in that way
+    default boolean declineIfLong(long valueBytes) {
+        return false;
+    }
+
     /// Reports why the request failed.
     void fail(Failure failure);
 

@@ -34,6 +34,8 @@ final class Charts {
     private static final Map<String, String> COLORS = Map.ofEntries(
             Map.entry("longboat", "#1f5fbf"),
             Map.entry("longboat/session", "#0b2f6b"),
+            Map.entry("longboat/unary", "#4f8fd9"),
+            Map.entry("longboat/shared", "#148f9c"),
             Map.entry("longboat/basic", "#86b4ea"),
             Map.entry("store", "#1f5fbf"),
             Map.entry("store-newest", "#1f5fbf"),

@@ -1,6 +1,7 @@
 package dev.longboat.bench;
 
 import dev.longboat.rig.Connection;
+import dev.longboat.rig.LongboatConnection;
 import dev.longboat.rig.ServerProcess;
 import dev.longboat.rig.Target;
 import java.io.Closeable;
@@ -13,6 +14,9 @@ import java.util.function.BooleanSupplier;
 
 /// The connected clients of one workload on one target. Confined to the thread that made it.
 final class Clients implements Closeable {
+    /// The door at which all clients are threads that share one `LongboatClient`.
+    static final String SHARED = "shared";
+
     private final Target target;
     private final Workload workload;
     private final Distribution.Chooser chooser;
@@ -38,12 +42,21 @@ final class Clients implements Closeable {
         this.random = new SplittableRandom(workload.seed() * 1_000_003 + workload.clients());
         try {
             for (int i = 0; i < workload.clients(); i++) {
-                connections.add(entry.connect(door, workload.inFlight()));
+                connections.add(connect(entry, door));
             }
         } catch (IOException | RuntimeException e) {
             close();
             throw e;
         }
+    }
+
+    private Connection connect(ServerProcess.Entry entry, String door) throws IOException {
+        if (!door.equals(SHARED)) {
+            return entry.connect(door, workload.inFlight());
+        }
+        return connections.isEmpty()
+                ? entry.connect("", 1)
+                : ((LongboatConnection) connections.getFirst()).forAnotherThread();
     }
 
     /// Runs the workload until its operations are made or the time is up.

@@ -36,7 +36,8 @@ final class ClusterExperiment implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        String[] systems = {"longboat" + Product.CLUSTER_SUFFIX, "etcd" + Product.CLUSTER_SUFFIX};
+        String ours = "longboat" + Product.CLUSTER_SUFFIX;
+        String[] systems = {ours, ours + "/unary", "etcd" + Product.CLUSTER_SUFFIX};
         Experiment warm = new Experiment(NAME, stores, load, systems);
         Experiment fresh = warm.named(FRESH);
         for (Workload store : stores.workloads("512")) {

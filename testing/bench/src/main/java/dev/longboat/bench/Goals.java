@@ -66,6 +66,8 @@ final class Goals {
         Predicate<Row> large = row -> row.has("experiment", LatencyExperiment.NAME)
                 && row.has("operation", "write")
                 && row.whole("value_bytes") >= MIB;
+        // Results of a client without multiplexing have no such rows.
+        String unary = figures.where("system", "longboat/unary").isEmpty() ? "longboat" : "longboat/unary";
         String session = "longboat/session";
         atLeast(1, "experiment 1, every size, against etcd", sizes, "longboat", "etcd", this::rate);
         atLeast(
@@ -78,8 +80,8 @@ final class Goals {
         atLeast(3, "half written, every client count, against etcd", halves, "longboat", "etcd", this::rate);
         atLeast(1, "the same, by p99", halves, "longboat", "etcd", row -> 1 / row.number("p99_us"));
         atLeast(3, "reads, every client count, against etcd", reads, "longboat", "etcd", this::rate);
-        atLeast(0.8, "reads against a gRPC echo", reads, "longboat", "echo", this::rate);
-        atLeast(2, "sessions against unary calls", reads.or(halves), session, "longboat", this::rate);
+        atLeast(0.8, "reads against a gRPC echo", reads, unary, "echo", this::rate);
+        atLeast(2, "sessions against unary calls", reads.or(halves), session, unary, this::rate);
         atLeast(3, "sessions, half written, against etcd", halves, session, "etcd", this::rate);
         atLeast(1, "sessions, half written, against Redis", halves, session, "redis", this::rate);
     }

@@ -121,10 +121,11 @@ record Product(
     static Product server(String name, Path launcher) {
         return new Product(
                 name,
-                List.of("", "session", "basic"),
+                List.of("", "session", "basic", "unary", Clients.SHARED),
                 new Loading("session", 4, 1024),
                 () -> "lbserver with defaults; an answered write is synced; our client, one connection for each"
-                        + " client. session: a pipelined stream. basic: keyvalue.KeyValue by bare stubs",
+                        + " client, whose small calls use a session. unary: a gRPC call for each. shared: all"
+                        + " threads on one client. session: a pipelined stream. basic: keyvalue.KeyValue by bare stubs",
                 Optional::empty,
                 (directory, workload) -> ServerProcess.start(
                         ServerSettings.below(Files.createDirectories(directory)).launcher(launcher),
@@ -135,11 +136,12 @@ record Product(
     static Product cluster(String name, Path launcher) {
         return new Product(
                 name,
-                List.of("", "session"),
+                List.of("", "session", "unary", Clients.SHARED),
                 new Loading("session", 4, 1024),
                 () -> "three nodes of lbserver with defaults; an answered write is synced by a majority, reads are"
-                        + " linearizable; our client, one connection to the leader for each client. session: a"
-                        + " pipelined stream",
+                        + " linearizable; our client, one connection to the leader for each client, whose small"
+                        + " calls use a session. unary: a gRPC call for each. shared: all threads on one client."
+                        + " session: a pipelined stream",
                 Optional::empty,
                 (directory, _) -> Cluster.found(unused(directory), launcher));
     }

@@ -18,6 +18,8 @@ final class Ratios {
     /// The name under which the figures of one embedded thread are kept.
     static final String EMBEDDED = "embedded";
 
+    private static final String UNARY = "/unary";
+
     private final Rows figures;
     private final Rows merged;
     private final Rows restarts;
@@ -44,16 +46,29 @@ final class Ratios {
     private Grid clusters() {
         List<List<String>> rows = new ArrayList<>();
         for (String experiment : List.of(ClusterExperiment.NAME, ClusterExperiment.FRESH)) {
-            for (Beside both : clusters(merged.where("experiment", experiment))) {
+            Rows cells = merged.where("experiment", experiment);
+            List<Beside> cases = new ArrayList<>(clusters(cells));
+            cases.addAll(beside(cells, "longboat" + Product.CLUSTER_SUFFIX + UNARY, "etcd" + Product.CLUSTER_SUFFIX));
+            for (Beside both : cases) {
                 rows.add(List.of(
                         (experiment.equals(ClusterExperiment.FRESH) ? "fresh, " : "warm, ")
-                                + Tables.workload(both.ours()),
+                                + Tables.workload(both.ours())
+                                + path(both.ours()),
                         rateAndTail(both.ours()),
                         rateAndTail(both.theirs()),
                         Tables.number(rate(both.ours()) / rate(both.theirs()))));
             }
         }
         return new Grid(List.of("workload", "Longboat", "etcd", "ratio"), rows);
+    }
+
+    /// Says how the calls of a row have travelled, if both ways were measured.
+    private String path(Row ours) {
+        String system = ours.text("system");
+        if (system.endsWith(UNARY)) {
+            return ", unary calls";
+        }
+        return merged.where("system", system + UNARY).isEmpty() ? "" : ", over a session";
     }
 
     private String rateAndTail(Row row) {
@@ -67,6 +82,7 @@ final class Ratios {
         Function<Row, String> keys = row -> row.has("distribution", Distribution.GROWING) ? "new keys" : "known keys";
         List<List<String>> rows = new ArrayList<>(List.of(
                 aim("puts of 512 B, beside etcd", "1.8; 2.5", servers(cells(PUTS, 0))),
+                aim("puts of 512 B, beside etcd", "1.8; 2.5", unary(cells(PUTS, 0))),
                 aim("half writes of 4 KiB, beside etcd", "2", halves),
                 aim("puts at three nodes, beside etcd", "2; 3", warm),
                 aim("the same at fresh nodes", "1.3; 2", clusters(cells(ClusterExperiment.FRESH, 0))),
@@ -83,7 +99,12 @@ final class Ratios {
     }
 
     private List<String> aim(String what, String aim, List<Beside> cases) {
-        return aim(what, aim, cases, row -> row.text("clients"), this::rate);
+        return aim(
+                what + (cases.isEmpty() ? "" : path(cases.getFirst().ours())),
+                aim,
+                cases,
+                row -> row.text("clients"),
+                this::rate);
     }
 
     private static List<String> aim(
@@ -107,12 +128,13 @@ final class Ratios {
                 "operations of 4 KiB a second, half of them writes, 32 clients",
                 servers(cells(ScaleExperiment.NAME, 50).where("clients", 32)));
         rates.put("puts of 512 B a second, 1 client", servers(cells(PUTS, 0).where("clients", 1)));
+        rates.put("the same", unary(cells(PUTS, 0).where("clients", 1)));
         rates.put(
                 "puts of 512 B a second at three nodes, 64 clients",
                 clusters(cells(ClusterExperiment.NAME, 0).where("clients", 64)));
         List<List<String>> rows = new ArrayList<>();
-        rates.forEach((what, cases) -> cases.forEach(
-                both -> rows.add(List.of(what, Tables.number(rate(both.ours())), Tables.number(rate(both.theirs()))))));
+        rates.forEach((what, cases) -> cases.forEach(both -> rows.add(List.of(
+                what + path(both.ours()), Tables.number(rate(both.ours())), Tables.number(rate(both.theirs()))))));
         Row largest = restarts.where("system", "etcd").largest("pairs");
         Rows starts = restarts.where("pairs", largest.text("pairs"));
         if (!starts.where("system", "longboat").isEmpty()) {
@@ -130,6 +152,10 @@ final class Ratios {
 
     private static List<Beside> servers(Rows cells) {
         return beside(cells, "longboat", "etcd");
+    }
+
+    private static List<Beside> unary(Rows cells) {
+        return beside(cells, "longboat" + UNARY, "etcd");
     }
 
     private static List<Beside> clusters(Rows cells) {

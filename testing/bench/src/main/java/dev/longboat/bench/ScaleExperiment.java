@@ -36,8 +36,17 @@ final class ScaleExperiment implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        Experiment experiment =
-                new Experiment(name, stores, load, "longboat", "longboat/session", "etcd", "redis", "echo");
+        Experiment experiment = new Experiment(
+                name,
+                stores,
+                load,
+                "longboat",
+                "longboat/unary",
+                "longboat/shared",
+                "longboat/session",
+                "etcd",
+                "redis",
+                "echo");
         for (Workload store : stores.workloads("4k")) {
             try (StoresUnderTest started = experiment.start(load.applied(store))) {
                 for (int percent : load.reads(100, 50)) {

@@ -141,15 +141,18 @@ final class StoresUnderTest implements Closeable {
         }
     }
 
-    /// Lets clients read and write on each contestant for the same time, in turn, as they do in
-    /// [#settle].
+    /// Lets clients read and write on each store for the same time, in turn, as they do in
+    /// [#settle]. Contestants that share a store share its time.
     void work(List<Contestant> contestants, Workload workload, Duration each) throws IOException, InterruptedException {
         Workload busy = busy(workload);
         for (Duration left = each; left.isPositive(); left = left.minus(SETTLING_PIECE)) {
             for (Contestant contestant : contestants) {
                 line.begin("traffic for " + contestant.name() + ", " + busy.summary());
                 try (Clients clients = new Clients(target(contestant), contestant.door(), busy)) {
-                    clients.run(shorter(SETTLING_PIECE, left), line);
+                    long sharing = contestants.stream()
+                            .filter(other -> target(other).equals(target(contestant)))
+                            .count();
+                    clients.run(shorter(SETTLING_PIECE, left).dividedBy(sharing), line);
                 }
             }
         }

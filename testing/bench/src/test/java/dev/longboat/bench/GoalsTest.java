@@ -67,6 +67,15 @@ final class GoalsTest {
                         SESSIONS, "3.00", "5.00", "4 KiB, 50 % reads, 1 client, 32 operations under way", "yes");
     }
 
+    @Test
+    void headline_saysHowTheCallsTravelled() throws IOException {
+        for (String system : List.of("longboat", "longboat/unary", "etcd")) {
+            measure(Ratios.PUTS, system, halfWritten(1).withReadPercent(0), 1000);
+        }
+        assertThat(String.valueOf(Ratios.all(results).get("headline")))
+                .contains("1 client, over a session", "the same, unary calls");
+    }
+
     private static Workload halfWritten(int clients) {
         return Workload.of(10, 4096).withReadPercent(50).withClients(clients);
     }

@@ -10,8 +10,10 @@ import java.util.Map;
 
 /// A door of `lbserver`. Immutable.
 public enum Door {
-    /// The interface `longboat.v1`, with one call for each operation.
+    /// The interface `longboat.v1`, by the Java client with its defaults.
     NATIVE,
+    /// The interface `longboat.v1`, with one gRPC call for each operation.
+    UNARY,
     /// The interface `longboat.v1`, with one stream for each client.
     SESSION,
     /// The interface `keyvalue.KeyValue`, with one call for each operation.
@@ -40,7 +42,7 @@ public enum Door {
     /// Returns the kinds of change that this door offers.
     public List<Kind> changes() {
         return switch (this) {
-            case NATIVE, SESSION -> List.of(Kind.values());
+            case NATIVE, UNARY, SESSION -> List.of(Kind.values());
             case BASIC -> List.of(Kind.SET);
             case TIMESTAMP, COUNTER -> List.of(Kind.SET, Kind.DELETE);
             case TEXT -> List.of(Kind.CREATE, Kind.UPDATE, Kind.DELETE);
@@ -54,6 +56,7 @@ public enum Door {
     public Connection open(String endpoint, int window) throws IOException {
         return switch (this) {
             case NATIVE -> LongboatConnection.calls(endpoint, ClientOptions.DEFAULTS);
+            case UNARY -> LongboatConnection.unary(endpoint, ClientOptions.DEFAULTS);
             case SESSION -> LongboatConnection.session(endpoint, ClientOptions.DEFAULTS, window);
             case BASIC -> new BasicConnection(endpoint);
             case TIMESTAMP -> new TimestampConnection(endpoint);

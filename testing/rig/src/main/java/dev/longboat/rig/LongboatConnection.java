@@ -6,6 +6,7 @@ import dev.longboat.client.Key;
 import dev.longboat.client.KeyValue;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
+import dev.longboat.client.Multiplexing;
 import dev.longboat.client.Operation;
 import dev.longboat.client.RangeCursor;
 import dev.longboat.client.RangeQuery;
@@ -49,6 +50,18 @@ public final class LongboatConnection implements Connection {
     /// Connects a client that makes one call after the other.
     public static LongboatConnection calls(String endpoint, ClientOptions options) {
         return new LongboatConnection(LongboatClient.connect(endpoint, options), Optional.empty(), 1);
+    }
+
+    /// Like [#calls], with a gRPC call for each operation, as clients in other languages make them.
+    static LongboatConnection unary(String endpoint, ClientOptions options) {
+        return new LongboatConnection(
+                LongboatClient.connect(endpoint, options, Multiplexing.NEVER), Optional.empty(), 1);
+    }
+
+    /// Returns a connection by which another thread calls through the same client. Closing either
+    /// closes both.
+    public LongboatConnection forAnotherThread() {
+        return new LongboatConnection(client, Optional.empty(), 1);
     }
 
     /// Connects a client that has up to `window` operations under way on one stream.

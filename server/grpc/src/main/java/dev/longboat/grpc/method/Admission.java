@@ -121,14 +121,26 @@ public final class Admission {
         return freshness;
     }
 
+    /// How fresh one request wants its keys.
+    ///
+    /// @param asked replaces the metadata of the call, unless it is empty
+    public Freshness freshness(String asked) {
+        return asked.isEmpty() || !store.isReplica() ? freshness : FreshnessHeader.parse(asked);
+    }
+
+    /// Returns the store as a new call with these credentials could use it, or throws its refusal.
+    public GuardedStore authorize() {
+        GuardedStore now = store(access, shown, certified);
+        now.requireAnyRight();
+        return now;
+    }
+
     /// Looks at the rights that the caller has now. They apply to all further requests.
     ///
     /// @return why the caller may not go on, if they have no rights any more
     public Optional<Failure> renew() {
         try {
-            GuardedStore now = store(access, shown, certified);
-            now.requireAnyRight();
-            store = now;
+            store = authorize();
             return Optional.empty();
         } catch (RuntimeException e) {
             return Optional.of(Failures.ofRead(e));

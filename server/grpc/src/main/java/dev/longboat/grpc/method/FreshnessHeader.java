@@ -9,6 +9,7 @@ import io.grpc.Metadata;
 import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// Reads the metadata `longboat-freshness`, in which a caller says how fresh the reads of a call
 /// must be (G10). Holds no state.
@@ -25,7 +26,11 @@ final class FreshnessHeader {
     ///
     /// @throws RefusedException when the metadata cannot be understood
     static Freshness of(Metadata headers, GuardedStore store) {
-        String text = store.isReplica() ? headers.get(KEY) : null;
+        return parse(store.isReplica() ? headers.get(KEY) : null);
+    }
+
+    /// Returns what a value of the metadata asks for.
+    static Freshness parse(@Nullable String text) {
         if (text == null || text.equals("newest")) {
             return Freshness.NEWEST;
         }

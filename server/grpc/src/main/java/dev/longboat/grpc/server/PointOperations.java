@@ -129,14 +129,10 @@ final class PointOperations {
 
     private void answer(Lookup lookup, Key key, View view, boolean keysOnly, long inlineBytesMax, Responder responder) {
         switch (lookup) {
-            case Lookup.Found(KeyValue found, long revision) -> {
-                statistics.gets().increment();
-                responder.answer(Replies.found(Optional.of(found), revision, keysOnly, inlineBytesMax));
-            }
-            case Lookup.Absent(long revision) -> {
-                statistics.gets().increment();
-                responder.answer(Replies.found(Optional.empty(), revision, keysOnly, inlineBytesMax));
-            }
+            case Lookup.Found(KeyValue found, long revision) ->
+                answerGet(Optional.of(found), revision, keysOnly, inlineBytesMax, responder);
+            case Lookup.Absent(long revision) ->
+                answerGet(Optional.empty(), revision, keysOnly, inlineBytesMax, responder);
             case Lookup.OnDisk _ ->
                 resources
                         .readers()
@@ -148,7 +144,15 @@ final class PointOperations {
 
     private void getFromDisk(Key key, View view, boolean keysOnly, long inlineBytesMax, Responder responder) {
         try (GuardedSnapshot snapshot = responder.store().snapshot(view)) {
-            Reply reply = Replies.found(snapshot.get(key), snapshot.revision(), keysOnly, inlineBytesMax);
+            answerGet(snapshot.get(key), snapshot.revision(), keysOnly, inlineBytesMax, responder);
+        }
+    }
+
+    private void answerGet(
+            Optional<KeyValue> found, long revision, boolean keysOnly, long inlineBytesMax, Responder responder) {
+        long valueBytes = keysOnly || found.isEmpty() ? 0 : found.get().value().size();
+        if (valueBytes > inlineBytesMax || !responder.declineIfLong(valueBytes)) {
+            Reply reply = Replies.found(found, revision, keysOnly, inlineBytesMax);
             statistics.gets().increment();
             responder.answer(reply);
         }

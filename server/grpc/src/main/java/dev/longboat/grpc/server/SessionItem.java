@@ -10,6 +10,7 @@ import com.google.protobuf.WireFormat;
 import dev.longboat.grpc.method.RequestKeys;
 import dev.longboat.proto.v1.DeleteRequest;
 import dev.longboat.proto.v1.GetRequest;
+import dev.longboat.proto.v1.LongboatGrpc;
 import dev.longboat.proto.v1.SessionRequest;
 import dev.longboat.proto.v1.SessionResponse;
 import dev.longboat.proto.v1.StatRequest;
@@ -17,7 +18,11 @@ import dev.longboat.proto.v1.Transaction;
 import java.io.IOException;
 
 /// A `SessionRequest`, decoded by hand so that the value of a set is copied only once. Immutable.
-record SessionItem(long id, Request request) {
+record SessionItem(long id, Request request, long timeoutMs, boolean cancel, String freshness) {
+    SessionItem(long id, Request request) {
+        this(id, request, 0, false, "");
+    }
+
     /// The operation that the request asks for.
     sealed interface Request {
         /// A set.
@@ -37,6 +42,18 @@ record SessionItem(long id, Request request) {
 
         /// No operation, or one that this server does not know.
         record Missing() implements Request {}
+
+        /// The full name of the unary method that does the same.
+        default String method() {
+            return switch (this) {
+                case Set _ -> LongboatGrpc.SERVICE_NAME + "/Set";
+                case Get _ -> LongboatGrpc.SERVICE_NAME + "/Get";
+                case Delete _ -> LongboatGrpc.SERVICE_NAME + "/Delete";
+                case Transact _ -> LongboatGrpc.SERVICE_NAME + "/Transact";
+                case Stat _ -> LongboatGrpc.SERVICE_NAME + "/Stat";
+                case Missing _ -> LongboatGrpc.SERVICE_NAME + "/Session";
+            };
+        }
 
         /// The field of a `SessionResponse` that holds the answer to this operation.
         default int resultField() {
@@ -62,6 +79,9 @@ record SessionItem(long id, Request request) {
 
     static SessionItem decode(CodedInputStream in) throws IOException {
         long id = 0;
+        long timeoutMs = 0;
+        boolean cancel = false;
+        String freshness = "";
         Request request = new Request.Missing();
         for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
             switch (field(tag)) {
@@ -76,14 +96,17 @@ record SessionItem(long id, Request request) {
                     message(in, StatRequest.parser());
                     request = new Request.Stat();
                 }
+                case SessionRequest.TIMEOUT_MS_FIELD_NUMBER -> timeoutMs = in.readUInt64();
+                case SessionRequest.CANCEL_FIELD_NUMBER -> cancel = in.readBool();
+                case SessionRequest.FRESHNESS_FIELD_NUMBER -> freshness = in.readStringRequireUtf8();
                 default -> {
                     if (!in.skipField(tag)) {
-                        return new SessionItem(id, request);
+                        return new SessionItem(id, request, timeoutMs, cancel, freshness);
                     }
                 }
             }
         }
-        return new SessionItem(id, request);
+        return new SessionItem(id, request, timeoutMs, cancel, freshness);
     }
 
     /// Returns the number of a field; 0 if it has the wrong type. Protobuf takes such a field for
@@ -91,6 +114,8 @@ record SessionItem(long id, Request request) {
     private static int field(int tag) {
         int field = WireFormat.getTagFieldNumber(tag);
         int type = field == SessionRequest.ID_FIELD_NUMBER
+                        || field == SessionRequest.TIMEOUT_MS_FIELD_NUMBER
+                        || field == SessionRequest.CANCEL_FIELD_NUMBER
                 ? WireFormat.WIRETYPE_VARINT
                 : WireFormat.WIRETYPE_LENGTH_DELIMITED;
         return WireFormat.getTagWireType(tag) == type ? field : 0;

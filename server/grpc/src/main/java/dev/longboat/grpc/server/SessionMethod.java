@@ -9,6 +9,7 @@ import dev.longboat.calls.Failures;
 import dev.longboat.calls.Limits;
 import dev.longboat.calls.Reply;
 import dev.longboat.calls.Responder;
+import dev.longboat.calls.SessionHeader;
 import dev.longboat.calls.SlowCalls;
 import dev.longboat.grpc.Failure;
 import dev.longboat.grpc.method.Admission;
@@ -21,10 +22,11 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.Status;
-import java.util.HashSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -32,6 +34,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Serves sessions, each with many operations in flight on one stream. Safe for concurrent use.
+///
+/// In a *multiplexed* session ([SessionHeader]) each request stands for a unary call (G11).
 final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Reply> {
     /// The most requests of one session that are under way or have answers that wait to be sent.
     private static final int IN_FLIGHT_MAX = 1024;
@@ -49,6 +53,9 @@ final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Re
     /// it is read.
     private static final int GET_BYTES_MIN = 16 << 10;
 
+    /// The longest value that a get of a multiplexed session returns.
+    private static final int MULTIPLEXED_VALUE_BYTES_MAX = 16 << 10;
+
     private final CallResources resources;
     private final NativeOperations operations;
 
@@ -61,8 +68,9 @@ final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Re
     public ServerCall.Listener<Received<SessionItem>> startCall(
             ServerCall<Received<SessionItem>, Reply> call, Metadata headers) {
         return Admission.begin(resources, call, headers, admission -> {
-            call.sendHeaders(new Metadata());
-            Session session = new Session(call, admission);
+            boolean multiplexed = SessionHeader.isMultiplexed(headers);
+            call.sendHeaders(multiplexed ? SessionHeader.multiplexed() : new Metadata());
+            Session session = new Session(call, admission, multiplexed);
             CallMeter.begun(call, session);
             resources.draining().add(session.whenDraining);
             call.request(1);
@@ -78,6 +86,7 @@ final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Re
     private final class Session extends ServerCall.Listener<Received<SessionItem>> implements ActiveCall {
         private final ServerCall<Received<SessionItem>, Reply> call;
         private final Admission admission;
+        private final boolean multiplexed;
         private final ConnectionBudget budget;
         private final Outbox outbox;
         private final Queue<Answer> answers = new ConcurrentLinkedQueue<>();
@@ -87,8 +96,8 @@ final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Re
         /// Runs when the server stops. The session then takes no more requests, and ends when the
         /// last one is answered.
         private final Runnable whenDraining = this::send;
-        /// The ids of the requests in flight. Its monitor guards this field and the next five.
-        private final Set<Long> ids = new HashSet<>();
+        /// The requests in flight by their ids. Its monitor guards this field and the next six.
+        private final Map<Long, RequestTimer> ids = new HashMap<>();
 
         private long bytesInFlight;
         private boolean pausing;
@@ -98,7 +107,11 @@ final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Re
         /// The failure with which the session ended, until the caller has been told.
         private @Nullable Failure failure;
 
-        Session(ServerCall<Received<SessionItem>, Reply> call, Admission admission) {
+        /// Why the caller is no longer admitted. The session then ends after its last answer.
+        private @Nullable Failure refusal;
+
+        Session(ServerCall<Received<SessionItem>, Reply> call, Admission admission, boolean multiplexed) {
+            this.multiplexed = multiplexed;
             this.call = call;
             this.admission = admission;
             this.budget = CallMeter.connectionBudget(call);
@@ -108,16 +121,38 @@ final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Re
         @Override
         public void onMessage(Received<SessionItem> received) {
             switch (received) {
+                case Received.Message<SessionItem>(SessionItem item, int _) when item.cancel() -> cancel(item.id());
                 case Received.Message<SessionItem>(SessionItem item, int bytes) -> take(item, bytes);
                 case Received.Unreadable<SessionItem>(Failure failure) -> abort(failure);
             }
         }
 
-        private void take(SessionItem item, int bytes) {
-            int counted = Math.max(
+        private void cancel(long id) {
+            RequestTimer timer;
+            synchronized (ids) {
+                timer = ids.get(id);
+                pausing = true;
+            }
+            if (timer != null) {
+                timer.cancel();
+            }
+            askForMore();
+        }
+
+        /// Returns the bytes in flight that a request counts as. Only the connection's budget
+        /// limits the short requests of a multiplexed session, so that slow ones hold up no others.
+        private int counted(SessionItem item, int bytes) {
+            if (multiplexed && bytes < IN_FLIGHT_BYTES_MAX) {
+                return 0;
+            }
+            return Math.max(
                     bytes, item.request() instanceof SessionItem.Request.Get ? GET_BYTES_MIN : REQUEST_BYTES_MIN);
+        }
+
+        private void take(SessionItem item, int bytes) {
+            int counted = counted(item, bytes);
             Answering answering = new Answering(item, bytes + ConnectionBudget.WRITE_BYTES, counted);
-            if (!enter(item.id(), counted)) {
+            if (!enter(item.id(), answering.timer, counted)) {
                 abort(Failure.of(
                         ErrorReason.SESSION_ID_INVALID,
                         "the id " + Long.toUnsignedString(item.id()) + " is 0 or that of a request in flight",
@@ -129,11 +164,11 @@ final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Re
             askForMore();
         }
 
-        private boolean enter(long id, int bytes) {
+        private boolean enter(long id, RequestTimer timer, int bytes) {
             synchronized (ids) {
                 // If another thread has ended the session, the caller was told that this request
                 // was not begun.
-                if (ended || id == 0 || !ids.add(id)) {
+                if (ended || id == 0 || ids.putIfAbsent(id, timer) != null) {
                     return false;
                 }
                 bytesInFlight += bytes;
@@ -148,12 +183,16 @@ final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Re
             return budget.bytesHeld() >= ConnectionBudget.OWN_BYTES && budget.room() == 0;
         }
 
+        private boolean isDraining() {
+            return refusal != null || resources.draining().begun();
+        }
+
         /// Reads one more request if the last one was taken and there is room.
         private void askForMore() {
             synchronized (ids) {
                 if (!pausing
                         || ended
-                        || resources.draining().begun()
+                        || isDraining()
                         || ids.size() >= IN_FLIGHT_MAX
                         || bytesInFlight >= IN_FLIGHT_BYTES_MAX
                         || (!answers.isEmpty() && isOutOfRoom())) {
@@ -179,9 +218,12 @@ final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Re
 
         @Override
         public void onCancel() {
+            List<RequestTimer> inFlight;
             synchronized (ids) {
                 end();
+                inFlight = multiplexed ? List.copyOf(ids.values()) : List.of();
             }
+            inFlight.forEach(RequestTimer::cancel);
             outbox.end();
             send();
         }
@@ -216,7 +258,8 @@ final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Re
                 }
                 Answer answer = answers.poll();
                 if (answer == null) {
-                    outbox.signalWhenEmpty();
+                    // Between its calls, a client must have its own bytes of the budget back.
+                    boolean _ = multiplexed ? outbox.isEmpty() : outbox.signalWhenEmpty();
                     break;
                 }
                 if (over) {
@@ -259,13 +302,11 @@ final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Re
                 told = failure;
                 failure = null;
                 if (told == null) {
-                    if (ended
-                            || !ids.isEmpty()
-                            || !(halfClosed || resources.draining().begun())) {
+                    if (ended || !ids.isEmpty() || !(halfClosed || isDraining())) {
                         return;
                     }
                     end();
-                    told = halfClosed ? null : stopping();
+                    told = halfClosed ? null : refusal == null ? stopping() : refusal.notApplied();
                 }
             }
             if (told == null) {
@@ -324,9 +365,18 @@ final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Re
             }
         }
 
+        /// A multiplexed session is drained instead of cut off, so that no outcome is lost.
         @Override
         public Optional<Failure> reasonToEnd() {
-            return admission.renew();
+            Optional<Failure> reason = admission.renew();
+            if (!multiplexed || reason.isEmpty()) {
+                return reason;
+            }
+            synchronized (ids) {
+                refusal = reason.get();
+            }
+            send();
+            return Optional.empty();
         }
 
         @Override
@@ -339,6 +389,9 @@ final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Re
             private final SessionItem item;
             private final int requestBytes;
             private final int bytesCounted;
+            private final RequestTimer timer;
+            private volatile GuardedStore store = admission.store();
+            private Freshness freshness = admission.freshness();
 
             /// Its number is 1 once the request is answered.
             private final SlowCalls.Course course = resources.slowCalls().course();
@@ -346,6 +399,7 @@ final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Re
             /// @param bytesCounted the bytes in flight that the request counts as
             Answering(SessionItem item, int requestBytes, int bytesCounted) {
                 this.item = item;
+                this.timer = new RequestTimer(resources.statistics(), item, multiplexed);
                 this.requestBytes = requestBytes;
                 this.bytesCounted = bytesCounted;
             }
@@ -359,10 +413,35 @@ final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Re
                     return;
                 }
                 try {
+                    authorize();
+                    freshness = admission.freshness(item.freshness());
+                } catch (RuntimeException e) {
+                    fail(Failures.ofWrite(e));
+                    return;
+                }
+                try {
                     operations.start(item, this);
                 } catch (RuntimeException e) {
                     fail(Failures.ofRead(e));
                 }
+            }
+
+            private void authorize() {
+                store = multiplexed ? admission.authorize() : admission.store();
+            }
+
+            @Override
+            public boolean declineIfLong(long valueBytes) {
+                if (!multiplexed || valueBytes <= MULTIPLEXED_VALUE_BYTES_MAX) {
+                    return false;
+                }
+                Reply declined = Reply.of(SessionResponse.newBuilder()
+                        .setId(item.id())
+                        .setDeclined(true)
+                        .build());
+                budget.take(declined.bytes());
+                queue(declined, SessionMethod::nothing, SlowCalls.Outcome.FAILED);
+                return true;
             }
 
             @Override
@@ -392,12 +471,12 @@ final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Re
 
             @Override
             public GuardedStore store() {
-                return admission.store();
+                return store;
             }
 
             @Override
             public Freshness freshness() {
-                return admission.freshness();
+                return freshness;
             }
 
             @Override
@@ -407,12 +486,19 @@ final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Re
                         throw new CancellationException("the session has ended");
                     }
                 }
+                if (timer.isGivenUp()) {
+                    throw new CancellationException("the caller has given up");
+                }
+                authorize();
                 work.run();
             }
 
             @Override
             public void fail(Failure failure) {
-                resources.statistics().errors().increment();
+                if (!timer.isGivenUp()) {
+                    resources.statistics().errors().increment();
+                }
+                timer.stop(failure.code());
                 Reply error = Reply.of(
                         head(), new Reply.Nested(SessionResponse.ERROR_FIELD_NUMBER, Reply.of(failure.details())));
                 budget.take(error.bytes());
@@ -447,6 +533,9 @@ final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Re
                     budget.give(reply.bytes());
                     afterwards.run();
                     return;
+                }
+                if (outcome != SlowCalls.Outcome.FAILED) {
+                    timer.stop(Status.Code.OK);
                 }
                 budget.give(requestBytes);
                 synchronized (ids) {

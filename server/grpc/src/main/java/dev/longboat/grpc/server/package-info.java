@@ -32,6 +32,8 @@
 ///   its caller has lost the rights with which it began, or its node has ceased to admit callers.
 /// - G10. Only Get, GetStream and Range leave the barrier out, and only if the caller allows that
 ///   by the `FreshnessHeader` and the node is fresh enough.
+/// - G11. A request of a multiplexed session is authorized, timed and given up like a unary call,
+///   and gets exactly one answer.
 @NullMarked
 package dev.longboat.grpc.server;
 

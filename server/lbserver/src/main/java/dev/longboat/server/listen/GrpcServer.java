@@ -4,6 +4,7 @@ import dev.longboat.access.CertifiedUser;
 import dev.longboat.access.GuardedStore;
 import dev.longboat.calls.CallResources;
 import dev.longboat.calls.Limits;
+import dev.longboat.calls.SessionHeader;
 import dev.longboat.classic.BasicService;
 import dev.longboat.classic.CounterService;
 import dev.longboat.classic.TimestampService;
@@ -74,6 +75,9 @@ public final class GrpcServer implements Listener {
 
     /// How much of a request arrives before there is memory for all of it.
     private static final int ETCD_WINDOW_BYTES = 64 << 10;
+
+    /// With fewer streams, a multiplexed session would take a scarce one, and undo the limit.
+    private static final int MULTIPLEXING_STREAMS_MIN = 100;
 
     private static final int CHANNELZ_PAGE = 100;
 
@@ -176,6 +180,9 @@ public final class GrpcServer implements Listener {
                             .waiting() // It asks the event loops of other connections.
                             .around(ChannelzService.newInstance(CHANNELZ_PAGE)));
             new TimestampService(resources).services().forEach(builder::addService);
+            if (config.streamsMax() < MULTIPLEXING_STREAMS_MIN) {
+                builder.intercept(SessionHeader.ignoring());
+            }
             return listen(resources, around, tls, services());
         }
 

@@ -38,7 +38,7 @@ public final class Check implements Callable<Integer> {
             names = "--door",
             paramLabel = "DOOR",
             split = ",",
-            description = "native, session, basic, timestamp, counter, text, or all (default ${DEFAULT-VALUE}).")
+            description = "native, unary, session, basic, timestamp, counter, text, or all (default ${DEFAULT-VALUE}).")
     private List<String> doors = List.of("all");
 
     @Option(names = "--clients", paramLabel = "N", description = "Clients at once (default ${DEFAULT-VALUE}).")

@@ -1,0 +1,275 @@
+package dev.longboat.client;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.longboat.proto.v1.LongboatGrpc;
+import dev.longboat.proto.v1.SessionRequest;
+import dev.longboat.proto.v1.SessionResponse;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.Context;
+import io.grpc.Deadline;
+import io.grpc.Metadata;
+import io.grpc.Status;
+import io.grpc.SynchronizationContext;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// One multiplexed session, which carries the [MultiplexedCall]s of any number of threads. Nothing
+/// is sent before the server has *granted* it by a header. Once *retired*, it takes no more calls,
+/// and ends after its last response. Safe for concurrent use.
+///
+/// No caller waits for another: the thread that finds nobody writing writes for all, and gRPC
+/// flushes together what has gathered when its event loop wakes. One alarm serves all deadlines.
+/// Neither gRPC nor a call is entered while the monitor is held.
+final class SharedSession extends ClientCall.Listener<SessionResponse> {
+    static final Metadata.Key<String> HEADER = Metadata.Key.of("longboat-session", Metadata.ASCII_STRING_MARSHALLER);
+    static final String MULTIPLEXED = "multiplexed";
+
+    /// Further calls are unary. It is below the number at which the server stops reading.
+    static final int IN_FLIGHT_MAX = 512;
+
+    /// So many gets are unary after one was declined, because long values seldom come alone.
+    private static final int UNARY_GETS = 16;
+
+    private final ClientCall<SessionRequest, SessionResponse> stream;
+    private final SynchronizationContext writer;
+    private final Duration lifetime;
+    private final Deadline retirement;
+    private final Runnable whenRefused;
+
+    /// The calls that the server has not answered, also those that were given up.
+    @GuardedBy("this")
+    private final Map<Long, MultiplexedCall<?, ?>> calls = new LinkedHashMap<>();
+
+    /// The requests that wait for the grant.
+    @GuardedBy("this")
+    private final Map<Long, SessionRequest> unsent = new LinkedHashMap<>();
+
+    @GuardedBy("this")
+    private long lastId;
+
+    @GuardedBy("this")
+    private int unaryGets;
+
+    @GuardedBy("this")
+    private @Nullable Deadline alarm;
+
+    @GuardedBy("this")
+    private boolean ended;
+
+    /// These two are written under the monitor.
+    private volatile boolean granted;
+
+    private volatile boolean retired;
+
+    /// @param whenRefused runs if the server is reached, but does not grant the session
+    SharedSession(Channel channel, Duration lifetime, Runnable whenRefused) {
+        this.lifetime = lifetime;
+        this.retirement = Deadline.after(lifetime.toNanos(), TimeUnit.NANOSECONDS);
+        this.whenRefused = whenRefused;
+        Context caller = Context.ROOT.attach(); // It must not end with the call that opens it.
+        try {
+            this.stream = channel.newCall(LongboatGrpc.getSessionMethod(), CallOptions.DEFAULT);
+        } finally {
+            Context.ROOT.detach(caller);
+        }
+        this.writer = new SynchronizationContext((thread, thrown) -> stream.cancel("a request cannot be sent", thrown));
+        writer.executeLater(this::start);
+    }
+
+    private void start() {
+        Metadata headers = new Metadata();
+        headers.put(HEADER, MULTIPLEXED);
+        stream.start(this, headers);
+        stream.request(Integer.MAX_VALUE);
+    }
+
+    void open() {
+        synchronized (this) {
+            wakeBy(retirement);
+        }
+        writer.drain();
+    }
+
+    boolean isGranted() {
+        return granted;
+    }
+
+    boolean isRetired() {
+        return retired;
+    }
+
+    /// Sends the request of a call.
+    ///
+    /// @return its id, or 0 if the session does not take it
+    long offer(MultiplexedCall<?, ?> call, SessionRequest.Builder request) {
+        long id;
+        synchronized (this) {
+            if (retired || calls.size() >= IN_FLIGHT_MAX) {
+                return 0;
+            }
+            if (unaryGets > 0 && request.hasGet()) {
+                unaryGets--;
+                return 0;
+            }
+            id = ++lastId;
+            calls.put(id, call);
+            wakeBy(call.deadline());
+            request.setId(id);
+            if (granted) {
+                queue(call, request.build());
+            } else {
+                unsent.put(id, request.build());
+            }
+        }
+        writer.drain();
+        return id;
+    }
+
+    private void queue(MultiplexedCall<?, ?> call, SessionRequest request) {
+        writer.executeLater(() -> {
+            if (call.markSent()) {
+                stream.sendMessage(request);
+            } else {
+                var unused = remove(request.getId());
+            }
+        });
+    }
+
+    /// Tells the server that nobody waits for a request any more.
+    void cancel(long id) {
+        synchronized (this) {
+            if (granted && calls.containsKey(id)) {
+                writer.executeLater(() -> stream.sendMessage(
+                        SessionRequest.newBuilder().setId(id).setCancel(true).build()));
+            }
+        }
+        writer.drain();
+    }
+
+    private @Nullable MultiplexedCall<?, ?> remove(long id) {
+        MultiplexedCall<?, ?> call;
+        synchronized (this) {
+            call = calls.remove(id);
+        }
+        if (retired) {
+            retire();
+        }
+        return call;
+    }
+
+    /// Takes no more calls, and ends the stream unless responses are due.
+    void retire() {
+        synchronized (this) {
+            retired = true;
+            if (ended || (granted && !calls.isEmpty())) {
+                return;
+            }
+            ended = true;
+            writer.executeLater(granted ? stream::halfClose : () -> stream.cancel("the session was not granted", null));
+        }
+        writer.drain();
+    }
+
+    /// Sets the alarm, unless it rings by then anyway. It cannot be taken back and keeps the
+    /// session in memory, so it is never set for longer than a lifetime.
+    @GuardedBy("this")
+    private void wakeBy(@Nullable Deadline due) {
+        if (due != null && (alarm == null || due.isBefore(alarm))) {
+            Deadline set = due.minimum(Deadline.after(lifetime.toNanos(), TimeUnit.NANOSECONDS));
+            alarm = set;
+            CallDriver.later(Math.max(0, set.timeRemaining(TimeUnit.MILLISECONDS)) + 1, () -> ring(set));
+        }
+    }
+
+    private void ring(Deadline set) {
+        List<MultiplexedCall<?, ?>> late = new ArrayList<>();
+        boolean isOld = retirement.isExpired();
+        synchronized (this) {
+            if (!set.equals(alarm)) {
+                return;
+            }
+            alarm = null;
+            wakeBy(isOld ? null : retirement);
+            for (MultiplexedCall<?, ?> call : calls.values()) {
+                if (call.isLate()) {
+                    late.add(call);
+                } else {
+                    wakeBy(call.deadline());
+                }
+            }
+        }
+        late.forEach(MultiplexedCall::expire);
+        if (isOld) {
+            retire();
+        }
+    }
+
+    @Override
+    public void onHeaders(Metadata headers) {
+        boolean grants = MULTIPLEXED.equals(headers.get(HEADER));
+        if (!grants) {
+            whenRefused.run();
+        }
+        synchronized (this) {
+            if (ended) {
+                return;
+            }
+            if (grants) {
+                granted = true;
+                calls.forEach((id, call) -> queue(call, Objects.requireNonNull(unsent.remove(id))));
+            } else {
+                retired = true;
+                ended = true;
+                writer.executeLater(stream::halfClose);
+            }
+        }
+        writer.drain();
+    }
+
+    @Override
+    public void onMessage(SessionResponse response) {
+        MultiplexedCall<?, ?> call = remove(response.getId());
+        if (call == null) {
+            return;
+        }
+        if (response.getDeclined()) {
+            synchronized (this) {
+                unaryGets = UNARY_GETS;
+            }
+            call.sendUnary();
+        } else {
+            call.respond(response);
+        }
+    }
+
+    @Override
+    public void onClose(Status status, Metadata trailers) {
+        if (!granted && !retired && status.getCode() != Status.Code.UNAVAILABLE) {
+            whenRefused.run();
+        }
+        List<MultiplexedCall<?, ?>> unanswered;
+        synchronized (this) {
+            retired = true;
+            ended = true;
+            unanswered = List.copyOf(calls.values());
+            calls.clear();
+            unsent.clear();
+        }
+        if (!granted || Failures.saysNotApplied(status, trailers)) {
+            unanswered.forEach(MultiplexedCall::sendUnary);
+        } else {
+            // The code of the stream says nothing about its calls. To them it is a lost connection.
+            Status lost =
+                    Status.UNAVAILABLE.withDescription(status.getDescription()).withCause(status.getCause());
+            unanswered.forEach(call -> call.fail(lost, new Metadata()));
+        }
+    }
+}

@@ -1,0 +1,40 @@
+package dev.longboat.calls;
+
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+
+/// The metadata by which a client asks for a *multiplexed* session, and the server grants it. Each
+/// request of such a session stands for a unary call. Holds no state.
+public final class SessionHeader {
+    private static final Metadata.Key<String> KEY =
+            Metadata.Key.of("longboat-session", Metadata.ASCII_STRING_MARSHALLER);
+
+    private static final String MULTIPLEXED = "multiplexed";
+
+    private SessionHeader() {}
+
+    public static boolean isMultiplexed(Metadata headers) {
+        return MULTIPLEXED.equals(headers.get(KEY));
+    }
+
+    /// Returns an interceptor behind which no session is multiplexed.
+    public static ServerInterceptor ignoring() {
+        return new ServerInterceptor() {
+            @Override
+            public <Q, R> ServerCall.Listener<Q> interceptCall(
+                    ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+                headers.discardAll(KEY);
+                return next.startCall(call, headers);
+            }
+        };
+    }
+
+    /// Returns new headers that say "multiplexed".
+    public static Metadata multiplexed() {
+        Metadata headers = new Metadata();
+        headers.put(KEY, MULTIPLEXED);
+        return headers;
+    }
+}
