@@ -21,12 +21,16 @@ final class LinuxFile implements DiskFile {
     private final SteadyChannel channel;
     private final ScratchBuffers scratch;
     private final Ownership ownership;
+    private final ReadAround around;
     private final Object durableFallback = new Object();
 
     LinuxFile(SteadyChannel channel, ScratchBuffers scratch, Ownership ownership) {
         this.channel = channel;
         this.scratch = scratch;
         this.ownership = ownership;
+        this.around = new ReadAround(
+                (target, position) -> channel.use("read", position, current -> current.read(target, position)),
+                scratch);
     }
 
     @Override
@@ -44,6 +48,9 @@ final class LinuxFile implements DiskFile {
         int start = target.position();
         if (!target.hasRemaining()) {
             return 0;
+        }
+        if (!direct() && !channel.opening().writable()) {
+            around.before(position, target.remaining());
         }
         int count;
         try {

@@ -62,6 +62,11 @@ public final class BlockCache implements Closeable {
         slabs.put(owner, span.offset(), MemorySegment.ofArray(bytes), span.length(), 0);
     }
 
+    /// Adds a block that a reader has missed, unless it would have to wait for another reader.
+    void offerBlock(long owner, Span span, byte[] bytes) {
+        slabs.offer(owner, span.offset(), bytes, span.length());
+    }
+
     void putIndex(long owner, Span span, MemorySegment bytes) {
         slabs.put(owner, span.offset(), bytes, span.length(), SlabPage.CHANCES_MAX);
     }

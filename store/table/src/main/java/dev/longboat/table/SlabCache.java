@@ -121,9 +121,13 @@ public final class SlabCache implements Closeable {
     /// Adds bytes that a reader has missed, unless another reader is adding some. To read them
     /// again costs less than to wait for the lock.
     public void offer(long owner, long offset, byte[] value) {
+        offer(owner, offset, value, value.length);
+    }
+
+    void offer(long owner, long offset, byte[] value, int length) {
         if (isOffering.compareAndSet(false, true)) {
             try {
-                put(owner, offset, MemorySegment.ofArray(value), value.length, 0);
+                put(owner, offset, MemorySegment.ofArray(value), length, 0);
             } finally {
                 isOffering.set(false);
             }

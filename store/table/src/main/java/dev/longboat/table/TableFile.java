@@ -106,7 +106,7 @@ final class TableFile {
     void openBlock(BlockCursor above, BlockCursor target) throws IOException {
         if (!openCached(above.offsetBelow(), above.lengthBelow(), target)) {
             Span span = above.span(IndexLayout.BELOW);
-            cache.putBlock(owner, span, readInto(span, target));
+            cache.offerBlock(owner, span, readInto(span, target));
         }
     }
 
