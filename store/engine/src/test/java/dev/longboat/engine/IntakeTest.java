@@ -99,6 +99,29 @@ final class IntakeTest {
         assertThat(store.tryGet(Key.of("cold"), View.NEWEST)).isInstanceOf(Lookup.Found.class);
     }
 
+    @Test
+    void readingAhead_restsWhileAllIsInMemory_andResumesAtAMiss() throws IOException {
+        store.parts.preload().stop();
+        store.put("cold", "");
+        store.flush();
+        store.put("warm", "");
+        propose(300, "warm");
+
+        propose(20, "cold");
+        assertThat(hints).hasSizeBetween(1, 19);
+        hints.clear();
+        propose(20, "cold");
+
+        assertThat(hints).hasSize(20);
+    }
+
+    private void propose(int times, String key) {
+        for (int i = 0; i < times; i++) {
+            assertThat(intake.commitAsync(Transaction.of(Operation.get(key)), new Caller()))
+                    .isNotDone();
+        }
+    }
+
     /// An earlier transaction keeps the writer busy, so that the rows of the next are read ahead.
     /// Its condition does not hold, so the writer answers without the row. A caller can send such
     /// transactions faster than their rows are read ahead.

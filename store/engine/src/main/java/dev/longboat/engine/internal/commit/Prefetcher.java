@@ -14,25 +14,48 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 
 /// Reads ahead what the proposer will look up, so that the thread that all writers share seldom
 /// waits for the disk. While one batch is synced, the rows that the next one needs are loaded. This
 /// is only a hint: proposals keep their order, and what is not loaded in time is read by the
 /// proposer itself. An idle writer needs no hint, because it begins the same reads at once.
 ///
-/// Safe for concurrent use.
+/// To find out what is missing costs as much as the proposer's own lookup. So while everything
+/// has been in memory, only a sample of the transactions is looked at.
 ///
-/// @param readers runs the reads
-public record Prefetcher(AppliedState state, Executor readers) {
+/// Safe for concurrent use.
+public final class Prefetcher {
+    /// After this many transactions in a row that missed nothing, sampling begins.
+    private static final int WARM_STREAK = 256;
+
+    /// A prime, so that the sample does not keep step with writers that take turns.
+    private static final int SAMPLED_EACH = 13;
+
+    private final AppliedState state;
+    private final Executor readers;
+    private final AtomicLong sinceMiss = new AtomicLong();
+
+    /// @param readers runs the reads
+    public Prefetcher(AppliedState state, Executor readers) {
+        this.state = state;
+        this.readers = readers;
+    }
+
     /// Starts to read what is not in memory, and does not wait for it. Never fails, because the
     /// transaction has already been proposed and the writer reports its outcome.
     ///
     /// @param answer when it is there, keys that have not been read are dropped, because nobody
     ///     counts their memory any more
     void look(Transaction transaction, CompletableFuture<?> answer) {
+        long streak = sinceMiss.incrementAndGet();
+        if (streak > WARM_STREAK && streak % SAMPLED_EACH != 0) {
+            return;
+        }
         try {
             List<byte[]> missing = missing(transaction);
             if (!missing.isEmpty()) {
+                sinceMiss.set(0);
                 Queue<byte[]> wanted = new ConcurrentLinkedQueue<>(missing);
                 var _ = answer.whenComplete((_, _) -> wanted.clear());
                 readers.execute(() -> read(wanted));

@@ -17,8 +17,6 @@ import dev.longboat.manifest.ManifestEdit;
 import dev.longboat.manifest.ManifestState;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.Reach;
-import dev.longboat.rows.VersionReader;
-import dev.longboat.table.RowCursor;
 import java.io.IOException;
 import java.util.List;
 
@@ -105,11 +103,10 @@ public final class Flush implements WorkerDriver.Work {
 
     private ManifestState.TableEntry write(Memtable.Sealed memtable) throws IOException {
         Reach reach = memtable.applied().reach();
-        try (RowCursor rows = memtable.rows().cursor();
-                TableOutput output = files.create()) {
-            for (rows.seekFirst(); rows.valid(); rows.next()) {
-                Change change = VersionReader.changeAt(rows);
-                output.add(rows.key(), change, change.at().previousRevision() != 0, reach);
+        try (TableOutput output = files.create()) {
+            for (Memtable.Row row : memtable.rows().rows()) {
+                Change change = row.change();
+                output.add(row.key(), change, change.at().previousRevision() != 0, reach);
             }
             output.refer(memtable.rows().bytesPerSegment());
             return output.finish(0); // A flush leaves nothing out.

@@ -93,7 +93,7 @@ public final class Memtable {
     }
 
     /// One row. Its arrays must not be changed.
-    record Row(byte[] key, long revision, long ordinal, long stamp, byte[] payload) implements Comparable<Row> {
+    public record Row(byte[] key, long revision, long ordinal, long stamp, byte[] payload) implements Comparable<Row> {
         private static final byte[] NOTHING = {};
 
         /// Returns a row to search with.
@@ -119,7 +119,7 @@ public final class Memtable {
             return 31 * Arrays.hashCode(key) + Long.hashCode(revision);
         }
 
-        Change change() {
+        public Change change() {
             return RowCodec.decode(revision, ordinal, stamp, ByteBuffer.wrap(payload));
         }
     }
@@ -218,6 +218,14 @@ public final class Memtable {
             case Place.Heap heap -> heap.find(storedKey, revision);
             case Place.Flushed(LiveTable table) -> table.findInMemory(storedKey, revision);
         };
+    }
+
+    /// Returns all rows in order, for the flush. A cursor would search for each of them.
+    public Iterable<Row> rows() {
+        if (!(place instanceof Place.Heap heap)) {
+            throw new IllegalStateException("the memtable has been flushed");
+        }
+        return heap.rows();
     }
 
     public MemtableCursor cursor() {
