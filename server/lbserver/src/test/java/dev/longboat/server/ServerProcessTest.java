@@ -53,6 +53,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -170,12 +171,12 @@ final class ServerProcessTest {
     @Test
     @Tag("long")
     void leases_areRefused_beforeTheyFillASmallHeap() throws IOException {
-        Transaction leases = Transaction.of(IntStream.range(0, 128)
-                .mapToObj(i -> Operation.put("k" + i, "v").living(Lifetime.of(Duration.ofDays(1))))
+        IntFunction<Transaction> leases = round -> Transaction.of(IntStream.range(0, 128)
+                .mapToObj(i -> Operation.put(round + "/" + i, "v").living(Lifetime.of(Duration.ofDays(1))))
                 .toArray(Operation[]::new));
         try (ServerChild server = ServerChild.start(ServerChild.Machine.of("64m", "64m", "unlimited"), data());
                 LongboatClient client = TestClients.connect(server.endpoint())) {
-            assertThatThrownBy(() -> IntStream.range(0, 300).forEach(_ -> client.commit(leases)))
+            assertThatThrownBy(() -> IntStream.range(0, 300).mapToObj(leases).forEach(client::commit))
                     .isInstanceOfSatisfying(
                             LongboatException.class, e -> assertThat(e.reason()).isEqualTo("TOO_MANY_LEASES"));
             assertThat(client.stat().settings().leasesMax()).isBetween(30_000L, 32_768L);

@@ -143,13 +143,15 @@ final class WatchCatchUpTest {
     }
 
     /// If each pass read all rows, a past that is 15 times as long would take 15 times as many.
+    /// One that is 100 times as long has its buckets divided once more, in these small passes.
     @ParameterizedTest
     @ValueSource(ints = {100, Integer.MAX_VALUE})
     @Tag("ci")
     void longerPast_takesAboutAsManyRowsForEachChange(int keys) throws IOException {
         double few = rowsForEachChange(CHANGES, keys);
 
-        assertThat(rowsForEachChange(Effort.of(15, 100) * CHANGES, keys)).isLessThan(Math.min(2 * few, 8));
+        assertThat(rowsForEachChange(Effort.of(15, 100) * CHANGES, keys))
+                .isLessThan(Effort.of(2, 3) * Math.min(few, 4));
     }
 
     /// A lookup for each event would be a random read of the disk in a large store.
