@@ -58,7 +58,7 @@ public final class ExitCleanup {
             try {
                 OPEN.pollLastEntry().getValue().close();
             } catch (IOException | UncheckedIOException e) {
-                System.err.println("left behind: " + e);
+                System.getLogger(ExitCleanup.class.getName()).log(System.Logger.Level.WARNING, "left behind", e);
             }
         }
     }
