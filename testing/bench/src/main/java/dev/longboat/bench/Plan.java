@@ -8,6 +8,7 @@ final class Plan {
     private static final String FULL = " --slices=3 --seconds=3 --warm-up=2";
     private static final String THREE_SLICES = " --slices=3 --seconds=1 --warm-up=0.4";
     private static final String FIVE_SLICES = " --slices=5 --seconds=1 --warm-up=0.5";
+    private static final String SMALL_CALLS = " --value-bytes=512 --pairs=20000 --settle=45" + FIVE_SLICES;
     private static final String BESIDE_PEERS = " --batch=100 --gets=1000 --systems=longboat,etcd,redis";
 
     /// One run of an experiment.
@@ -55,7 +56,10 @@ final class Plan {
     /// The same figures with slices of a second, and smaller stores except in experiment 2.
     static final List<Part> REPORT = List.of(
             new Part("latency --reuse --data-bytes=16m --settle=45" + THREE_SLICES, 390),
-            new Part("scale --pairs=10000 --clients=1,2,8,32,64 --settle=45" + THREE_SLICES, 280),
+            new Part(
+                    "scale --systems=longboat,longboat/unary,longboat/session,etcd,redis,echo --pairs=10000"
+                            + " --clients=1,2,8,32,64 --settle=45" + THREE_SLICES,
+                    320),
             new Part("restart --pairs=100000 --times=2" + BESIDE_PEERS, 80),
             // Ten million would exceed etcd's quota of 8 GiB, and Redis keeps all pairs in memory.
             new Part("restart --pairs=1000000 --times=1" + BESIDE_PEERS, 330, 12),
@@ -67,11 +71,20 @@ final class Plan {
 
     /// The figures of docs/performance.md that are not in the report.
     static final List<Part> PERFORMANCE = List.of(
-            new Part("three-nodes --pairs=2000 --traffic=30 --settle=75" + FIVE_SLICES, 230),
+            new Part("three-nodes --pairs=2000 --traffic=30 --settle=75" + FIVE_SLICES, 330),
             new Part(
-                    "scale --as=" + Ratios.PUTS + " --systems=longboat,etcd --value-bytes=512 --pairs=5000 --reads=0"
-                            + " --clients=1,32 --settle=45" + FIVE_SLICES,
+                    "scale --as=" + Ratios.PUTS + " --systems=longboat,longboat/unary,etcd --reads=100,0 --clients=1,32"
+                            + SMALL_CALLS,
+                    150),
+            new Part(
+                    "scale --as=" + Ratios.SHARED + " --systems=longboat/shared,redis --reads=50 --clients=32"
+                            + SMALL_CALLS,
                     70),
+            new Part(
+                    "engine --as=" + Ratios.BEYOND_CACHE + " --systems=store,rocksdb --value-bytes=512"
+                            + " --pairs=1000000 --reads=100 --clients=1,2 --settle=6" + FIVE_SLICES,
+                    150,
+                    4),
             new Part(
                     "engine --as=" + Ratios.EMBEDDED + " --systems=store,rocksdb,lmdb,disk --value-bytes=128"
                             + " --pairs=10000 --clients=1 --settle=6" + FIVE_SLICES,

@@ -8,15 +8,22 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The tables that set Longboat beside one other system, row by row: clusters, the aims, and the
 /// headline figures. A row is left out unless both were measured. Immutable.
 final class Ratios {
-    /// The name under which puts of short values at a single server are kept.
+    /// The name under which puts and gets of short values at a single server are kept.
     static final String PUTS = "puts";
 
     /// The name under which the figures of one embedded thread are kept.
     static final String EMBEDDED = "embedded";
+
+    /// The name under which the figures of threads that share one client are kept.
+    static final String SHARED = "shared-client";
+
+    /// The name under which embedded gets of more pairs than the cache holds are kept.
+    static final String BEYOND_CACHE = "beyond-cache";
 
     private static final String UNARY = "/unary";
 
@@ -38,6 +45,7 @@ final class Ratios {
         Ratios ratios = new Ratios(results);
         Map<String, Grid> all = new LinkedHashMap<>();
         all.put(ClusterExperiment.NAME, ratios.clusters());
+        all.put("small calls", ratios.smallCalls());
         all.put("aims", ratios.aims());
         all.put("headline", ratios.headline());
         return all;
@@ -50,16 +58,40 @@ final class Ratios {
             List<Beside> cases = new ArrayList<>(clusters(cells));
             cases.addAll(beside(cells, "longboat" + Product.CLUSTER_SUFFIX + UNARY, "etcd" + Product.CLUSTER_SUFFIX));
             for (Beside both : cases) {
-                rows.add(List.of(
+                rows.add(row(
                         (experiment.equals(ClusterExperiment.FRESH) ? "fresh, " : "warm, ")
                                 + Tables.workload(both.ours())
                                 + path(both.ours()),
-                        rateAndTail(both.ours()),
-                        rateAndTail(both.theirs()),
-                        Tables.number(rate(both.ours()) / rate(both.theirs()))));
+                        both));
             }
         }
         return new Grid(List.of("workload", "Longboat", "etcd", "ratio"), rows);
+    }
+
+    private Grid smallCalls() {
+        Rows cells = merged.where("experiment", PUTS);
+        List<List<String>> rows = new ArrayList<>();
+        Stream.concat(servers(cells).stream(), unary(cells).stream())
+                .forEach(both -> rows.add(row(Tables.workload(both.ours()) + path(both.ours()) + "; etcd", both)));
+        sharedClient().forEach(both -> rows.add(row(Tables.workload(both.ours()) + ", over one session; Redis", both)));
+        beyondCache().forEach(both -> rows.add(row("embedded, " + Tables.workload(both.ours()) + "; RocksDB", both)));
+        return new Grid(List.of("workload; other system", "Longboat", "other", "ratio"), rows);
+    }
+
+    private List<Beside> sharedClient() {
+        return beside(cells(SHARED, 50), "longboat/shared", "redis");
+    }
+
+    private List<Beside> beyondCache() {
+        return beside(cells(BEYOND_CACHE, 100), "store", "rocksdb");
+    }
+
+    private List<String> row(String label, Beside both) {
+        return List.of(
+                label,
+                rateAndTail(both.ours()),
+                rateAndTail(both.theirs()),
+                Tables.number(rate(both.ours()) / rate(both.theirs())));
     }
 
     /// Says how the calls of a row have travelled, if both ways were measured.
@@ -81,10 +113,12 @@ final class Ratios {
         List<Beside> halves = servers(cells(ScaleExperiment.NAME, 50).where(row -> row.whole("clients") <= 32));
         Function<Row, String> keys = row -> row.has("distribution", Distribution.GROWING) ? "new keys" : "known keys";
         List<List<String>> rows = new ArrayList<>(List.of(
-                aim("puts of 512 B, beside etcd", "1.8; 2.5", servers(cells(PUTS, 0))),
+                aim("gets of 512 B, beside etcd", "3.5", servers(cells(PUTS, 100))),
+                aim("puts of 512 B, beside etcd", "2; 3.5", servers(cells(PUTS, 0))),
                 aim("puts of 512 B, beside etcd", "1.8; 2.5", unary(cells(PUTS, 0))),
+                aim("half writes by threads of one client, beside Redis", "1", sharedClient()),
                 aim("half writes of 4 KiB, beside etcd", "2", halves),
-                aim("puts at three nodes, beside etcd", "2; 3", warm),
+                aim("puts at three nodes, beside etcd", "1.8; 3", warm),
                 aim("the same at fresh nodes", "1.3; 2", clusters(cells(ClusterExperiment.FRESH, 0))),
                 aim("embedded puts, beside bare synced writes", "0.8", beside(puts, "store", "disk"), keys, this::rate),
                 aim(
@@ -93,6 +127,7 @@ final class Ratios {
                         beside(puts, "store", "rocksdb"),
                         keys,
                         row -> row.number("p999_us")),
+                aim("embedded gets of a million pairs, beside RocksDB", "1", beyondCache()),
                 aim("embedded warm gets, beside LMDB", "1", beside(cells(EMBEDDED, 100), "store", "lmdb"))));
         rows.removeIf(row -> row.get(1).isEmpty());
         return new Grid(List.of("workload", "clients or keys", "ratio", "aim"), rows);
