@@ -41,7 +41,8 @@ final class MultiplexedCall<Q, R> extends ClientCall<Q, R> implements Context.Ca
     @GuardedBy("this")
     private boolean settled;
 
-    /// Whoever sets one of these three looks at the others afterwards, so no cancellation is lost.
+    /// Whoever sets this, `id` or `unary` looks at the others afterwards, so no cancellation is
+    /// lost.
     private volatile @Nullable Status cancellation;
 
     private volatile long id;

@@ -90,7 +90,8 @@ final class Multiplexer implements ClientInterceptor {
             if (current != null && !current.isRetired()) {
                 return current;
             }
-            if (!refusedUntil.isExpired() || !(eager || countCall())) {
+            boolean isBusy = current != null && current.isSpent();
+            if (!refusedUntil.isExpired() || !(eager || isBusy || countCall())) {
                 return null;
             }
             opened = new SharedSession(

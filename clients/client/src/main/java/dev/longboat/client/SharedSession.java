@@ -14,10 +14,12 @@ import io.grpc.Status;
 import io.grpc.SynchronizationContext;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +37,17 @@ final class SharedSession extends ClientCall.Listener<SessionResponse> {
     /// Further calls are unary. It is below the number at which the server stops reading.
     static final int IN_FLIGHT_MAX = 512;
 
-    /// So many gets are unary after one was declined, because long values seldom come alone.
+    /// Calls are unary while this much waits in the transport, where no cancel can overtake it.
+    private static final int QUEUED_BYTES_MAX = 256 << 10;
+
+    /// A session that has sent this much is *spent*, and retires. To a proxy all its requests are one
+    /// body, which nginx by default cuts at 1 MiB.
+    private static final int SENT_BYTES_MAX = 1_000_000;
+
+    /// The most that a request adds to its message: its frame, and a cancel.
+    private static final int OVERHEAD_BYTES = 24;
+
+    /// This many gets are unary after one was declined, because long values seldom come alone.
     private static final int UNARY_GETS = 16;
 
     private final ClientCall<SessionRequest, SessionResponse> stream;
@@ -44,9 +56,13 @@ final class SharedSession extends ClientCall.Listener<SessionResponse> {
     private final Deadline retirement;
     private final Runnable whenRefused;
 
-    /// The calls that the server has not answered, also those that were given up.
+    /// The calls that the server has not answered.
     @GuardedBy("this")
     private final Map<Long, MultiplexedCall<?, ?>> calls = new LinkedHashMap<>();
+
+    /// The ids of unanswered requests that nobody waits for any more.
+    @GuardedBy("this")
+    private final Set<Long> givenUp = new HashSet<>();
 
     /// The requests that wait for the grant.
     @GuardedBy("this")
@@ -54,6 +70,9 @@ final class SharedSession extends ClientCall.Listener<SessionResponse> {
 
     @GuardedBy("this")
     private long lastId;
+
+    @GuardedBy("this")
+    private int sentBytes;
 
     @GuardedBy("this")
     private int unaryGets;
@@ -64,19 +83,21 @@ final class SharedSession extends ClientCall.Listener<SessionResponse> {
     @GuardedBy("this")
     private boolean ended;
 
-    /// These two are written under the monitor.
+    /// This field and `retired` are written under the monitor.
     private volatile boolean granted;
 
     private volatile boolean retired;
 
-    /// @param whenRefused runs if the server is reached, but does not grant the session
+    /// @param whenRefused runs if the server is reached, but does not grant the session, or a
+    ///     proxy resets it
     SharedSession(Channel channel, Duration lifetime, Runnable whenRefused) {
         this.lifetime = lifetime;
         this.retirement = Deadline.after(lifetime.toNanos(), TimeUnit.NANOSECONDS);
         this.whenRefused = whenRefused;
         Context caller = Context.ROOT.attach(); // It must not end with the call that opens it.
         try {
-            this.stream = channel.newCall(LongboatGrpc.getSessionMethod(), CallOptions.DEFAULT);
+            this.stream = channel.newCall(
+                    LongboatGrpc.getSessionMethod(), CallOptions.DEFAULT.withOnReadyThreshold(QUEUED_BYTES_MAX));
         } finally {
             Context.ROOT.detach(caller);
         }
@@ -102,6 +123,10 @@ final class SharedSession extends ClientCall.Listener<SessionResponse> {
         return granted;
     }
 
+    synchronized boolean isSpent() {
+        return sentBytes >= SENT_BYTES_MAX;
+    }
+
     boolean isRetired() {
         return retired;
     }
@@ -110,9 +135,12 @@ final class SharedSession extends ClientCall.Listener<SessionResponse> {
     ///
     /// @return its id, or 0 if the session does not take it
     long offer(MultiplexedCall<?, ?> call, SessionRequest.Builder request) {
+        if (granted && !stream.isReady()) {
+            return 0;
+        }
         long id;
         synchronized (this) {
-            if (retired || calls.size() >= IN_FLIGHT_MAX) {
+            if (retired || calls.size() + givenUp.size() >= IN_FLIGHT_MAX) {
                 return 0;
             }
             if (unaryGets > 0 && request.hasGet()) {
@@ -122,11 +150,14 @@ final class SharedSession extends ClientCall.Listener<SessionResponse> {
             id = ++lastId;
             calls.put(id, call);
             wakeBy(call.deadline());
-            request.setId(id);
+            SessionRequest message = request.setId(id).build();
+            sentBytes += message.getSerializedSize() + OVERHEAD_BYTES;
+            retired = isSpent();
+
             if (granted) {
-                queue(call, request.build());
+                queue(call, message);
             } else {
-                unsent.put(id, request.build());
+                unsent.put(id, message);
             }
         }
         writer.drain();
@@ -146,11 +177,16 @@ final class SharedSession extends ClientCall.Listener<SessionResponse> {
     /// Tells the server that nobody waits for a request any more.
     void cancel(long id) {
         synchronized (this) {
-            if (granted && calls.containsKey(id)) {
+            if (granted && calls.remove(id) != null) {
+                givenUp.add(id);
                 writer.executeLater(() -> stream.sendMessage(
                         SessionRequest.newBuilder().setId(id).setCancel(true).build()));
             }
         }
+        if (retired) {
+            retire();
+        }
+
         writer.drain();
     }
 
@@ -158,6 +194,7 @@ final class SharedSession extends ClientCall.Listener<SessionResponse> {
         MultiplexedCall<?, ?> call;
         synchronized (this) {
             call = calls.remove(id);
+            givenUp.remove(id);
         }
         if (retired) {
             retire();
@@ -165,7 +202,8 @@ final class SharedSession extends ClientCall.Listener<SessionResponse> {
         return call;
     }
 
-    /// Takes no more calls, and ends the stream unless responses are due.
+    /// Takes no more calls, and ends the stream unless responses are awaited. Resetting the stream
+    /// drops the requests that were given up and have not left.
     void retire() {
         synchronized (this) {
             retired = true;
@@ -173,7 +211,10 @@ final class SharedSession extends ClientCall.Listener<SessionResponse> {
                 return;
             }
             ended = true;
-            writer.executeLater(granted ? stream::halfClose : () -> stream.cancel("the session was not granted", null));
+            writer.executeLater(
+                    granted && givenUp.isEmpty()
+                            ? stream::halfClose
+                            : () -> stream.cancel("the session was given up", null));
         }
         writer.drain();
     }
@@ -185,7 +226,7 @@ final class SharedSession extends ClientCall.Listener<SessionResponse> {
         if (due != null && (alarm == null || due.isBefore(alarm))) {
             Deadline set = due.minimum(Deadline.after(lifetime.toNanos(), TimeUnit.NANOSECONDS));
             alarm = set;
-            CallDriver.later(Math.max(0, set.timeRemaining(TimeUnit.MILLISECONDS)) + 1, () -> ring(set));
+            Alarms.set(Math.max(0, set.timeRemaining(TimeUnit.MILLISECONDS)) + 1, () -> ring(set));
         }
     }
 
@@ -206,10 +247,10 @@ final class SharedSession extends ClientCall.Listener<SessionResponse> {
                 }
             }
         }
-        late.forEach(MultiplexedCall::expire);
-        if (isOld) {
+        if (isOld || !late.isEmpty()) {
             retire();
         }
+        late.forEach(MultiplexedCall::expire);
     }
 
     @Override
@@ -252,7 +293,8 @@ final class SharedSession extends ClientCall.Listener<SessionResponse> {
 
     @Override
     public void onClose(Status status, Metadata trailers) {
-        if (!granted && !retired && status.getCode() != Status.Code.UNAVAILABLE) {
+        boolean wasReset = status.getCode() == Status.Code.INTERNAL;
+        if (wasReset || (!granted && !retired && status.getCode() != Status.Code.UNAVAILABLE)) {
             whenRefused.run();
         }
         List<MultiplexedCall<?, ?>> unanswered;

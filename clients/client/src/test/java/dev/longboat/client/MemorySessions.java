@@ -35,7 +35,10 @@ final class MemorySessions implements ServerInterceptor {
 
     final AtomicInteger carried = new AtomicInteger();
     final AtomicInteger asked = new AtomicInteger();
+    final AtomicInteger reset = new AtomicInteger();
+    final AtomicInteger longestBody = new AtomicInteger();
     final Set<Stream> open = ConcurrentHashMap.newKeySet();
+    volatile boolean isDeaf;
     volatile boolean grants = Multiplexing.configured() == Multiplexing.ALWAYS;
     private final ServerServiceDefinition service;
 
@@ -66,6 +69,8 @@ final class MemorySessions implements ServerInterceptor {
     final class Stream extends ServerCall.Listener<SessionRequest> {
         private final ServerCall<SessionRequest, SessionResponse> call;
         private final Metadata headers;
+        private final AtomicInteger bodyBytes = new AtomicInteger();
+
         private final Map<Long, Request<?, ?>> requests = new ConcurrentHashMap<>();
 
         Stream(ServerCall<SessionRequest, SessionResponse> call, Metadata headers) {
@@ -75,6 +80,10 @@ final class MemorySessions implements ServerInterceptor {
 
         @Override
         public void onMessage(SessionRequest item) {
+            longestBody.accumulateAndGet(bodyBytes.addAndGet(5 + item.getSerializedSize()), Math::max);
+            if (isDeaf) {
+                return;
+            }
             switch (item.getOperationCase()) {
                 case GET -> new Request<>(item, LongboatGrpc.getGetMethod()).start(item.getGet());
                 case SET -> new Request<>(item, LongboatGrpc.getSetMethod()).start(item.getSet());
@@ -94,6 +103,7 @@ final class MemorySessions implements ServerInterceptor {
 
         @Override
         public void onCancel() {
+            reset.incrementAndGet();
             open.remove(this);
             requests.values().forEach(Request::cancel);
         }

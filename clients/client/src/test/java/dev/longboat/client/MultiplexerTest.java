@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.grpc.Context;
 import io.grpc.ManagedChannel;
+import io.grpc.Status;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -158,6 +159,48 @@ final class MultiplexerTest {
             assertThatThrownBy(put::get).hasCauseInstanceOf(LongboatException.OutcomeUnknown.class);
         }
         server.faults().givenUp.acquire();
+        assertThat(sessions.carried).hasValue(1);
+    }
+
+    @Test
+    void lateCall_endsAndResetsItsSession_whileTheDelayThreadOfTheJdkIsBlocked() {
+        ManagedChannel channel = Channels.builder(Endpoint.parse(server.endpoint()), ONCE, Optional.empty())
+                .intercept(new Multiplexer(true, Duration.ofDays(1)))
+                .build();
+        CompletableFuture<Void> release = new CompletableFuture<>();
+        try {
+            var put = UnaryCall.set(Operation.put("k", "v"));
+            var unused = new CallDriver(channel, ONCE, false, new OpenStreams()).run(put);
+            CallDriver hasty = new CallDriver(channel, ONCE.deadline(Duration.ofMillis(200)), false, new OpenStreams());
+            sessions.isDeaf = true;
+            CallDriver.later(0, release::join);
+
+            // On a stalled machine, a call can be late before it reaches the session.
+            await().untilAsserted(() -> {
+                assertThatThrownBy(() -> hasty.run(put)).isInstanceOf(LongboatException.class);
+                assertThat(sessions.reset).hasPositiveValue();
+            });
+        } finally {
+            release.complete(null);
+            channel.shutdownNow();
+        }
+    }
+
+    @Test
+    void noSession_exceedsTheBodyLimitOfAProxy() {
+        for (int i = 0; i < 150; i++) {
+            client.put("k", "v".repeat(16_000));
+        }
+        assertThat(sessions.carried).hasValueGreaterThan(100);
+        assertThat(sessions.longestBody).hasValueLessThan(1 << 20);
+    }
+
+    @Test
+    void afterAReset_callsAreUnary() {
+        CompletableFuture<KeyVersion> put = hangingPut();
+        sessions.open.forEach(stream -> stream.end(Status.INTERNAL.asRuntimeException()));
+        assertThatThrownBy(put::join).hasCauseInstanceOf(LongboatException.OutcomeUnknown.class);
+        client.put("k", "v");
         assertThat(sessions.carried).hasValue(1);
     }
 

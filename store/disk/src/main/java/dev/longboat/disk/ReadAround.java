@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
 /// Files are written past the page cache, and the system reads ahead only for those who read in
 /// order. So each block of a new file would cost a trip to the device. Once a file is in demand,
 /// the first short read in each chunk reads the whole chunk. No chunk is read twice, so on a
-/// machine that cannot keep them this costs one pass over the file at most.
+/// machine that cannot keep them this costs at most one pass each time that the file is opened.
 ///
 /// Safe for concurrent use.
 final class ReadAround {
