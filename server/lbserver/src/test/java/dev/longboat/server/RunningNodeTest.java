@@ -224,17 +224,27 @@ final class RunningNodeTest {
         }
     }
 
-    /// Restarts a node while it leads, and writes at another meanwhile.
+    /// Restarts a node while it leads, and writes at another meanwhile. No write may fail, unless a
+    /// stall of the machine has caused an election beside the planned ones.
+
     private void restartUnderLoad(List<RunningNode> three, int turn) {
         String name = "n" + (turn + 1);
         AtomicInteger written = new AtomicInteger();
+        AtomicInteger unknown = new AtomicInteger();
         AtomicBoolean isOver = new AtomicBoolean();
+        NodeState first = three.get(turn).member().here();
+        long plannedTerm = first.getTerm() + (first.getRole() == NodeState.Role.LEADER ? 1 : 2);
+
         try (LongboatClient client = TestClients.connect(endpoint(three.get((turn + 1) % 3)))) {
             CompletableFuture<Void> load = CompletableFuture.runAsync(
                     () -> {
                         while (!isOver.get()) {
-                            client.put(name + "/" + written.get(), "value");
-                            written.incrementAndGet();
+                            try {
+                                client.put(name + "/" + written.get(), "value");
+                                written.incrementAndGet();
+                            } catch (LongboatException.OutcomeUnknown _) {
+                                unknown.incrementAndGet();
+                            }
                         }
                     },
                     work -> Thread.ofPlatform().start(work));
@@ -251,6 +261,8 @@ final class RunningNodeTest {
             load.join();
             assertThat(endpoint(three.get(turn))).isEqualTo(before);
         }
+        assertThat((long) unknown.get())
+                .isLessThanOrEqualTo(Math.max(0, three.get(turn).member().here().getTerm() - plannedTerm));
         for (int key = 0; key < written.get(); key++) {
             assertThat(three.get(turn).server().store().get(name + "/" + key)).isPresent();
         }
