@@ -26,6 +26,43 @@ import org.jspecify.annotations.Nullable;
 /// MicroRaft on the log of this node. It elects the leader, says which entries replace which, and
 /// what is committed. Each call returns when MicroRaft has nothing left to do and the log is
 /// durable. The futures complete within later calls. Confined to the store-journal thread.
+///
+/// This module corrects MicroRaft from outside, here and in [FollowerTracker]:
+///
+/// - Its candidate counts its own vote although it has been removed. So a leader cannot remove
+///   itself, and only voters stand for election.
+/// - A refused pre-vote does not teach it the term, so two nodes can block each other. It is given
+///   the term, by a vote request with a log that cannot win.
+/// - It logs a failure to apply an entry, or of its own tasks, and continues. [FailStop] and
+///   [MicroRaftScheduler] end the node instead. For a task that another task runs, the server's
+///   logging throws the failure again.
+/// - It ignores a follower whose log has shrunk. Our leader shows a follower what it confirmed. If
+///   it lacks that, it records so, and needs a snapshot that reaches the leader's last entry.
+///   Without a leader it fetches one from a candidate.
+/// - It walks back one entry for each round trip, and forgets entries that learners lack. So a
+///   follower says how far it has applied, and the backlog is ours.
+/// - After a start, its first snapshot can make it look for entries that it never had. So it keeps
+///   only one entry before a snapshot.
+/// - It announces each commit in a message of its own. Our appends leave at the end of a step, or
+///   just before its sync, with all entries there are by then.
+/// - It asks every node to confirm each round of reads. We ask only the nearest majority at once;
+///   a node that has no news waits up to 20 ms.
+/// - Two candidates try again at almost the same moment, so that slow syncs split the vote again
+///   and again. Each waits up to half a second longer, at random.
+/// - A node may stand for election just after it has voted, and so depose the winner. It waits 750
+///   ms.
+///
+/// That needs these internals of the library, so review both lists for another version:
+///
+/// - This class uses `RaftNodeImpl`, `RaftState` and `LeaderState` to flush the leader's entries
+///   when nothing is sent, and to hold back a candidate without disk space. It takes a plain
+///   `RaftException` with a cause for a failure, and not for a refusal.
+/// - [MicroRaftScheduler] recognises `LeaderElectionTimeoutTask`. It calls the protected
+///   `RaftNodeStatusAwareTask.doRun`, because `run` swallows failures, and so must itself hold
+///   tasks back before the node has started and after it has ended.
+/// - [MicroRaftStorage] applies changes of members through `InternalCommitAware`.
+/// - [MicroRaftAdapter] uses `DefaultRaftModelFactory`, and changes members by an
+///   `UpdateRaftGroupMembersOp` with endpoint 0, in place of `changeMembership`.
 final class Raft implements Transport {
     private static final System.Logger LOGGER = System.getLogger("dev.longboat.raft");
 

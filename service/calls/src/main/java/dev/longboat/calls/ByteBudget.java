@@ -12,6 +12,10 @@ import java.util.concurrent.atomic.AtomicLong;
 ///
 /// Taking bytes never waits, because it is better to refuse a caller immediately. Safe for
 /// concurrent use.
+///
+/// What is counted can take twice as much of the heap, because the garbage collector gives long
+/// arrays whole regions; the automatic budget allows for that. Each connection may also hold 64
+/// KiB of unsent bytes, one partial frame of HTTP/2 and one record of TLS that are not counted.
 public final class ByteBudget {
     /// The budget divided by this is the reserve. It is also what a single connection may hold.
     private static final int FIFTH = 5;

@@ -12,6 +12,9 @@ import java.util.Optional;
 
 /// Finds removals in a whole store for one merge, which sees only a part of it. Confined to the
 /// store-compaction thread.
+///
+/// A merge must ask before it leaves out what is behind a version at the horizon: a row that is
+/// merged elsewhere may have erased that version, and then the one behind it can be seen.
 final class RemovalsAbove implements HistoryFilter.Above {
     private final TableSet whole;
     private final Reach reach;

@@ -53,7 +53,13 @@ public final class AppliedState {
     private final Leases leases;
 
     /// The newest revision that reads see. A reader first reads this field, then holds [#current],
-    /// then reads [#reach]. [#apply] sets this field last. `docs/threads.md` explains why.
+    /// then reads [#reach]. [#apply] sets this field last.
+    ///
+    /// With the first two steps exchanged, a memtable that was begun in between would be missing
+    /// from the set, although its rows already count. With the last two exchanged, a compaction
+    /// might have left out rows that the older reach still shows. If the tables of the set hold
+    /// rows above the revision, the reader starts again: their compactions may have left out what
+    /// can only be seen at that revision.
     private volatile long revision;
 
     /// The memtables and tables that new reads use. It has the rows up to [#revision], and is
