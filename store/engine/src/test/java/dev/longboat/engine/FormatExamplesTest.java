@@ -368,7 +368,7 @@ final class FormatExamplesTest {
         };
     }
 
-    /// Checks that bytes are the committed ones, and that the format page shows them.
+    /// Checks that bytes are the committed ones, and that the format page links to them.
     private static void shows(String what, ByteBuffer bytes) throws IOException {
         byte[] array = new byte[bytes.remaining()];
         bytes.duplicate().get(array);
@@ -381,7 +381,7 @@ final class FormatExamplesTest {
                 "formats",
                 (what.startsWith("manifest") ? "manifest" : "entry") + ".md");
         assertThat(Files.readString(page))
-                .describedAs("%s shows these bytes", page)
-                .contains(dump);
+                .describedAs("%s links to these bytes", page)
+                .contains("/engine/" + what + ".hex)");
     }
 }
