@@ -20,7 +20,8 @@
 ///
 /// **Threads.** Only the main thread, besides the network threads of the client and one that
 /// commits a batch of an import. Ctrl-C interrupts the main thread in a shell, and any signal that
-/// ends the process does while a `ShutdownGuard` is open.
+/// ends the process does while a `ShutdownGuard` is open. With `import --follow`, `import-guard`
+/// watches the copy for changes by others.
 ///
 /// **Invariants.**
 /// - L1. Standard output carries only data. All messages go to standard error.

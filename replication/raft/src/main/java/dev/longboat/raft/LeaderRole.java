@@ -15,6 +15,21 @@ import org.jspecify.annotations.Nullable;
 /// What a node does while it leads. It has one thing under way at a time: a batch of its store, or
 /// a reform. It begins when the first entry of its term is applied, and with it all earlier ones.
 /// Confined to the store-journal thread.
+///
+/// When space, data or file descriptors are missing:
+///
+/// - Each reply of a follower says what it can write: entries, only notes, only votes, or nothing.
+///   The leader changes the members, transfers leadership or gives up only if those that remain are
+///   able. A separate message for this would have to be matched with replies by time.
+/// - A leader refuses a long delete or purge unless a follower with an equal disk would have space
+///   for its entry.
+/// - A leader that cannot read what another node lacks transfers leadership to one that has it too.
+///   If there is none, that node fetches a snapshot. So does a follower that cannot read the values
+///   which a revert brings back.
+/// - A leader without a free file descriptor uses those in reserve to read what it sends. If they
+///   are gone too, and no other node has a large value yet, it falls silent, so that the others
+///   elect a new leader. The outcome of that write is unknown. If the others are no majority
+///   without it, only it can be elected, and nothing is served until it has one again.
 final class LeaderRole {
     private static final System.Logger LOGGER = System.getLogger("dev.longboat.raft");
 

@@ -13,11 +13,21 @@
 /// `docs/server.md` describes every setting.
 ///
 /// **Threads.** `main` opens the store and waits for the end. Meanwhile `lb-logging` starts the
-/// logging and `lb-network` prepares the network side; both then end. `lb-reader-N` are the
-/// services' readers, `lb-text-…` serve the text interface, and `lb-web-…` answer HTTP; one of them
-/// holds the `WarmUp`. `lb-certs` follows the certificates, and `lb-node` tends the services of a
-/// node. `lb-epoch` waits for room to end the epoch of a site that is served without `--site`. The
-/// event loops belong to Netty, and the threads `store-…` to the engine.
+/// logging and `lb-network` prepares the network side; both then end.
+/// - `lb-accept`, `lb-loop-…` (one for each CPU), `lb-text-…` and `lb-web-accept` are event loops.
+///   They answer from memory, and compress up to 1 MiB at a time.
+/// - `lb-reader-N` wait for the disk. They wait for a commit only for logins, users and tokens, for
+///   the leader only for writes and lists of leases, and never for a client or a ReadIndex.
+/// - `lb-sender-N`, 64 at most, each send one long response of the etcd API at its client's pace.
+/// - `lb-web-N` (virtual) handle one HTTP request each, and check passwords. They leave reads to
+///   four `lb-web-read`, what may take seconds to two `lb-web-long`, and reverts and undos to
+///   `lb-web-revert`. `lb-web-rehearsal` holds the `WarmUp`.
+/// - `lb-timer` looks for stalled callers, and checks whether a node is ready. It never waits.
+/// - `lb-certs` follows the certificates, and renews the server's own.
+/// - Of `lb-backup-N`, one takes backups, one reports stalls and gives a backup up if the store
+///   needs its space, and one prunes and reads back. `lb-founding` restores an empty server.
+/// - `lb-node` reopens the APIs after a snapshot, and gives a cluster its first user and settings.
+/// - `lb-epoch` waits for space to end the epoch of a site that is served without `--site`.
 ///
 /// **Invariants.**
 /// - V1. A configuration with any fault starts nothing. Every fault is reported, with the place

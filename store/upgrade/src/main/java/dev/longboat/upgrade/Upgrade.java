@@ -20,6 +20,23 @@ import java.util.function.Consumer;
 
 /// Converts a store of the older format to the present one, in its own directory. The caller holds
 /// the lock of that directory. Immutable; holds no state.
+///
+/// 1. Read the manifest and the footers of the tables, and replay the journal. This finds the
+///    damage that would have refused a start, and shows how much is live.
+/// 2. Delete the files that the manifest does not list. Refuse unless 110 % of the live bytes and
+///    64 KiB are free.
+/// 3. In `.upgrading/` of the data directory, copy each table, row by row, and each value into new
+///    segments. The rows of the journal's end become the newest tables. Every checksum is compared,
+///    and every new file is synced and read back. Each copy must have the number of rows and the
+///    range of revisions that the old manifest lists. A damaged value aborts the upgrade, with two
+///    exceptions. If a removal covers its version, the row gets an empty value. If it was replaced
+///    at or below the horizon, the row becomes a delete.
+/// 4. Move the new segments and tables beside the old ones, and sync both directories. They have
+///    ids that the old store never used.
+/// 5. Move the new manifest, which has the next number, into `manifest/`, and sync that. **This
+///    rename is the switch.**
+/// 6. Delete `.upgrading/`. The store then opens, and deletes the old files like any that its
+///    manifest does not list.
 public final class Upgrade {
     /// The directory in a data directory that exists while an upgrade is under way.
     public static final String STAGING_DIRECTORY = ".upgrading";

@@ -27,6 +27,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 ///
 /// The few facts that no longer hold are in the file `waived` of the release, each with its reason.
 /// A recording never changes, so later waivers are among the resources of this test.
+///
+/// The comparison sees the JSON fields and metrics that a single server and a cluster of one show.
+/// It does not see those of conflicts between sites or of slow calls in `lbclient`, nor the command
+/// lines of `lbclient classic`, the values of constants, or the defaults of options. It uses the
+/// classes of `longboat-compat`, but not the packaged jar with its libraries.
 final class ReleasedInterfacesTest {
     /// The release whose Java programs use `longboat-compat`.
     private static final String FIRST = "748e4b7";

@@ -37,6 +37,16 @@ import org.jspecify.annotations.Nullable;
 /// while there are long leases, and answers a renewal only when the stored deadline covers it.
 ///
 /// Safe for concurrent use; [#step()] belongs to the store-leases thread.
+///
+/// A revocation skips keys whose rows are corrupt, deletes the others, and is then refused. The
+/// lease stays, and is retried with exponential backoff, up to an hour.
+///
+/// A lease whose row is damaged is lost, because its time to live is unknown. Its holder learns
+/// this from the next renewal. Its keys stay, so a lock is never given to two. An older lease is
+/// lost too if the filter of the table says that the damaged block may have ended it. If the block
+/// may name keys of a lease, a revocation deletes those that other runs of tables name, and is then
+/// refused as above; if it lies amid the rows that name them, the revocation stops there. Leases in
+/// newer tables are not affected.
 public final class Lessor implements Leases.Listener {
     private static final long NANOS_PER_MILLI = 1_000_000;
     private static final long RETRY_NANOS = 500 * NANOS_PER_MILLI;
