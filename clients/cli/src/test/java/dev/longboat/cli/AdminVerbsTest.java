@@ -108,6 +108,33 @@ final class AdminVerbsTest {
     }
 
     @Test
+    @Tag("ci")
+    void rolledBackStore_doesNotReplaceABackupWhoseRevisionItHasPassed() throws IOException, InterruptedException {
+        Path old = directory.resolve("old");
+        store.checkpoint(old);
+        Files.write(old.resolve("IDENTITY"), Files.readAllBytes(directory.resolve("data/IDENTITY")));
+        try (Store other = Store.open(old, OPTIONS)) {
+            other.put("other", "1");
+            other.trimTo(other.put("other", "2").revision());
+        }
+        store.put("order", "7");
+        Files.createDirectories(directory.resolve("repository/backups"));
+        ServedStore rolledBack = new ServedStore(old, OPTIONS);
+        try {
+            for (String place : List.of(path("plain"), path("repository"))) {
+                assertThat(served.lbclient("backup", "--to", place)).isZero();
+                assertThat(rolledBack.lbclient("backup", "--to", place, "--incremental"))
+                        .isEqualTo(10);
+                assertThat(rolledBack.err()).contains("lacks its changes");
+                assertThat(served.lbclient("backup", "--to", place, "--incremental"))
+                        .isZero();
+            }
+        } finally {
+            rolledBack.close();
+        }
+    }
+
+    @Test
     void whatCannotBeDone_isSaidInOneLine_andChangesNothing() throws IOException {
         assertThat(served.lbclient("restore", "--from", path("nothing"), "--data", path("back")))
                 .isEqualTo(10);

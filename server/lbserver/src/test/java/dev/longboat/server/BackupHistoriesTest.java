@@ -17,6 +17,7 @@ import dev.longboat.backup.internal.BackupListing;
 import dev.longboat.backup.internal.IndexCodec;
 import dev.longboat.backup.internal.IndexHeader;
 import dev.longboat.backup.internal.KeepPolicy;
+import dev.longboat.backup.internal.Lines;
 import dev.longboat.calls.BackupStatus;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.Store;
@@ -29,7 +30,6 @@ import dev.longboat.s3.S3Options;
 import dev.longboat.server.backup.BackupOrigin;
 import dev.longboat.server.backup.BackupSchedule;
 import dev.longboat.server.backup.Founding;
-import dev.longboat.server.backup.RunsFile;
 import dev.longboat.server.config.ConfigException;
 import dev.longboat.server.config.Setting;
 import java.io.IOException;
@@ -63,7 +63,6 @@ final class BackupHistoriesTest {
 
     private Store open(String name, String... keys) {
         Store store = Store.open(folder.resolve(name), OPTIONS);
-        RunsFile.endLastRun(folder.resolve(name), store.revision());
         Stream.of(keys).forEach(key -> store.put(key, name));
         return store;
     }
@@ -216,6 +215,59 @@ final class BackupHistoriesTest {
         run("snapshot", "b", "c");
 
         assertChoiceBetween(3, 5);
+    }
+
+    @Test
+    void cloneThatBacksUpFirst_prunesNothingOfItsOriginal_andARestoreSaysSo() throws IOException {
+        run("production", "a");
+        cloneDisk("production", "clone");
+        run("clone", "b");
+        run("clone", "c");
+        run("clone", "d");
+
+        assertThat(numbers()).containsExactly(1L, 2L, 4L);
+        try (BackupLocation.OpenBackup backup = place().openBackup(NO_BUCKET, Optional.empty())) {
+            assertThat(backup.reader().warning().orElseThrow()).contains("clone", BackupIndex.placeOf(1));
+        }
+        assertThat(prunableInAWeek()).containsExactly(1L, 2L, 4L);
+
+        run("production");
+
+        assertThat(prunableInAWeek()).containsExactly(4L);
+        assertChoiceBetween(4, 5);
+    }
+
+    private Stream<Long> prunableInAWeek() throws IOException {
+        Lines lines = BackupListing.of(place().open(NO_BUCKET)).lines();
+        IndexHeader first = lines.headers().getFirst();
+        return lines
+                .prunable(
+                        first.series(), first.takenMillis() + Duration.ofDays(7).toMillis())
+                .stream()
+                .map(IndexHeader::number);
+    }
+
+    @Test
+    void backupDirectory_isReplacedOnlyByADescendant_whateverWasTrimmed() throws IOException {
+        Path backup = folder.resolve("daily");
+        try (Store store = open("data", "a")) {
+            store.backup(backup);
+            copy("data", "rolled-back");
+            store.checkpoint(folder.resolve("checkpoint"));
+            StoreRestore.restore(backup, folder.resolve("restored"));
+            store.put("order", "7");
+            store.backup(backup);
+        }
+        for (String name : List.of("rolled-back", "checkpoint", "restored")) {
+            try (Store store = open(name, "b", "c", "d")) {
+                store.trimTo(store.revision());
+                assertThatThrownBy(() -> store.backup(backup), name).hasMessageContaining("may lack changes");
+            }
+        }
+        try (Store store = open("data", "e")) {
+            store.trimTo(store.revision());
+            assertThat(store.backup(backup).revision()).isEqualTo(store.revision());
+        }
     }
 
     private void backUpByHand(String name, String key) throws IOException {

@@ -121,11 +121,22 @@ public final class BackupReader implements AutoCloseable {
         return new RepositoryDisk(objects, index, () -> pin.ifPresent(ReaderPin::renew));
     }
 
+    /// Says so if the backup that was chosen may be of a clone of the disk that began its line.
+    public Optional<String> warning() {
+        return listing.headers().stream()
+                .filter(header -> header.number() == chosen)
+                .findAny()
+                .flatMap(listing.lines()::beforeHandover)
+                .map(before -> "this line went on after a reboot, or from another machine or directory."
+                        + " If that was a clone of the disk, the original's last is " + offer(before));
+    }
+
     /// Restores the newest state, or that of a time from whichever backup has it.
     ///
-    /// @param notes is told when another backup is tried
+    /// @param notes is told the [#warning], and when another backup is tried
     public <T> T restore(Optional<Instant> time, Restorer<T> restorer, Consumer<String> notes) throws IOException {
         Disk backup = open(time);
+        warning().ifPresent(notes);
         for (int attempt = 1; ; attempt++) {
             try {
                 return restorer.restore(backup, time);

@@ -5,6 +5,7 @@ import dev.longboat.api.CorruptionException;
 import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.StoreFormatException;
+import dev.longboat.backup.internal.BackupMark;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;
@@ -121,6 +122,10 @@ public final class FinishedBackup {
     /// @throws DamagedFileException when a file is missing or damaged
     public void copyTo(StagedDirectory staged) throws IOException {
         for (HeldFile file : catalogue.files()) {
+            if (BackupMark.in(file).isPresent()) {
+                read(file, (_, _) -> {}); // It is checked like the others, but is no part of a store.
+                continue;
+            }
             try (DiskFile target = staged.create(file.name())) {
                 read(file, target::writeFully);
                 target.sync(SyncKind.FULL);

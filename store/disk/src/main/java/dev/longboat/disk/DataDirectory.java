@@ -39,7 +39,7 @@ public final class DataDirectory implements Closeable {
     /// leaves it alone.
     public static final String TLS = "tls";
 
-    /// The name of the file by which a single server knows its own scheduled backups.
+    /// The name of the file by which a store knows its own backups.
     public static final String RUNS = "RUNS";
 
     static final String IDENTITY_BEING_MADE = SealedText.beingMade(IdentityFile.NAME);

@@ -42,6 +42,8 @@ import dev.longboat.backup.BackupSource;
 import dev.longboat.backup.Checkpoint;
 import dev.longboat.backup.CheckpointWriter;
 import dev.longboat.backup.Image;
+import dev.longboat.backup.internal.BackupMark;
+import dev.longboat.backup.internal.MarkedImage;
 import dev.longboat.engine.internal.base.Failures;
 import dev.longboat.engine.internal.base.MemoryBudget;
 import dev.longboat.engine.internal.base.Threads;
@@ -115,6 +117,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
     private final Compressor compressor;
     private final AtomicLong nextUpload;
     final int segmentBytes;
+    final Ancestry ancestry = new Ancestry(this);
     private final Scrub scrub;
     private final StoreSpace space;
 
@@ -783,14 +786,16 @@ public final class Store implements AtomicOperations, AutoCloseable {
     /// meanwhile.
     ///
     /// @param directory one that has a backup of this store, or a new or empty one
-    /// @throws dev.longboat.api.BackupException when the directory holds something else
+    /// @throws dev.longboat.api.BackupException when the directory holds something else, or a
+    ///     backup with changes that this store may lack
     /// @throws dev.longboat.api.CorruptionException when a file of the store or the catalogue of
     ///     the backup is damaged; the earlier backup is still whole
     /// @throws ResourceExhaustedException when the disk is full; another call continues from there
     public BackupCatalogue backup(Path directory) {
         checkOpen();
         try (BackupDirectory target = BackupDirectory.open(directory);
-                BackupSource source = new BackupSource(image(), target.held())) {
+                BackupSource source =
+                        new BackupSource(MarkedImage.superseding(image(), BackupMark.heldBy(target)), target.held())) {
             return target.acceptAll(source);
         }
     }
@@ -816,7 +821,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
     /// @throws dev.longboat.api.CorruptionException when a file that all copies need cannot be read
     public Image image() {
         checkOpen();
-        return isReplica() ? StoreImage.ofCommitted(this, segmentBytes) : StoreImage.of(parts, segmentBytes);
+        return StoreImage.forBackup(this, Optional.empty());
     }
 
     /// Returns what the journal's segments and the tables hold. This walks all rows, which takes

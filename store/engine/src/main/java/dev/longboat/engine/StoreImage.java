@@ -3,8 +3,9 @@ package dev.longboat.engine;
 import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.ScrubFinding;
 import dev.longboat.api.Transaction;
-import dev.longboat.backup.Image;
 import dev.longboat.backup.ImageFile;
+import dev.longboat.backup.internal.BackupMark;
+import dev.longboat.backup.internal.MarkedImage;
 import dev.longboat.disk.DataDirectory;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;
@@ -31,6 +32,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -60,7 +62,7 @@ import org.jspecify.annotations.Nullable;
 /// a crash left.
 ///
 /// Confined to one thread at a time. Lifetime: keeps the store's files until it is closed.
-final class StoreImage implements Image {
+final class StoreImage implements MarkedImage.Source {
     private static final String MANIFEST = ManifestFile.nameOf(1);
 
     /// How often an image of a replica is taken again, because the leader has changed meanwhile.
@@ -76,6 +78,9 @@ final class StoreImage implements Image {
 
     private @Nullable DiskFile open;
     private boolean closed;
+
+    /// Null in a snapshot for another node, which never becomes a backup.
+    private @Nullable Ancestry ancestry;
 
     /// What an image is taken with. Immutable.
     ///
@@ -109,6 +114,24 @@ final class StoreImage implements Image {
         this.reached = RevisionScan.of(disk(), id(), state, plan.earlier());
     }
 
+    /// Takes an image of what a store or a replica has committed.
+    static StoreImage forBackup(Store store, Optional<RevisionScan> earlier) {
+        Plan plan = new Plan(store.segmentBytes, earlier);
+        StoreImage image = store.isReplica() ? ofCommitted(store, plan) : of(store.parts, plan);
+        image.ancestry = store.ancestry;
+        return image;
+    }
+
+    @Override
+    public boolean descendsFrom(BackupMark backup) {
+        return Objects.requireNonNull(ancestry).includes(backup);
+    }
+
+    @Override
+    public BackupMark mark() {
+        return Objects.requireNonNull(ancestry).mark(reached);
+    }
+
     /// How far the image reaches.
     RevisionScan reached() {
         return reached;
@@ -122,10 +145,6 @@ final class StoreImage implements Image {
     /// about to leave, the journal ends in a segment that the manifest knows, and no feature has
     /// been added meanwhile. This is briefly not so between an edit and its effect, and then the
     /// method tries again.
-    static StoreImage of(OpenStore store, int segmentBytes) {
-        return of(store, new Plan(segmentBytes, Optional.empty()));
-    }
-
     static StoreImage of(OpenStore store, Plan plan) {
         try {
             return takeReadable(store, plan);
@@ -139,10 +158,6 @@ final class StoreImage implements Image {
     /// none of them has been taken back.
     ///
     /// @throws NotLeadingException when that cannot be told
-    static StoreImage ofCommitted(Store replica, int segmentBytes) {
-        return ofCommitted(replica, new Plan(segmentBytes, Optional.empty()));
-    }
-
     static StoreImage ofCommitted(Store replica, Plan plan) {
         OpenStore store = replica.parts;
         store.replicator().awaitCurrent(); // An empty commit is answered even if this node lags.

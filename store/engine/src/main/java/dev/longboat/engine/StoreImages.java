@@ -2,14 +2,11 @@ package dev.longboat.engine;
 
 import dev.longboat.backup.BackupCatalogue;
 import dev.longboat.backup.Image;
-import dev.longboat.engine.internal.base.Failures;
+import dev.longboat.backup.internal.BackupMark;
 import dev.longboat.engine.internal.check.RevisionScan;
-import dev.longboat.engine.internal.lsm.TableSet;
-import dev.longboat.engine.internal.lsm.TimeIndex;
 import dev.longboat.journal.JournalFiles;
 import dev.longboat.manifest.ManifestState;
 import dev.longboat.table.Table;
-import java.io.IOException;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -30,8 +27,7 @@ public final class StoreImages {
     /// @param isIncremental whether the caller has a copy of the last one, so that damage in what
     ///     that has does not matter
     public Image take(boolean isIncremental) {
-        StoreImage.Plan plan = new StoreImage.Plan(store.segmentBytes, last.filter(_ -> isIncremental));
-        StoreImage image = store.isReplica() ? StoreImage.ofCommitted(store, plan) : StoreImage.of(store.parts, plan);
+        StoreImage image = StoreImage.forBackup(store, last.filter(_ -> isIncremental));
         last = Optional.of(image.reached());
         return image;
     }
@@ -63,18 +59,30 @@ public final class StoreImages {
                 .anyMatch(file -> !live.contains(file.name()));
     }
 
-    /// Whether the store may have had a revision by the end of the second of a commit. One that was
-    /// rolled back has reached it later, if at all. A trimmed past never speaks against it.
-    public boolean hadReached(long revision, long commitMillis) {
-        long newest = store.revision();
-        TableSet set = store.parts.state().hold();
-        try {
-            return TimeIndex.revisionBefore(set, commitMillis + TimeIndex.MILLIS, newest) >= revision;
-        } catch (IOException e) {
-            throw Failures.ofRead(e);
-        } finally {
-            store.parts.state().release(set);
-        }
+    /// Records that the last image becomes a backup, and returns the id of this run; 0 if that
+    /// cannot be recorded.
+    public long recordLast() {
+        return store.ancestry.mark(last.orElseThrow()).run();
+    }
+
+    /// Whether the store has all changes of the backup with this mark.
+    public boolean descendsFrom(int identity, long run, long revision, long commitMillis) {
+        return store.ancestry.includes(
+                new BackupMark(store.id().getLeastSignificantBits(), identity, run, revision, commitMillis));
+    }
+
+    /// Records how far the store had come when its server started, which reveals a rollback even
+    /// after that past is trimmed.
+    ///
+    /// @return false if it must be called again, because a replica knows that only once it has
+    ///     applied a later commit
+    public boolean noteStart(long startMillis) {
+        return store.ancestry.noteStart(startMillis);
+    }
+
+    /// Returns the inode that `IDENTITY` had at the first scheduled backup; else the current one.
+    public long firstInode(long current) {
+        return store.ancestry.firstInode(current);
     }
 
     /// Whether the store was made to replace one whose last backup had this revision and time: it

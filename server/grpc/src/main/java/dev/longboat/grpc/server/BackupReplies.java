@@ -1,10 +1,14 @@
 package dev.longboat.grpc.server;
 
 import dev.longboat.access.GuardedStore;
+import dev.longboat.api.BackupException;
+import dev.longboat.api.RevisionException;
 import dev.longboat.api.ScrubFinding;
 import dev.longboat.backup.BackupPart;
 import dev.longboat.backup.BackupSource;
 import dev.longboat.backup.HeldFile;
+import dev.longboat.backup.Image;
+import dev.longboat.backup.internal.MarkedImage;
 import dev.longboat.calls.Reply;
 import dev.longboat.grpc.method.ReplySource;
 import dev.longboat.proto.v1.BackupBegin;
@@ -38,10 +42,18 @@ final class BackupReplies implements ReplySource {
     public Optional<Reply> next() {
         BackupSource parts = source;
         if (parts == null) {
-            parts = new BackupSource(store.image(), held);
+            parts = new BackupSource(image(), held);
             source = parts;
         }
         return parts.next().map(BackupReplies::reply);
+    }
+
+    private Image image() {
+        try {
+            return MarkedImage.superseding(store.image(), held);
+        } catch (BackupException e) {
+            throw e.getCause() instanceof RevisionException lost ? lost : e;
+        }
     }
 
     private static Reply reply(BackupPart part) {

@@ -4,13 +4,15 @@ import dev.longboat.disk.DataDirectory;
 import dev.longboat.disk.LinuxDisk;
 import dev.longboat.engine.Features;
 import dev.longboat.engine.Store;
+import dev.longboat.engine.StoreImages;
 import dev.longboat.peers.Member;
 import dev.longboat.proto.v1.NodeState;
 import dev.longboat.raft.NodeStatus;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /// The server whose store is backed up. The defaults are those of one that is alone. Confined to
@@ -40,16 +42,24 @@ public interface BackupOrigin {
         return true;
     }
 
-    /// Returns the record of its runs; empty for a node, whose backups other nodes continue.
-    default Optional<RunsFile> runs() throws IOException {
-        return Optional.empty();
+    /// Returns a number that a restart of the server keeps, and a clone of its disk does not.
+    default int host() throws IOException {
+        return 0;
+    }
+
+    /// A clone has the name and the ids of its machine too, so only the boot tells them apart.
+    private static int hostOf(Path data) throws IOException {
+        Path boot = Path.of("/proc/sys/kernel/random/boot_id");
+        return Objects.hash(
+                Files.isReadable(boot) ? Files.readAllLines(boot) : "",
+                Files.getAttribute(data, "unix:dev"),
+                data.toRealPath().toString());
     }
 
     /// A single server. A restore gives its store another node number.
     public final class OfServer implements BackupOrigin {
         private final Store store;
         private final Path data;
-        private Optional<RunsFile> runs = Optional.empty();
         private String series = "";
 
         public OfServer(Store store, Path data) {
@@ -68,23 +78,26 @@ public interface BackupOrigin {
                 long node = DataDirectory.identityOn(LinuxDisk.at(data))
                         .orElseThrow()
                         .node();
-                series = "server-" + HexFormat.of().toHexDigits(node)
-                        + runs().orElseThrow().lineSuffix();
+                long inode = (Long) Files.getAttribute(data.resolve(DataDirectory.IDENTITY), "unix:ino");
+                boolean isCopy = new StoreImages(store).firstInode(inode) != inode;
+                series = "server-" + HexFormat.of().toHexDigits(node) + (isCopy ? "-" + Long.toHexString(inode) : "");
             }
             return series;
         }
 
         @Override
-        public Optional<RunsFile> runs() throws IOException {
-            if (runs.isEmpty()) {
-                runs = Optional.of(new RunsFile(data));
-            }
-            return runs;
+        public int host() throws IOException {
+            return hostOf(data);
         }
     }
 
     /// A node. A cluster that is founded from a backup has another id.
-    record OfNode(Store store, Member member, String name) implements BackupOrigin {
+    record OfNode(Store store, Member member, String name, Path data) implements BackupOrigin {
+        @Override
+        public int host() throws IOException {
+            return hostOf(data);
+        }
+
         @Override
         public String series() {
             return "cluster-" + member.node().join().clusterId();

@@ -196,7 +196,8 @@ public final class BackupSchedule {
             confirmedMillis = beganMillis;
         }
         reportAge();
-        own.ifPresentOrElse(index -> upkeep.tend(lines.of(index.header().series()), index), upkeep::pause);
+        own.ifPresentOrElse(
+                index -> upkeep.tend(lines.prunable(index.header().series(), beganMillis), index), upkeep::pause);
         if (last.filter(it -> lineage.isRetired(lines, it)).isPresent()) {
             return everyMillis;
         }
@@ -281,12 +282,12 @@ public final class BackupSchedule {
         if (last.flatMap(IndexHeader::provenance).isEmpty() && !origin.allKnowLines()) {
             return Optional.empty();
         }
-        Optional<RunsFile> runs = origin.runs();
         return Optional.of(new IndexHeader.Provenance(
                 last.map(lines::first).orElse(number),
                 last.isPresent() ? lines.follows(last.get()) : lineage.follows(lines, number),
                 origin.name(),
-                runs.isPresent() ? runs.get().current() : 0,
+                origin.host(),
+                images.recordLast(),
                 images.lastEntry(),
                 images.lastCommitMillis()));
     }
@@ -308,7 +309,7 @@ public final class BackupSchedule {
         lastIndex = Optional.of(index);
         listing.add(header);
         lineage.published(header);
-        upkeep.tend(listing.lines().of(header.series()), index);
+        upkeep.tend(listing.lines().prunable(header.series(), clock.wallMillis()), index);
         if (header.isSound()) {
             confirmedMillis = header.takenMillis();
             reportAge();

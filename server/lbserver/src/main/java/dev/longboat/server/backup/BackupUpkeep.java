@@ -57,7 +57,7 @@ public final class BackupUpkeep {
         this.nextSweepNanos = clock.monotonicNanos();
     }
 
-    /// Names the line to look after. The store must have all changes of its newest backup.
+    /// Names the prunable backups of the line to look after. The store must descend from `newest`.
     void tend(List<IndexHeader> line, BackupIndex newest) {
         tended = new Tended(line, newest);
     }

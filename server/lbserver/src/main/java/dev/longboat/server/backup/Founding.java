@@ -118,6 +118,7 @@ public final class Founding implements FoundingRule {
         BackupLocation.OpenBackup opened = location.openBackup(config.s3(), Optional.empty());
         backup = opened;
         progress.accept("it takes " + opened.disk());
+        opened.reader().warning().ifPresent(warning -> BackupLog.LOGGER.log(Level.WARNING, warning));
         return opened.disk();
     }
 

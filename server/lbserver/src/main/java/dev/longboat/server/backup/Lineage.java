@@ -1,6 +1,7 @@
 package dev.longboat.server.backup;
 
 import dev.longboat.backup.ObjectStore;
+import dev.longboat.backup.internal.BackupMark;
 import dev.longboat.backup.internal.IndexHeader;
 import dev.longboat.backup.internal.Lines;
 import dev.longboat.engine.StoreImages;
@@ -24,12 +25,6 @@ final class Lineage {
 
     /// An original counts as living for this long after its last backup.
     private static final Duration LIVING = Duration.ofHours(1);
-
-    /// An index of format 1 has no commit time. That is at most this long after the backup began,
-    /// by the same clock or by that of another machine.
-    private static final long OWN_CLOCK_MILLIS = 2000;
-
-    private static final long OTHER_CLOCK_MILLIS = 60_000;
 
     private final BackupOrigin origin;
     private final StoreImages images;
@@ -82,12 +77,14 @@ final class Lineage {
                 .map(end -> conflict(end, "shows that the original of this store has gone on within the last hour"));
     }
 
-    /// Keeps to the line of this run, or else takes the youngest one that the store continues.
+    /// Keeps to the line of this run, or else takes the youngest one that the store continues. A
+    /// node keeps only to one that it sends, so that it follows a sender that has begun a fork.
     private String choose(Lines lines) throws IOException {
         String trunk = origin.series();
         List<IndexHeader> ends = lines.ends().stream()
                 .filter(end -> end.series().equals(trunk) || end.series().startsWith(trunk + FORK))
-                .sorted(Comparator.comparing((IndexHeader end) -> chosen.equals(Optional.of(end.series())))
+                .sorted(Comparator.comparing((IndexHeader end) -> chosen.equals(Optional.of(end.series()))
+                                && end.writer().equals(origin.name()))
                         .thenComparingLong(lines::first))
                 .toList();
         for (IndexHeader end : ends.reversed()) {
@@ -117,15 +114,9 @@ final class Lineage {
         if (lastContained.equals(Optional.of(backup))) {
             return true;
         }
-        Optional<RunsFile> runs = origin.runs();
-        long run = backup.provenance().map(IndexHeader.Provenance::run).orElse(0L);
-        long commitMillis = backup.provenance()
-                .map(IndexHeader.Provenance::commitMillis)
-                .orElse(backup.takenMillis()
-                        + (runs.isEmpty() || backup.isManual() ? OTHER_CLOCK_MILLIS : OWN_CLOCK_MILLIS));
+        BackupMark mark = backup.mark();
         if (lacked.contains(backup)
-                || !images.hadReached(backup.revision(), commitMillis)
-                || (runs.isPresent() && !runs.get().has(run, backup.revision()))) {
+                || !images.descendsFrom(mark.identity(), mark.run(), mark.revision(), mark.commitMillis())) {
             lacked.removeIf(other -> other.series().equals(backup.series()));
             lacked.add(backup);
             return false;

@@ -18,12 +18,18 @@ public final class RunningBackups implements AutoCloseable {
     private static final Duration SEND_STEP = Duration.ofMillis(50);
     private static final Duration OTHER_STEP = Duration.ofMillis(200);
 
-    private final BackupSchedule schedule;
+    private final StartRecorder recorder;
+    private final Optional<BackupSchedule> running;
     private final Thread.Builder threads = Thread.ofPlatform().daemon().name("lb-backup-", 1);
     private volatile boolean isClosed;
 
-    private RunningBackups(BackupSchedule schedule) {
-        this.schedule = schedule;
+    private RunningBackups(StartRecorder recorder, Optional<BackupSchedule> running) {
+        this.recorder = recorder;
+        this.running = running;
+        running.ifPresent(this::run);
+    }
+
+    private void run(BackupSchedule schedule) {
         repeat(schedule::step, SEND_STEP, schedule::disconnect);
         repeat(schedule::guard, OTHER_STEP, () -> {});
         repeat(schedule.upkeep()::step, OTHER_STEP, schedule.upkeep()::disconnect);
@@ -43,11 +49,12 @@ public final class RunningBackups implements AutoCloseable {
         });
     }
 
-    /// Starts to take backups; empty if the server is to take none.
-    public static Optional<RunningBackups> start(ServerConfig config, Backing backing, CallStatistics statistics) {
+    /// Records the start, which manual backups need too, and runs the schedule if there is one.
+    public static RunningBackups start(ServerConfig config, Backing backing, CallStatistics statistics) {
+        StartRecorder recorder = new StartRecorder(backing.store());
         BackupConfig backups = config.backups();
         if (backups.to().isEmpty()) {
-            return Optional.empty();
+            return new RunningBackups(recorder, Optional.empty());
         }
         backups.warning().ifPresent(warning -> BackupLog.LOGGER.log(Level.WARNING, warning));
         BackupLocation location = backups.to().get();
@@ -55,21 +62,25 @@ public final class RunningBackups implements AutoCloseable {
                 ? new BackupOrigin.OfNode(
                         backing.store(),
                         backing.member().get(),
-                        config.node().orElseThrow().entrance().name())
+                        config.node().orElseThrow().entrance().name(),
+                        config.data())
                 : new BackupOrigin.OfServer(backing.store(), config.data());
-        return Optional.of(new RunningBackups(new BackupSchedule(
-                origin,
-                () -> location.openToWrite(backups.s3()),
-                backups.every(),
-                backups.keep(),
-                Clock.system(),
-                statistics::noteBackups)));
+        return new RunningBackups(
+                recorder,
+                Optional.of(new BackupSchedule(
+                        origin,
+                        () -> location.openToWrite(backups.s3()),
+                        backups.every(),
+                        backups.keep(),
+                        Clock.system(),
+                        statistics::noteBackups)));
     }
 
     /// Lets go of the store. A request to the bucket is not waited for.
     @Override
     public void close() {
         isClosed = true;
-        schedule.stop();
+        recorder.close();
+        running.ifPresent(BackupSchedule::stop);
     }
 }

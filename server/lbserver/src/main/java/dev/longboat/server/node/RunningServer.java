@@ -12,7 +12,6 @@ import dev.longboat.engine.StoreOptions;
 import dev.longboat.engine.StoreVerifier;
 import dev.longboat.server.backup.EmptyStart;
 import dev.longboat.server.backup.RunningBackups;
-import dev.longboat.server.backup.RunsFile;
 import dev.longboat.server.config.ConfigException;
 import dev.longboat.server.config.ServerConfig;
 import dev.longboat.server.config.TlsFiles;
@@ -51,7 +50,7 @@ public final class RunningServer implements Running {
     private final Optional<RunningSite> site;
     private final Calls calls;
     private final Listeners listeners;
-    private final Optional<RunningBackups> backups;
+    private final RunningBackups backups;
 
     private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -66,7 +65,7 @@ public final class RunningServer implements Running {
             Optional<RunningSite> site,
             Calls calls,
             Listeners listeners,
-            Optional<RunningBackups> backups) {
+            RunningBackups backups) {
         this.backing = backing;
         this.protection = protection;
         this.site = site;
@@ -138,7 +137,6 @@ public final class RunningServer implements Running {
                 },
                 work -> Thread.ofPlatform().daemon().name("lb-network").start(work));
         Store store = Store.open(config.data(), storeOptions(config));
-        RunsFile.endLastRun(config.data(), store.revision());
         try {
             new TrimSetup(config).begin(store);
         } catch (ConfigException | RuntimeException e) {
@@ -181,7 +179,7 @@ public final class RunningServer implements Running {
                 site.isPresent() ? site.get() : RunningSite.withoutSite(store));
         watchPatience(config, resources);
         Listeners listeners = new Listeners();
-        Optional<RunningBackups> backups = RunningBackups.start(config, backing, resources.statistics());
+        RunningBackups backups = RunningBackups.start(config, backing, resources.statistics());
         CallTimer calls = new CallTimer(Clock.system());
         ServerMetrics metrics = new ServerMetrics(resources, store, calls);
         try {
@@ -201,7 +199,7 @@ public final class RunningServer implements Running {
             Calls shared = new Calls(threads, draining, metrics, Duration.ofSeconds(config.drainSeconds()));
             return new RunningServer(backing, protection, site, shared, listeners, backups);
         } catch (IOException | RuntimeException e) {
-            backups.ifPresent(RunningBackups::close);
+            backups.close();
             listeners.close();
             metrics.close();
             threads.end();
@@ -347,7 +345,7 @@ public final class RunningServer implements Running {
     }
 
     private void refuseNew() {
-        backups.ifPresent(RunningBackups::close);
+        backups.close();
         listeners.refuseNew();
         calls.draining().begin();
     }

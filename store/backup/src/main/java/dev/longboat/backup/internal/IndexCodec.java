@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 /// format 2
 /// series server-1718191a1b1c1d1e
 /// state STORE REVISION TAKEN BYTES sound IDENTITY     these three only in format 2
-/// from FIRST FOLLOWS WRITER RUN ENTRY COMMITTED
+/// from FIRST FOLLOWS WRITER HOST RUN ENTRY COMMITTED
 /// base 0000000001-60303ae2…c752 5210
 /// …the list: pieces, fingerprints and the catalogue…
 /// crc32c 89abcdef
@@ -48,7 +48,8 @@ public final class IndexCodec {
     private static final Pattern HEADER_2 = Pattern.compile(TITLE + "format 2\n" + SERIES
             + "state (?<store>[0-9a-f-]{36}) (?<revision>\\d+) (?<taken>-?\\d+) (?<bytes>\\d+)"
             + " (?<verdict>sound|damaged) (?<identity>[0-9a-f]{8})\n"
-            + "from (?<first>\\d+) (?<follows>\\d+) (?<writer>\\S+) (?<run>[0-9a-f]{16})"
+            + "from (?<first>\\d+) (?<follows>\\d+) (?<writer>\\S+) (?<host>[0-9a-f]{8})"
+            + " (?<run>[0-9a-f]{16})"
             + " (?<entry>\\d+) (?<committed>-?\\d+)\n"
             + "(?:base (?<base>" + Piece.NAME + ") (?<baseBytes>\\d+)\n)?");
     private static final Pattern PIECE =
@@ -83,6 +84,7 @@ public final class IndexCodec {
                         from.first(),
                         from.follows(),
                         from.writer(),
+                        HexFormat.of().toHexDigits(from.host()),
                         HexFormat.of().toHexDigits(from.run()),
                         from.entry(),
                         from.commitMillis())
@@ -160,6 +162,7 @@ public final class IndexCodec {
                 Long.parseLong(fields.group("first")),
                 Long.parseLong(fields.group("follows")),
                 fields.group("writer"),
+                HexFormat.fromHexDigits(fields.group("host")),
                 HexFormat.fromHexDigitsToLong(fields.group("run")),
                 Long.parseLong(fields.group("entry")),
                 Long.parseLong(fields.group("committed")));
@@ -172,7 +175,8 @@ public final class IndexCodec {
                 Long.parseLong(fields.group("bytes")),
                 fields.group("verdict").equals("sound"),
                 HexFormat.fromHexDigits(fields.group("identity")),
-                Optional.of(from));
+                Optional.of(from),
+                Optional.empty());
     }
 
     private BackupIndex decode(long number, String body) throws IOException {

@@ -15,6 +15,7 @@ import java.util.UUID;
 /// @param isSound false if the store had damage, which is in the backup too
 /// @param identity the checksum of its `IDENTITY`, which tells data directories apart
 /// @param provenance empty in format 1
+/// @param fileMark the mark among its files; empty if it is scheduled, or of an earlier release
 public record IndexHeader(
         long number,
         String series,
@@ -24,19 +25,28 @@ public record IndexHeader(
         long bytes,
         boolean isSound,
         int identity,
-        Optional<Provenance> provenance) {
-    /// The series of `lbclient backup`, which cannot tell whose history it continues.
+        Optional<Provenance> provenance,
+        Optional<BackupMark> fileMark) {
+    /// The series of `lbclient backup`.
     public static final String MANUAL = "manual";
+
+    /// Without a mark, the last commit counts as this long after the time of the backup, which is
+    /// by the store's own clock or by that of another machine.
+    private static final long OWN_CLOCK_MILLIS = 2000;
+
+    private static final long OTHER_CLOCK_MILLIS = 60_000;
 
     /// Where a scheduled backup comes from. Immutable.
     ///
     /// @param first the number with which its line began
     /// @param follows its line has replaced all lines that end at this number or below
     /// @param writer the name of the node that sent it
-    /// @param run the id of that run of a single server; 0 for none
+    /// @param host differs after a reboot, on another machine, and for another directory
+    /// @param run as in [BackupMark]
     /// @param entry the index of its last entry
     /// @param commitMillis the time of its last commit, by the store's clock
-    public record Provenance(long first, long follows, String writer, long run, long entry, long commitMillis) {}
+    public record Provenance(
+            long first, long follows, String writer, int host, long run, long entry, long commitMillis) {}
 
     /// Returns the header of a backup with this catalogue.
     public static IndexHeader of(
@@ -55,7 +65,21 @@ public record IndexHeader(
                 catalogue.bytes(),
                 catalogue.damaged().isEmpty(),
                 identity,
-                provenance);
+                provenance,
+                catalogue.files().stream()
+                        .flatMap(file -> BackupMark.in(file).stream())
+                        .findAny());
+    }
+
+    /// Returns where it lies in its store's history, as far as that is known.
+    public BackupMark mark() {
+        long latestMillis = takenMillis + (series.startsWith("server-") ? OWN_CLOCK_MILLIS : OTHER_CLOCK_MILLIS);
+        return fileMark.orElseGet(() -> new BackupMark(
+                store.getLeastSignificantBits(),
+                identity,
+                provenance.map(Provenance::run).orElse(0L),
+                revision,
+                provenance.map(Provenance::commitMillis).orElse(latestMillis)));
     }
 
     public boolean isManual() {

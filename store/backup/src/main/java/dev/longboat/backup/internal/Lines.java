@@ -1,5 +1,7 @@
 package dev.longboat.backup.internal;
 
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -15,6 +17,9 @@ import java.util.stream.Stream;
 public record Lines(List<IndexHeader> headers) {
     /// A restore moves the revision on by this much at least.
     private static final long RESTORE_DISTANCE_MIN = 1_000_000;
+
+    /// How long the original of a cloned disk has to show itself.
+    private static final Duration HANDOVER_HOLD = Duration.ofDays(1);
 
     /// Returns the backups of a line, the oldest first.
     public List<IndexHeader> of(String series) {
@@ -64,6 +69,59 @@ public record Lines(List<IndexHeader> headers) {
                         ends.stream().filter(end -> end.number() > replaced).map(this::tip), manual.stream())
                 .distinct()
                 .toList();
+    }
+
+    /// Returns the backups that the next manual one would prune or hide from a restore.
+    public List<IndexHeader> supersededByManual() {
+        if (headers.isEmpty()) {
+            return List.of();
+        }
+        IndexHeader newest = headers.getLast();
+        Optional<IndexHeader> manual = newestOf(IndexHeader.MANUAL)
+                .filter(it -> it.number() > replacedUpTo() || it.identity() == newest.identity());
+        return Stream.concat(Stream.of(newest), manual.stream()).distinct().toList();
+    }
+
+    /// Returns the backups of a line that its writer may prune, the oldest first.
+    ///
+    /// At a *handover* a data directory goes on from another host. That may be a reboot, or a clone
+    /// of the disk, which only its original can reveal. So the backups of the host before stay for
+    /// a while, and all earlier ones for as long as histories overlap. So does the first one after
+    /// the handover, which tells its time.
+    public List<IndexHeader> prunable(String series, long nowMillis) {
+        List<IndexHeader> line = of(series);
+        List<IndexHeader> prunable = new ArrayList<>();
+        boolean isContested = current().size() > 1;
+        boolean isHeld = false;
+        for (int at = line.size() - 1; at >= 0; at--) {
+            IndexHeader backup = line.get(at);
+            boolean wasHeld = isHeld;
+            if (at > 0 && isHandover(line.get(at - 1), backup)) {
+                isHeld = isContested || nowMillis - backup.takenMillis() < HANDOVER_HOLD.toMillis();
+            }
+            if (!wasHeld && !isHeld) {
+                prunable.add(backup);
+            }
+        }
+        return prunable.reversed();
+    }
+
+    /// Returns the last backup before the latest handover that leads to a backup.
+    public Optional<IndexHeader> beforeHandover(IndexHeader backup) {
+        List<IndexHeader> line = of(backup.series());
+        for (int at = line.indexOf(backup); at > 0; at--) {
+            if (isHandover(line.get(at - 1), line.get(at))) {
+                return Optional.of(line.get(at - 1));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static boolean isHandover(IndexHeader before, IndexHeader after) {
+        return before.identity() == after.identity()
+                && before.provenance().isPresent()
+                && after.provenance().isPresent()
+                && before.provenance().get().host() != after.provenance().get().host();
     }
 
     /// Returns the manual backup that continues the end of a line, or else that end.

@@ -14,7 +14,8 @@ final class KeepPolicyTest {
     private static final long DAY = Duration.ofDays(1).toMillis();
 
     private static IndexHeader at(long millis, boolean isSound) {
-        return new IndexHeader(millis, "line", new UUID(0, 0), millis, millis, 0, isSound, 0, Optional.empty());
+        return new IndexHeader(
+                millis, "line", new UUID(0, 0), millis, millis, 0, isSound, 0, Optional.empty(), Optional.empty());
     }
 
     private static List<IndexHeader> kept(KeepPolicy policy, Duration every, int days) {

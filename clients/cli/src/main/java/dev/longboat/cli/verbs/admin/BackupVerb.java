@@ -5,8 +5,11 @@ import dev.longboat.backup.BackupCatalogue;
 import dev.longboat.backup.BackupDirectory;
 import dev.longboat.backup.BackupPart;
 import dev.longboat.backup.BackupRepository;
+import dev.longboat.backup.HeldFile;
 import dev.longboat.backup.ObjectStore;
 import dev.longboat.backup.RepositoryUpload;
+import dev.longboat.backup.internal.BackupListing;
+import dev.longboat.backup.internal.BackupMark;
 import dev.longboat.backup.internal.IndexHeader;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.process.ExitCode;
@@ -22,6 +25,7 @@ import dev.longboat.s3.BackupLocation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -71,8 +75,8 @@ public final class BackupVerb implements Verb {
     private ExitCode toDirectory(Call call, Path path) throws IOException {
         try (BackupDirectory directory = BackupDirectory.open(path)) {
             directory.catalogue().ifPresent(this::requireIncremental);
-            BackupReceiver receiver = BackupReceiver.receive(
-                    call, directory.held(), notBehind(call, directory.catalogue(), directory::accept));
+            BackupReceiver receiver = receive(
+                    call, BackupMark.heldBy(directory), notBehind(call, directory.catalogue(), directory::accept));
             return report(call, directory.received().orElseThrow(), receiver);
         }
     }
@@ -81,8 +85,9 @@ public final class BackupVerb implements Verb {
         try (ObjectStore objects = location.openToWrite(bucket.s3(call))) {
             RepositoryUpload upload = new BackupRepository(objects).upload(IndexHeader.MANUAL, Clock.system());
             upload.catalogue().ifPresent(this::requireIncremental);
-            BackupReceiver receiver =
-                    BackupReceiver.receive(call, upload.held(), notBehind(call, upload.catalogue(), upload::accept));
+            List<HeldFile> held = BackupMark.addedTo(
+                    upload.held(), BackupListing.of(objects).lines().supersededByManual());
+            BackupReceiver receiver = receive(call, held, notBehind(call, upload.catalogue(), upload::accept));
             RepositoryUpload.Published published = upload.publish(() -> {});
             try {
                 published.prune(1);
@@ -93,7 +98,23 @@ public final class BackupVerb implements Verb {
         }
     }
 
-    /// Refuses a store that lacks changes of the backup which it would supersede.
+    /// The server refuses if its store does not descend from the marks among `held`.
+    private BackupReceiver receive(Call call, List<HeldFile> held, BackupReceiver.Destination destination)
+            throws IOException {
+        try {
+            return BackupReceiver.receive(call, held, destination);
+        } catch (LongboatException e) {
+            if (!e.reason().equals("REVISION_LOST")) {
+                throw e;
+            }
+            throw new BackupException(
+                    to + " holds a backup, but the store lacks its changes, or cannot prove that it has them,"
+                            + " as after a rollback or a restore: name another place",
+                    e);
+        }
+    }
+
+    /// Compares revisions, for the servers of earlier releases, which ignore marks.
     private BackupReceiver.Destination notBehind(
             Call call, Optional<BackupCatalogue> present, BackupReceiver.Destination destination) {
         return part -> {
