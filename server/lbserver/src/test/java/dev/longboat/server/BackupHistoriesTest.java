@@ -327,6 +327,23 @@ final class BackupHistoriesTest {
 
         assertThat(run("data")).isZero();
 
+        assertThat(numbers()).containsExactly(2L);
+        assertRestoreHas("b");
+    }
+
+    @Test
+    void killedServer_continuesAndPrunesItsLine() throws IOException {
+        try (Store store = open("data", "a")) {
+            schedule(store, "data").step();
+            store.put("b", "in no backup");
+            cloneDisk("data", "killed");
+        }
+        Files.move(folder.resolve("data"), folder.resolve("closed"));
+        Files.move(folder.resolve("killed"), folder.resolve("data"));
+
+        assertThat(run("data")).isZero();
+
+        assertThat(numbers()).containsExactly(2L);
         assertRestoreHas("b");
     }
 
