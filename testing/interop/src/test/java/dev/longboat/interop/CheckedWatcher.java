@@ -72,7 +72,7 @@ final class CheckedWatcher {
                 assertThat(e.getStatus().getCode()).as("%s", e).isEqualTo(Status.Code.UNAVAILABLE);
                 Thread.sleep(PAUSE); // A client backs off before it tries the next server.
             } finally {
-                call.cancel("the watcher goes on elsewhere", null);
+                BlockingCalls.cancel(call, "the watcher goes on elsewhere");
             }
         }
     }

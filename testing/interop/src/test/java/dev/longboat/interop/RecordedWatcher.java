@@ -53,7 +53,7 @@ final class RecordedWatcher {
             last = next(!isCanceling);
             events.addAll(last.getEventsList());
         }
-        stream.cancel("the watcher has ended", null);
+        BlockingCalls.cancel(stream, "the watcher has ended");
         return List.of(
                 created, last.toBuilder().clearHeader().addAllEvents(events).build());
     }

@@ -124,8 +124,18 @@ final class EtcdWatch implements AutoCloseable {
                 ExitCode.UNAVAILABLE, Phrase.of("the watch of etcd has ended: %s", EtcdConnection.said(status)));
     }
 
+    /// Cancels the stream and drains it, because gRPC frees a response only when it is read.
     @Override
     public void close() {
         stream.cancel("closed by its reader", null);
+        try {
+            while (stream.read(EtcdConnection.PROBE_DEADLINE.toMillis(), TimeUnit.MILLISECONDS) != null) {
+                // The next watch gets these events again.
+            }
+        } catch (StatusException | TimeoutException _) {
+            // Nothing is left to free.
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
     }
 }
