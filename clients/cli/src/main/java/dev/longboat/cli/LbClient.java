@@ -132,7 +132,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "9:not permitted",
             "10:a file or pipe of this machine failed, or its memory was too small",
             "11:a data directory, a backup or the server's store is damaged",
-            "12:cluster status: the cluster works, but a node does not; site status: a site is out of reach",
+            "12:cluster status: the cluster works, but a node does not; site status: a site is out of reach;"
+                    + " export --to: etcd is not ready",
             "13:cluster status: the cluster has no leader; site status: the site is cut off"
         })
 public final class LbClient {

@@ -18,7 +18,9 @@ public final class EtcdExportOptions {
             names = "--to",
             paramLabel = "URL",
             description = "Copy keys and leases into an empty etcd instead: etcd://[USER@]HOST[:PORT]."
-                    + " Stop the server's writers first.")
+                    + " Stop the server's writers first."
+                    + " Exit code 12 if all is copied, but etcd's revision is not raised or the server has"
+                    + " changed meanwhile.")
     private @Nullable String url;
 
     @Option(names = "--target-ca", paramLabel = "FILE", description = "Use TLS, and trust this authority of etcd.")
