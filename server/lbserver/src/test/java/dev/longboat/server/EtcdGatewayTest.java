@@ -110,7 +110,10 @@ final class EtcdGatewayTest {
         assertThat(get(server, "/version")).endsWith("{\"etcdserver\":\"3.5.24\",\"etcdcluster\":\"3.5.0\"}");
         assertThat(get(server, "/health")).contains("{\"health\":\"true\"");
         assertThat(get(server, "/readyz?verbose")).endsWith("[+]linearizable_read ok\nok\n");
-        assertThat(get(server, "/metrics")).contains("etcd_server_has_leader 1", "longboat_keys 1.0");
+        assertThat(get(server, "/metrics"))
+                .contains("etcd_server_has_leader 1", "longboat_keys 1.0")
+                .contains("etcd_server_proposals_committed_total "
+                        + server.store().revision() + "\n");
         assertThat(get(server, "/v2/keys")).startsWith("HTTP/1.1 404");
     }
 

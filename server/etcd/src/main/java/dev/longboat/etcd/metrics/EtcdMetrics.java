@@ -57,7 +57,10 @@ public final class EtcdMetrics {
         out.gauge("etcd_server_is_learner", node.getVoter() ? 0 : 1);
         out.counter(
                 "etcd_server_leader_changes_seen_total", resources.statistics().elections());
-        out.gauge("etcd_server_proposals_applied_total", isAlone ? store.revision() : node.getAppliedIndex());
+        // A leader announces its applied index as the committed one, so there is no other.
+        long index = isAlone ? store.revision() : node.getAppliedIndex();
+        out.gauge("etcd_server_proposals_committed_total", index);
+        out.gauge("etcd_server_proposals_applied_total", index);
     }
 
     private void storage(StoreStatistics store, Exposition out) {
