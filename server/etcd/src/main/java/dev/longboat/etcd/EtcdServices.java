@@ -21,11 +21,12 @@ public final class EtcdServices {
                 resources, options.version().server(), options.version().minor());
         this.context = new EtcdContext(resources, options, Headers.following(resources, storeId), metrics);
         List<BindableService> services = new ArrayList<>();
-        services.add(new KvService(context));
+        Responses responses = new Responses(context);
+        services.add(new KvService(context, responses));
         services.add(new AuthService(context));
         LeaderPresence leader = LeaderPresence.following(resources);
         services.add(new WatchService(context, leader));
-        services.add(new LeaseService(context, leader));
+        services.add(new LeaseService(context, leader, responses));
         services.add(new LockService(context));
         services.add(new ElectionService(context));
         ClusterService cluster = new ClusterService(context, local);

@@ -20,8 +20,7 @@ final class KvService implements BindableService {
     private final RangeOperations ranges;
     private final TxnOperations writes;
 
-    KvService(EtcdContext context) {
-        Responses responses = new Responses(context);
+    KvService(EtcdContext context, Responses responses) {
         this.context = context;
         this.ranges = new RangeOperations(context, responses);
         this.writes = new TxnOperations(context, responses);

@@ -27,11 +27,10 @@ final class LargeTxn {
         this.store = store;
         this.plan = plan;
         this.results = new TxnRereading(request, plan.branches(), store);
-        if (!results.isPossible()) {
+        if (!results.mayCountDeletes()) {
             throw new RefusedException(Failure.of(
                     ErrorReason.TRANSACTION_TOO_LARGE,
-                    "the transaction is so large that its deletes must not overlap, and need the right to read;"
-                            + " and it must read a range before or after its changes there, not between them"));
+                    "the transaction is so large that its deletes need the right to read"));
         }
     }
 
@@ -69,6 +68,6 @@ final class LargeTxn {
     ///
     /// @param revision what [#commit] has returned
     TxnOutcome outcome(long revision, PendingResponse response) {
-        return results.outcome(revision, revision > plan.revision(), response);
+        return results.outcome(revision, revision > plan.revision(), List.of(), response);
     }
 }

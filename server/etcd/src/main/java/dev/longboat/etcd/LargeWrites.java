@@ -53,12 +53,10 @@ final class LargeWrites {
                 if (committed.isPresent()) {
                     long revision = committed.getAsLong();
                     statistics.transactions().increment();
-                    PendingResponse response = new PendingResponse(responder, responses);
-                    Writing.tell(
+                    responses.answerDone(
                             responder,
-                            () -> response.send(
-                                    () -> txn.outcome(revision, response).txn(request, headers.part(revision)),
-                                    revision > plan.revision()));
+                            revision > plan.revision(),
+                            response -> txn.outcome(revision, response).txn(request, headers.part(revision)));
                     return;
                 }
             }

@@ -40,7 +40,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 
 /// The service `etcdserverpb.Lease`, on the leases of the store. Safe for concurrent use.
 final class LeaseService implements BindableService {
@@ -52,13 +52,15 @@ final class LeaseService implements BindableService {
 
     private final EtcdContext context;
     private final LeaderPresence leader;
+    private final Responses responses;
 
     /// A list may wait for the leader many times, so lists are made one after the other.
     private final ReaderPool lists;
 
-    LeaseService(EtcdContext context, LeaderPresence leader) {
+    LeaseService(EtcdContext context, LeaderPresence leader, Responses responses) {
         this.context = context;
         this.leader = leader;
+        this.responses = responses;
         this.lists = OneByOne.pool(context.resources().readers());
     }
 
@@ -86,7 +88,8 @@ final class LeaseService implements BindableService {
                 .method(
                         LeaseGrpc.getLeaseLeasesMethod(),
                         context.requests(LeaseLeasesRequest.parser()),
-                        context.unary((_, responder) -> lists.read(responder, () -> list(responder))))
+                        context.unary((_, responder) ->
+                                sendList(lists, responder, memory -> list(responder.store(), memory))))
                 .build();
     }
 
@@ -179,53 +182,56 @@ final class LeaseService implements BindableService {
                     .setTTL(found.map(status -> status.remaining().toSeconds()).orElse(-1L))
                     .setGrantedTTL(
                             found.map(status -> seconds(status.lease().ttl())).orElse(0L));
-            Runnable answer = () -> responder.answer(Reply.of(
-                    response.setHeader(context.headers().at(store.revision())).build()));
+            response.setHeader(context.headers().at(store.revision()));
             if (found.isPresent() && request.getKeys()) {
-                context.resources().readers().read(responder, () -> {
-                    addKeys(found.get().lease(), response, responder);
-                    answer.run();
-                });
+                sendList(
+                        context.resources().readers(),
+                        responder,
+                        memory -> withKeys(response.clone(), found.get().lease(), responder.store(), memory));
             } else {
-                answer.run();
+                responder.answer(Reply.of(response.build()));
             }
         });
     }
 
-    private static void addKeys(Lease lease, LeaseTimeToLiveResponse.Builder response, Responder responder) {
-        AtomicLong bytes = new AtomicLong();
-        responder.store().sharedLeases().forEachKey(lease, key -> {
-            requireRoom(bytes.addAndGet(ITEM_BYTES + key.size()), responder);
+    /// Makes a list and sends it. One that finds no memory is dropped, and made again later.
+    private void sendList(ReaderPool pool, Responder responder, Function<PendingResponse, Reply> making) {
+        Reading.when(
+                responder.store().barrier(),
+                responder,
+                _ -> responses.read(pool, responder, () -> {
+                    PendingResponse memory = new PendingResponse(responder, responses);
+                    memory.send(() -> making.apply(memory));
+                }));
+    }
+
+    private static Reply withKeys(
+            LeaseTimeToLiveResponse.Builder response, Lease lease, GuardedStore store, PendingResponse memory) {
+        store.sharedLeases().forEachKey(lease, key -> {
+            memory.hold((long) ITEM_BYTES + key.size());
             response.addKeys(UnsafeByteOperations.unsafeWrap(key.bytes()));
         });
+        return Reply.of(response.build());
     }
 
     /// A lease in a list. Immutable.
     private record Listed(long id, long remainingMillis) {}
 
-    /// Answers with all leases, and like etcd begins with the one that ends first.
-    private void list(Responder responder) {
-        GuardedStore store = responder.store();
+    /// Lists all leases, and like etcd begins with the one that ends first.
+    private Reply list(GuardedStore store, PendingResponse memory) {
         List<Listed> all = new ArrayList<>();
         List<LeaseStatus> page;
         do {
             page = store.leases(all.isEmpty() ? 0 : all.getLast().id(), PAGE_MAX);
             page.forEach(each ->
                     all.add(new Listed(each.lease().id(), each.remaining().toMillis())));
-            requireRoom((long) all.size() * ITEM_BYTES, responder);
+            memory.hold((long) page.size() * ITEM_BYTES);
         } while (page.size() == PAGE_MAX);
         all.sort(Comparator.comparingLong(Listed::remainingMillis));
         LeaseLeasesResponse.Builder response =
                 LeaseLeasesResponse.newBuilder().setHeader(context.headers().at(store.revision()));
         all.forEach(each -> response.addLeases(
                 dev.longboat.etcdproto.LeaseStatus.newBuilder().setID(each.id())));
-        responder.answer(Reply.of(response.build()));
-    }
-
-    /// Gives up a list as soon as its connection has no room for it.
-    private static void requireRoom(long bytes, Responder responder) {
-        if (bytes > responder.connectionBudget().room()) {
-            throw new RefusedException(responder.connectionBudget().refusal());
-        }
+        return Reply.of(response.build());
     }
 }

@@ -67,7 +67,6 @@ final class PendingResponse implements PacedSender.Source {
     ///
     /// @return whether there is room
     boolean tryHold(long bytes) {
-
         if (takenBytes + bytes <= LOADED_BYTES_MIN) {
             budget.take(bytes);
         } else if (overdrawnBytes > 0 || budget.room() - bytes < budget.roomMax() / 4 || !budget.tryTake(bytes)) {
@@ -159,8 +158,7 @@ final class PendingResponse implements PacedSender.Source {
         boolean waits = false;
         try {
             Reply reply = making.get();
-            if (laterBytes > 0) {
-
+            if (laterBytes > 0 || overdrawnBytes > 0) {
                 waits = true;
                 responses.context().metrics().calls().countSent(reply);
                 responses

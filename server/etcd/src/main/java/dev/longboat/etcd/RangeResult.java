@@ -29,15 +29,20 @@ record RangeResult(List<Reply.Part> pairs, boolean more, long count) {
 
     /// Reads the result from a snapshot, which must stay open until the response has been sent.
     static RangeResult read(GuardedSnapshot snapshot, RangeQuery query, PendingResponse response) {
+        return read(StepView.of(snapshot), query, response);
+    }
+
+    /// Reads the result of a step that may follow writes.
+    static RangeResult read(StepView view, RangeQuery query, PendingResponse response) {
         Optional<Key> single = query.keys().single();
         if (single.isPresent()) {
-            List<KeyValue> found = snapshot.get(single.get()).stream().toList();
+            List<KeyValue> found = view.get(single.get()).stream().toList();
             return of(found, found.size(), query, response);
         }
         if (query.request().getCountOnly()) {
-            return new RangeResult(List.of(), false, snapshot.count(query.keys()));
+            return new RangeResult(List.of(), false, view.count(query.keys()));
         }
-        return query.isSortedByKey() ? inKeyOrder(snapshot, query, response) : sorted(snapshot, query, response);
+        return query.isSortedByKey() ? inKeyOrder(view, query, response) : sorted(view, query, response);
     }
 
     /// Chooses the result among keys that have been read.
@@ -56,14 +61,14 @@ record RangeResult(List<Reply.Part> pairs, boolean more, long count) {
         return new RangeResult(response.parts(best.inOrder(), query.field()), best.isCut(), count);
     }
 
-    private static RangeResult sorted(GuardedSnapshot snapshot, RangeQuery query, PendingResponse response) {
+    private static RangeResult sorted(StepView view, RangeQuery query, PendingResponse response) {
         SortedPairs best = new SortedPairs(query, response);
         long candidatesMax = query.candidatesMax();
         long count = 0;
-        try (KeyCursor cursor = snapshot.keys(query.keys(), Order.ASCENDING)) {
+        try (KeyCursor cursor = view.keys(query.keys(), Order.ASCENDING)) {
             while (cursor.next()) {
                 if (++count > candidatesMax) {
-                    count = snapshot.count(query.keys());
+                    count = view.count(query.keys());
                     break;
                 }
                 best.offer(cursor.current());
@@ -74,13 +79,13 @@ record RangeResult(List<Reply.Part> pairs, boolean more, long count) {
 
     /// Loads the pairs that are returned, or only measures them if they are too many, and counts
     /// the rest.
-    private static RangeResult inKeyOrder(GuardedSnapshot snapshot, RangeQuery query, PendingResponse response) {
+    private static RangeResult inKeyOrder(StepView view, RangeQuery query, PendingResponse response) {
         PairField field = query.field();
         List<Reply.Part> parts = new ArrayList<>();
         long count = 0;
         Key last = null;
         long loadedBefore = response.loadedBytes();
-        try (KeyCursor cursor = query.cursor(snapshot, query.keys())) {
+        try (KeyCursor cursor = view.cursor(query.keys(), query)) {
             while (parts.size() < query.limit()) {
                 if (!cursor.next()) {
                     return new RangeResult(parts, false, count);
@@ -101,9 +106,9 @@ record RangeResult(List<Reply.Part> pairs, boolean more, long count) {
             }
         }
         KeyRange rest = last == null ? query.keys() : beyond(last, query);
-        Rest measured = Rest.measure(snapshot, rest, query, query.limit() - parts.size(), response);
+        Rest measured = Rest.measure(view, rest, query, query.limit() - parts.size(), response);
         if (measured.pairs() > 0) {
-            parts.add(measured.part(snapshot, rest, query));
+            parts.add(measured.part(view, rest, query));
         }
         return new RangeResult(parts, measured.more(), count + measured.keys());
     }
@@ -121,21 +126,20 @@ record RangeResult(List<Reply.Part> pairs, boolean more, long count) {
     /// @param pairs how many of them are returned
     /// @param bytes the length of these on the wire
     private record Rest(long keys, long pairs, int bytes, boolean more) {
-        static Rest measure(
-                GuardedSnapshot snapshot, KeyRange range, RangeQuery query, long limit, PendingResponse response) {
+        static Rest measure(StepView view, KeyRange range, RangeQuery query, long limit, PendingResponse response) {
             PairField field = query.field();
             long keys = 0;
             long pairs = 0;
             int bytes = 0;
             if (limit == 0 && !query.isFiltered()) {
-                long count = snapshot.count(range);
+                long count = view.count(range);
                 return new Rest(count, 0, 0, count > 0);
             }
-            try (KeyCursor cursor = snapshot.keys(range, query.order())) {
+            try (KeyCursor cursor = view.keys(range, query.order())) {
                 for (; cursor.next(); keys++) {
                     if (query.admits(cursor.current().version())) {
                         if (pairs == limit) {
-                            return new Rest(snapshot.count(range), pairs, bytes, true);
+                            return new Rest(view.count(range), pairs, bytes, true);
                         }
                         bytes += response.measure(cursor.current(), field);
                         pairs++;
@@ -146,10 +150,10 @@ record RangeResult(List<Reply.Part> pairs, boolean more, long count) {
         }
 
         /// Returns the part that reads the pairs again while it is sent.
-        Reply.Part part(GuardedSnapshot snapshot, KeyRange range, RangeQuery query) {
+        Reply.Part part(StepView view, KeyRange range, RangeQuery query) {
             PairField field = query.field();
             return new Reply.Generated(bytes, sink -> {
-                try (KeyCursor cursor = query.cursor(snapshot, range)) {
+                try (KeyCursor cursor = view.cursor(range, query)) {
                     for (long left = pairs; left > 0 && cursor.next(); ) {
                         if (query.admits(cursor.current().version())) {
                             sink.accept(field.later(cursor.current()));

@@ -1,13 +1,18 @@
 package dev.longboat.etcd;
 
+import dev.longboat.calls.Failures;
 import dev.longboat.calls.PacedSender;
+import dev.longboat.calls.ReaderPool;
+import dev.longboat.calls.Reply;
 import dev.longboat.calls.Responder;
+import dev.longboat.grpc.Failure;
 import dev.longboat.grpc.RefusedException;
 import dev.longboat.proto.v1.ErrorReason;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 
 /// What the [PendingResponse]s of a server share. Safe for concurrent use.
 ///
@@ -29,17 +34,60 @@ record Responses(EtcdContext context, PacedSender sender, Semaphore overdraft, A
     /// Runs work on a reader, behind a barrier that has been passed. If the work finds no memory,
     /// it must give back what it has. It then runs again when the overdraft is free.
     void read(Responder responder, Runnable work) {
-        context.resources().readers().readConfirmed(responder, () -> {
+        read(context.resources().readers(), responder, work);
+    }
+
+    /// Like [#read(Responder, Runnable)], on another pool.
+    void read(ReaderPool pool, Responder responder, Runnable work) {
+        pool.readConfirmed(responder, () -> {
             try {
                 work.run();
             } catch (RefusedException e) {
-                if (e.failure().reason() != ErrorReason.OVERLOADED) {
+                if (!isLackOfMemory(e)) {
                     throw e;
                 }
-                AtomicBoolean isGivenUp = new AtomicBoolean();
-                responder.whenGivenUp(() -> isGivenUp.set(true));
-                waiting.incrementAndGet();
-                awaitOverdraft(isGivenUp, () -> read(responder, work));
+                retry(responder, () -> read(pool, responder, work));
+            }
+        });
+    }
+
+    /// Answers a request that has been carried out. The reply is made on a reader, and again if it
+    /// finds no memory. Never blocks.
+    void answerDone(Responder responder, boolean changed, Function<PendingResponse, Reply> making) {
+        context.resources().readers().execute(responder.connectionBudget(), () -> {
+            PendingResponse response = new PendingResponse(responder, this);
+            try {
+                response.send(() -> making.apply(response), changed);
+            } catch (RuntimeException e) {
+                if (isLackOfMemory(e)) {
+                    retry(responder, () -> answerDone(responder, changed, making));
+                } else {
+                    fail(responder, e, changed);
+                }
+            }
+        });
+    }
+
+    static boolean isLackOfMemory(RuntimeException thrown) {
+        return thrown instanceof RefusedException refused && refused.failure().reason() == ErrorReason.OVERLOADED;
+    }
+
+    /// Fails a request whose reply cannot be made, and says so if it has changed something.
+    static void fail(Responder responder, RuntimeException why, boolean changed) {
+        Failure failure = Failures.ofRead(why);
+        responder.fail(changed ? failure.applied() : failure);
+    }
+
+    /// Runs `again` when the overdraft is free, unless the caller gives up first.
+    private void retry(Responder responder, Runnable again) {
+        AtomicBoolean isGivenUp = new AtomicBoolean();
+        responder.whenGivenUp(() -> isGivenUp.set(true));
+        waiting.incrementAndGet();
+        awaitOverdraft(isGivenUp, () -> {
+            if (isGivenUp.get()) {
+                responder.fail(Failure.of(ErrorReason.OVERLOADED, "the caller has given up"));
+            } else {
+                again.run();
             }
         });
     }

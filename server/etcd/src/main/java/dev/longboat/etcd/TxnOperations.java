@@ -7,7 +7,6 @@ import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
 import dev.longboat.calls.CallStatistics;
-import dev.longboat.calls.Failures;
 import dev.longboat.calls.ReaderPool;
 import dev.longboat.calls.Reading;
 import dev.longboat.calls.Reply;
@@ -18,7 +17,6 @@ import dev.longboat.etcdproto.PutRequest;
 import dev.longboat.etcdproto.RequestOp;
 import dev.longboat.etcdproto.TxnRequest;
 import dev.longboat.grpc.Failure;
-import dev.longboat.grpc.RefusedException;
 import dev.longboat.proto.v1.ErrorReason;
 import java.util.List;
 import java.util.Optional;
@@ -208,25 +206,20 @@ final class TxnOperations {
             readers.execute(call.responder().connectionBudget(), () -> send(outcome, call));
         } else {
             outcome.response().close();
-            reread(outcome.branches(), outcome.revision(), outcome.changed(), call);
+            reread(outcome, call);
         }
     }
 
-    private void reread(List<Boolean> branches, long revision, boolean changed, Call call) {
-        Responder responder = call.responder();
-        readers.execute(responder.connectionBudget(), () -> {
-            try {
-                TxnRereading results = new TxnRereading(call.asTxn().get(), branches, responder.store());
-                if (!results.isPossible()) {
-                    throw new RefusedException(responder.connectionBudget().refusal());
-                }
-                PendingResponse response = new PendingResponse(responder, responses);
-                response.send(
-                        () -> call.reply().apply(results.outcome(revision, changed, response), headers.part(revision)),
-                        changed);
-            } catch (RuntimeException e) {
-                fail(Failures.ofRead(e), changed, call);
-            }
+    /// Answers from the store's history. What waits for that must not refer to the outcome.
+    private void reread(TxnOutcome outcome, Call call) {
+        List<Boolean> branches = outcome.branches();
+        List<Integer> deleted = outcome.deletedCounts();
+        long revision = outcome.revision();
+        boolean changed = outcome.changed();
+        responses.answerDone(call.responder(), changed, response -> {
+            TxnRereading results = new TxnRereading(
+                    call.asTxn().get(), branches, call.responder().store());
+            return call.reply().apply(results.outcome(revision, changed, deleted, response), headers.part(revision));
         });
     }
 
@@ -235,11 +228,11 @@ final class TxnOperations {
             Reply.Part header = headers.part(outcome.revision());
             outcome.response().send(() -> call.reply().apply(outcome, header), outcome.changed());
         } catch (RuntimeException e) {
-            fail(Failures.ofRead(e), outcome.changed(), call);
+            if (Responses.isLackOfMemory(e)) {
+                reread(outcome, call);
+            } else {
+                Responses.fail(call.responder(), e, outcome.changed());
+            }
         }
-    }
-
-    private static void fail(Failure failure, boolean changed, Call call) {
-        call.responder().fail(changed ? failure.applied() : failure);
     }
 }

@@ -34,9 +34,11 @@ final class TxnOutcome {
     private final PendingResponse response;
     private final long revision;
     private final boolean changed;
-    private final Deque<Boolean> branches = new ArrayDeque<>(2);
-    private final Deque<OperationResult> results = new ArrayDeque<>(2);
+    private final List<Boolean> branches = new ArrayList<>(2);
+    private final List<OperationResult> results = new ArrayList<>(2);
     private final Deque<RangeResult> ranges = new ArrayDeque<>(0);
+    private int branchIndex;
+    private int resultIndex;
 
     /// The revision that the next operation has seen. It is the new one from the first change on.
     private long reached;
@@ -100,9 +102,17 @@ final class TxnOutcome {
         return revision;
     }
 
-    /// Whether the compares held, for each Txn whose response has not been made.
+    /// Whether the compares held, for each Txn that is reached.
     List<Boolean> branches() {
         return List.copyOf(branches);
+    }
+
+    /// How many keys each delete of the commit has removed.
+    List<Integer> deletedCounts() {
+        return results.stream()
+                .filter(OperationResult.Delete.class::isInstance)
+                .map(result -> pairs(result, true).size())
+                .toList();
     }
 
     PendingResponse response() {
@@ -152,7 +162,7 @@ final class TxnOutcome {
 
     /// Returns the response to the next Txn.
     Reply txn(TxnRequest request, Reply.Part header) {
-        boolean succeeded = branches.remove();
+        boolean succeeded = branches.get(branchIndex++);
         List<Reply.Part> parts = new ArrayList<>();
         parts.add(header);
         if (succeeded) {
@@ -191,7 +201,7 @@ final class TxnOutcome {
         }
         return next.hasRequestPut()
                 || (next.hasRequestDeleteRange()
-                        && !((OperationResult.Delete) results.element())
+                        && !((OperationResult.Delete) results.get(resultIndex))
                                 .previous()
                                 .isEmpty());
     }
@@ -208,13 +218,13 @@ final class TxnOutcome {
         if (query.isOfThePast() || results.isEmpty()) {
             return ranges.remove();
         }
-        return switch (results.remove()) {
+        return switch (results.get(resultIndex++)) {
             case OperationResult.Get(var found) ->
                 RangeResult.of(found.stream().toList(), found.isPresent() ? 1 : 0, query, response);
             case OperationResult.Count(long keys) -> RangeResult.of(List.of(), keys, query, response);
             case OperationResult.Range(var pairs, boolean _) -> {
                 long count = TxnTranslation.isCounted(query)
-                        ? ((OperationResult.Count) results.remove()).keys()
+                        ? ((OperationResult.Count) results.get(resultIndex++)).keys()
                         : pairs.size();
                 yield RangeResult.of(pairs, count, query, response);
             }
@@ -228,7 +238,7 @@ final class TxnOutcome {
             return Reply.of(Stream.concat(Stream.of(header), ranges.remove().pairs().stream())
                     .toList());
         }
-        Optional<KeyValue> previous = ((OperationResult.Put) results.remove()).previous();
+        Optional<KeyValue> previous = ((OperationResult.Put) results.get(resultIndex++)).previous();
         if (!request.getPrevKv() || previous.isEmpty()) {
             return Reply.of(header);
         }
@@ -242,7 +252,7 @@ final class TxnOutcome {
             RangeResult gone = ranges.remove();
             return deleted(header, gone.count(), gone.pairs());
         }
-        List<KeyValue> previous = ((OperationResult.Delete) results.remove()).previous();
+        List<KeyValue> previous = ((OperationResult.Delete) results.get(resultIndex++)).previous();
         return deleted(header, previous.size(), request.getPrevKv() ? response.parts(previous, DELETED) : List.of());
     }
 

@@ -6,14 +6,13 @@ import dev.longboat.access.Right;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.View;
 import dev.longboat.calls.Keys;
+import dev.longboat.calls.Reply;
 import dev.longboat.etcdproto.RangeRequest;
 import dev.longboat.etcdproto.RequestOp;
 import dev.longboat.etcdproto.TxnRequest;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /// Reads the results of a committed Txn from the revisions before and after it, so that they need
 /// not be kept in memory. Immutable once it has been made.
@@ -39,53 +38,51 @@ final class TxnRereading {
         }
     }
 
-    /// Whether each step sees its keys as one of the two revisions has them, and may read them.
-    boolean isPossible() {
-        return IntStream.range(0, steps.size())
-                .allMatch(i -> steps.get(i).hasRequestDeleteRange()
-                        ? !readsWrites(i, steps.subList(0, i))
-                                && store.principal().rights().allow(Right.READ, keys(steps.get(i)))
-                        : !readsWrites(i, steps.subList(0, i)) || !readsWrites(i, steps.subList(i, steps.size())));
+    /// Whether the caller may read the keys of all deletes, so that they can be counted here.
+    boolean mayCountDeletes() {
+        return steps.stream()
+                .filter(RequestOp::hasRequestDeleteRange)
+                .allMatch(step -> store.principal().rights().allow(Right.READ, keys(step)));
     }
 
     /// Reads what each step has seen. Blocks on disk.
     ///
     /// @param revision that of the store after the Txn
-    TxnOutcome outcome(long revision, boolean changed, PendingResponse response) {
+    /// @param deleted how many keys each delete has removed; empty to have them counted
+    TxnOutcome outcome(long revision, boolean changed, List<Integer> deleted, PendingResponse response) {
         GuardedSnapshot after = response.keep(store.snapshot(View.at(revision)));
         GuardedSnapshot before = changed ? response.keep(store.snapshot(View.at(revision - 1))) : after;
+        Iterator<Integer> counts = deleted.iterator();
+        List<KeyRange> written = new ArrayList<>();
         List<RangeResult> seen = new ArrayList<>();
-        for (int i = 0; i < steps.size(); i++) {
-            seen.add(read(steps.get(i), readsWrites(i, steps.subList(0, i)) ? after : before, response));
+        for (RequestOp step : steps) {
+            KeyRange keys = keys(step);
+            StepView view = new StepView(
+                    before, after, written.stream().filter(keys::overlaps).toList());
+            if (step.hasRequestRange()) {
+                seen.add(range(RangeQuery.of(step.getRequestRange()), view, response));
+            } else {
+                long count = step.hasRequestPut() ? 0 : counts.hasNext() ? counts.next() : view.count(keys);
+                seen.add(new RangeResult(previous(step, view, response), false, count));
+                written.add(keys);
+            }
         }
         return TxnOutcome.reread(branches, seen, revision, changed, response);
     }
 
-    private RangeResult read(RequestOp step, GuardedSnapshot snapshot, PendingResponse response) {
-        if (step.hasRequestRange()) {
-            RangeQuery query = RangeQuery.of(step.getRequestRange());
-            return RangeResult.read(
-                    query.isOfThePast() ? response.keep(store.snapshot(query.view())) : snapshot, query, response);
-        }
-        if (step.getRequestPut().getPrevKv() || step.getRequestDeleteRange().getPrevKv()) {
-            PairField field = step.hasRequestPut() ? TxnOutcome.PREVIOUS : TxnOutcome.DELETED;
-            return RangeResult.read(
-                    snapshot, new RangeQuery(RangeRequest.getDefaultInstance(), keys(step), field), response);
-        }
-        return new RangeResult(List.of(), false, step.hasRequestPut() ? 0 : snapshot.count(keys(step)));
+    private RangeResult range(RangeQuery query, StepView present, PendingResponse response) {
+        StepView view = query.isOfThePast() ? StepView.of(response.keep(store.snapshot(query.view()))) : present;
+        return RangeResult.read(view, query, response);
     }
 
-    /// Whether a step reads or deletes the present of keys that one of some others writes.
-    private boolean readsWrites(int index, List<RequestOp> others) {
-        RequestOp step = steps.get(index);
-        return !step.hasRequestPut()
-                && step.getRequestRange().getRevision() <= 0
-                && others.stream().anyMatch(other -> !other.hasRequestRange() && overlap(keys(step), keys(other)));
-    }
-
-    private static boolean overlap(KeyRange one, KeyRange other) {
-        return Arrays.compareUnsigned(one.storedFrom(), other.storedTo()) < 0
-                && Arrays.compareUnsigned(other.storedFrom(), one.storedTo()) < 0;
+    /// Returns what a put or a delete has replaced, if it asks for that.
+    private static List<Reply.Part> previous(RequestOp step, StepView view, PendingResponse response) {
+        if (!step.getRequestPut().getPrevKv() && !step.getRequestDeleteRange().getPrevKv()) {
+            return List.of();
+        }
+        PairField field = step.hasRequestPut() ? TxnOutcome.PREVIOUS : TxnOutcome.DELETED;
+        return RangeResult.read(view, new RangeQuery(RangeRequest.getDefaultInstance(), keys(step), field), response)
+                .pairs();
     }
 
     private static KeyRange keys(RequestOp step) {

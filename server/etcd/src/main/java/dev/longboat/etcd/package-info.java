@@ -8,7 +8,8 @@
 /// In the [KvService], a [RangeQuery] is read into a [RangeResult], whose memory a
 /// [PendingResponse] counts. A Txn that keeps the [TxnRules] is committed as its [TxnTranslation],
 /// or else by a [TxnPlan], and its [TxnOutcome] becomes the response. [LargeWrites] takes over
-/// what is too large for a transaction.
+/// what is too large for a transaction. Results that find no memory are dropped, and a
+/// [TxnRereading] finds them again in the [StepView] of each step.
 ///
 /// A [WatchStream] has its [Watchers], and each [Watcher] turns one watch of the store into
 /// responses. [KeepAlives] renews leases for the [LeaseService]. A lock or an election has

@@ -97,15 +97,22 @@ final class LargeWritesTest {
     }
 
     @Test
+    void largeTxn_readsBetweenItsChanges() {
+        fill(10);
+
+        TxnResponse done = etcd.kv.txn(
+                txn(op(delete("k", "l")), op(range("a", "z")), op(put("a", ""))).build());
+
+        assertThat(shown(done.getResponses(1).getResponseRange().getKvsList())).containsExactly("other=");
+    }
+
+    @Test
     void largeTxnThatBreaksARule_writesNothing() {
         fill(10);
 
         assertThatThrownBy(() -> etcd.kv.txn(
                         txn(op(delete("k", "l")), op(delete("k1", "z"))).build()))
                 .hasMessageContaining("must not overlap");
-        assertThatThrownBy(() -> etcd.kv.txn(txn(op(delete("k", "l")), op(range("a", "z")), op(put("a", "")))
-                        .build()))
-                .hasMessageContaining("not between them");
         assertThat(etcd.store.statistics().keys()).isEqualTo(KEYS + 1);
     }
 }

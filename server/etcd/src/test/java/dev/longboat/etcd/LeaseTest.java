@@ -20,6 +20,7 @@ import dev.longboat.etcdproto.LeaseStatus;
 import dev.longboat.etcdproto.LeaseTimeToLiveRequest;
 import dev.longboat.etcdproto.LeaseTimeToLiveResponse;
 import io.etcd.jetcd.Client;
+import io.etcd.jetcd.options.LeaseOption;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -89,6 +91,31 @@ final class LeaseTest {
                 requests.onNext(LeaseKeepAliveRequest.newBuilder().setID(id).build()));
         requests.onCompleted();
         return all.orTimeout(2, TimeUnit.MINUTES).join();
+    }
+
+    @Test
+    void listsWithoutMemory_takeTurns() throws Exception {
+        etcd.store.commit(Transaction.of(LongStream.rangeClosed(1, 1000)
+                .mapToObj(id -> new Operation.Grant(id, 60_000))
+                .toArray(Operation[]::new)));
+        attach(1, 1000);
+        etcd.exhaustBudget();
+
+        try (Client one = etcd.jetcd().build();
+                Client other = etcd.jetcd().build()) {
+            var reads = Stream.of(one, other)
+                    .map(client -> client.getLeaseClient()
+                            .timeToLive(
+                                    1, LeaseOption.builder().withAttachedKeys().build()))
+                    .toList();
+
+            assertThat(leases.leaseLeases(LeaseLeasesRequest.getDefaultInstance())
+                            .getLeasesCount())
+                    .isEqualTo(1000);
+            for (var read : reads) {
+                assertThat(read.get().getKeys()).hasSize(1000);
+            }
+        }
     }
 
     @Test

@@ -88,6 +88,11 @@ final class OpenEtcd implements AutoCloseable {
         return ByteString.copyFromUtf8(text);
     }
 
+    /// Leaves connections only the memory that is their own.
+    void exhaustBudget() {
+        resources.budget().open().take(resources.budget().bytesMax());
+    }
+
     /// Begins a jetcd client of this server. The caller builds and closes it.
     ClientBuilder jetcd() {
         return Client.builder().endpoints("http://127.0.0.1:" + server.getPort());

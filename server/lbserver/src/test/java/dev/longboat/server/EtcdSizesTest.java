@@ -7,12 +7,14 @@ import static org.awaitility.Awaitility.await;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.util.JsonFormat;
 import dev.longboat.api.Key;
+import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.VacuumStatus;
 import dev.longboat.engine.StoreVerifier;
 import dev.longboat.etcdproto.DeleteRangeRequest;
 import dev.longboat.etcdproto.KVGrpc;
+import dev.longboat.etcdproto.LeaseTimeToLiveResponse;
 import dev.longboat.etcdproto.PutRequest;
 import dev.longboat.etcdproto.RangeRequest;
 import dev.longboat.etcdproto.RangeResponse;
@@ -125,6 +127,51 @@ final class EtcdSizesTest {
                                 .build()))
                 .hasMessageContaining("request is too large");
         assertThat(http("/metrics", "")).contains("longboat_etcd_refusals_total{limit=\"request\"} 1\n");
+        awaitNothingHeld();
+    }
+
+    @Test
+    void jsonBodiesBeyondTheBudget_wait_whileShortOnesPass() throws Exception {
+        String put = "{\"key\":\"aw==\",\"value\":\"" + "A".repeat(2_000_000) + "\"}";
+        HttpRequest.BodyPublisher sized = HttpRequest.BodyPublishers.ofString(put);
+        List<Future<HttpResponse<String>>> puts = new ArrayList<>();
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            try (Socket holder = new Socket(InetAddress.ofLiteral("127.0.0.1"), EtcdServers.port(server))) {
+                holder.getOutputStream()
+                        .write("POST /v3/kv/put HTTP/1.1\r\nContent-Length: 4000000\r\nExpect: 100-continue\r\n\r\n"
+                                .getBytes(StandardCharsets.UTF_8));
+                assertThat(holder.getInputStream().readNBytes(12)).asString().isEqualTo("HTTP/1.1 100");
+                for (int i = 0; i < 6; i++) {
+                    HttpRequest request = HttpRequest.newBuilder(
+                                    URI.create(server.etcd().orElseThrow().url() + "/v3/kv/put"))
+                            .POST(i % 2 == 0 ? sized : HttpRequest.BodyPublishers.fromPublisher(sized))
+                            .expectContinue(i % 3 == 0)
+                            .build();
+                    puts.add(client.sendAsync(request, HttpResponse.BodyHandlers.ofString()));
+                }
+                assertThat(http("/v3/kv/range", ALL_AS_JSON)).contains("\"revision\":\"1\"");
+                assertThat(puts).noneMatch(Future::isDone);
+            }
+            for (var done : puts) {
+                assertThat(done.get().body()).contains("revision");
+            }
+        }
+        assertThat(server.store().revision()).isEqualTo(7);
+        awaitNothingHeld();
+    }
+
+    @Test
+    void leaseKeysBeyondTheBudget_areListed() throws Exception {
+        server.store().commit(Transaction.of(new Operation.Grant(7, 3_600_000)));
+        server.store()
+                .commit(Transaction.of(IntStream.range(0, 1600)
+                        .mapToObj(i -> new Operation.Put(Key.of("k".repeat(2100) + i), NewValue.of(new byte[1]), 7))
+                        .toArray(Operation[]::new)));
+
+        LeaseTimeToLiveResponse.Builder json = LeaseTimeToLiveResponse.newBuilder();
+        JsonFormat.parser().merge(http("/v3/lease/timetolive", "{\"ID\":7,\"keys\":true}"), json);
+
+        assertThat(json.getKeysCount()).isEqualTo(1600);
         awaitNothingHeld();
     }
 

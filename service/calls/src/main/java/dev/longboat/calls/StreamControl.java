@@ -72,6 +72,12 @@ public interface StreamControl {
         told.accept(0);
     }
 
+    /// Returns the memory that the transport has reserved for the request of a beginning call, so
+    /// that the call need not find it again. Called on the connection's event loop.
+    default long reservedBytes(int stream) {
+        return 0;
+    }
+
     /// Lets the client of a stream send this many more bytes. Called on the connection's event
     /// loop.
     default void widenWindow(int stream, int bytes) {}

@@ -6,14 +6,12 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.QueryStringDecoder;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -25,9 +23,6 @@ import org.jspecify.annotations.Nullable;
 /// One request and its response. It gathers the whole body, and then starts a call or answers with
 /// a page. Confined to the event loop of the connection.
 final class Exchange {
-    /// A body is held this many times until its messages have been taken.
-    private static final int BODY_COPIES = 2;
-
     /// The values of `Sec-Fetch-Site` that mark a request from another site's page.
     private static final Set<String> ELSEWHERE = Set.of("cross-site", "same-site");
 
@@ -42,8 +37,8 @@ final class Exchange {
     private final Optional<Routes.Route> route;
     private final Response response;
     private final Optional<SSLSession> encryption;
-    private ByteArrayOutputStream body = new ByteArrayOutputStream(0);
-    private long heldBytes;
+    private final RequestBody body;
+    private boolean awaitsInvitation;
     private volatile @Nullable GatewayCall<?, ?> call;
 
     Exchange(
@@ -60,6 +55,8 @@ final class Exchange {
         this.address = new QueryStringDecoder(request.uri());
         this.route = content.routes().at(address.rawPath());
         this.response = new Response(channel, request);
+        long announcedBytes = request.decoderResult().isSuccess() ? HttpUtil.getContentLength(request, 0L) : 0;
+        this.body = new RequestBody(origin.budget(), announcedBytes, content.bodyBytesMax());
     }
 
     Response response() {
@@ -82,9 +79,26 @@ final class Exchange {
             refuse(Status.UNIMPLEMENTED.withDescription("Method Not Allowed: use POST"));
         } else if (HttpUtil.getContentLength(request, 0L) > content.bodyBytesMax()) {
             refuse(EtcdError.REQUEST_TOO_LARGE.status());
-        } else if (HttpUtil.is100ContinueExpected(request)) {
+        } else {
+            awaitsInvitation = HttpUtil.is100ContinueExpected(request);
+        }
+    }
+
+    /// Returns whether the body has the memory to go on, and then invites a client that waits.
+    boolean tryAdmit() {
+        if (isCall() && !body.tryReserve()) {
+            return false;
+        }
+        if (awaitsInvitation && !response.isBegun()) {
+            awaitsInvitation = false;
             response.invite();
         }
+        return true;
+    }
+
+    /// The memory that has been reserved for the request.
+    long reservedBytes() {
+        return body.reservedBytes();
     }
 
     /// Browsers send `Origin` with every POST, even under a name that an attacker has rebound to
@@ -96,16 +110,12 @@ final class Exchange {
 
     /// Adds a part of the body.
     void add(ByteBuf part) {
-        long bytes = (long) BODY_COPIES * part.readableBytes();
         if (!isCall()) {
             return;
         }
         if (body.size() + part.readableBytes() > content.bodyBytesMax()) {
             refuse(EtcdError.REQUEST_TOO_LARGE.status());
-        } else if (origin.budget().tryTake(bytes)) {
-            heldBytes += bytes;
-            body.writeBytes(ByteBufUtil.getBytes(part));
-        } else {
+        } else if (!body.tryAdd(part)) {
             refuse(EtcdError.TOO_MANY_REQUESTS.status());
         }
     }
@@ -137,11 +147,10 @@ final class Exchange {
 
     private void call(Routes.Route to) {
         List<byte[]> messages = JsonRequests.read(
-                body.toByteArray(), to.schema().getInputType(), to.schema().isClientStreaming());
-        body = new ByteArrayOutputStream(0);
+                body.take(), to.schema().getInputType(), to.schema().isClientStreaming());
         GatewayCall<?, ?> begun = new GatewayCall<>(to.method(), to.schema().getOutputType(), origin, response);
         call = begun;
-        begun.start(metadata(), messages);
+        begun.start(metadata(), messages, body::shrinkTo);
     }
 
     /// Sends the response of the call as fast as the client reads. Called on a thread that may
@@ -175,8 +184,6 @@ final class Exchange {
 
     /// Gives back the room of the body.
     void release() {
-        body = new ByteArrayOutputStream(0);
-        origin.budget().give(heldBytes);
-        heldBytes = 0;
+        body.release();
     }
 }

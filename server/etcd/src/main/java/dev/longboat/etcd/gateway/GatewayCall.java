@@ -24,6 +24,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Runs a method of gRPC for a request by HTTP, and treats its handler as gRPC does. Safe for
@@ -51,6 +52,8 @@ final class GatewayCall<Q, A> extends ServerCall<Q, A> {
     // The rest is confined to the event loop.
     private final Queue<byte[]> requests = new ArrayDeque<>();
     private Listener<Q> listener = new Listener<>() {};
+    private LongConsumer queued = _ -> {};
+    private long queuedBytes;
     private long demand;
     private boolean isHalfClosed;
 
@@ -78,7 +81,12 @@ final class GatewayCall<Q, A> extends ServerCall<Q, A> {
     }
 
     /// Hands the call to its handler. Called on the event loop.
-    void start(Metadata headers, List<byte[]> messages) {
+    ///
+    /// @param queued is told how many bytes of the messages are left whenever the handler takes
+    ///     one, which it then counts itself
+    void start(Metadata headers, List<byte[]> messages, LongConsumer queued) {
+        this.queued = queued;
+        queuedBytes = messages.stream().mapToLong(message -> message.length).sum();
         requests.addAll(messages);
         Runnable metered = GrpcSetup.begin(this);
         notifyHandler(() -> listener = method.getServerCallHandler().startCall(this, headers));
@@ -110,6 +118,8 @@ final class GatewayCall<Q, A> extends ServerCall<Q, A> {
         while (demand > 0 && !requests.isEmpty() && !isClosed.get()) {
             demand--;
             Encoded next = new Encoded(requests.remove());
+            queuedBytes -= next.available();
+            queued.accept(queuedBytes);
             notifyHandler(() -> listener.onMessage(getMethodDescriptor().parseRequest(next)));
         }
         if (requests.isEmpty() && !isHalfClosed && !isClosed.get()) {

@@ -40,6 +40,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> imple
     /// How long a body may take to arrive, and a response that is no call's to leave.
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
+    /// How often a body that waits looks for memory.
+    private static final int LOOK_MILLIS = 10;
+
     private final Channel channel;
     private final Optional<SslHandler> tls;
     private final Gateway.Content content;
@@ -47,6 +50,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> imple
     private volatile @Nullable Exchange exchange;
     private @Nullable Future<?> timeout;
     private boolean isBodyArriving;
+
+    /// Whether the socket is not read, because the body waits for memory.
+    private boolean isPaused;
 
     /// Whether nothing more is read, because the client did not wait for a response.
     private boolean isDeaf;
@@ -109,11 +115,14 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> imple
             proceed();
         } else if (part instanceof HttpRequest) {
             current.headCame();
+            advance(current);
         } else if (part instanceof HttpContent body) {
             current.add(body.content());
             if (part instanceof LastHttpContent) {
-                bodyCame(current);
+                headers = 0;
+                isBodyArriving = false;
             }
+            advance(current);
         }
     }
 
@@ -132,9 +141,37 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> imple
         var _ = begun.response().over().thenRun(this::proceed);
     }
 
+    /// Pauses if the body has no memory, and otherwise answers if it is complete. The rest of the
+    /// last read still arrives during a pause.
+    private void advance(Exchange current) {
+        if (isPaused) {
+            return;
+        }
+        if (!current.tryAdmit()) {
+            isPaused = true;
+            channel.config().setAutoRead(false);
+            cancelTimeout();
+            awaitMemory(current);
+        } else if (!isBodyArriving) {
+            bodyCame(current);
+        }
+    }
+
+    private void awaitMemory(Exchange current) {
+        if (!channel.isOpen()) {
+            return;
+        }
+        if (current.tryAdmit()) {
+            isPaused = false;
+            closeAfter(PATIENCE);
+            channel.config().setAutoRead(!isDeaf);
+            advance(current);
+        } else {
+            var _ = channel.eventLoop().schedule(() -> awaitMemory(current), LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        }
+    }
+
     private void bodyCame(Exchange current) {
-        headers = 0;
-        isBodyArriving = false;
         if (current.isCall()) {
             cancelTimeout(); // From now on, StallTimeout watches it.
         }
@@ -203,6 +240,12 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> imple
 
     @Override
     public void admit(int stream) {}
+
+    @Override
+    public long reservedBytes(int stream) {
+        Exchange current = exchange;
+        return current == null ? 0 : current.reservedBytes();
+    }
 
     @Override
     public void tellBytesLeft(int stream, LongConsumer told) {

@@ -196,7 +196,7 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
         private int requestBytes;
 
         /// The bytes of the request for which it has waited, and which are not refused any more.
-        private int grantedBytes;
+        private long grantedBytes;
 
         /// The bytes that the answer takes from the connection's budget until it has left. Written
         /// before the answer is sent.
@@ -215,10 +215,11 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
             this.freshness = freshness;
             this.stream = CallMeter.streams(call).beginning();
             this.budget = CallMeter.connectionBudget(call);
+            this.grantedBytes = CallMeter.streams(call).reservedBytes(stream);
         }
 
         private void read(int granted) {
-            grantedBytes = granted;
+            grantedBytes += granted;
             call.request(2);
         }
 
