@@ -40,8 +40,8 @@ final class SharedSession extends ClientCall.Listener<SessionResponse> {
     /// Calls are unary while this much waits in the transport, where no cancel can overtake it.
     private static final int QUEUED_BYTES_MAX = 256 << 10;
 
-    /// A session that has sent this much is *spent*, and retires. To a proxy all its requests are one
-    /// body, which nginx by default cuts at 1 MiB.
+    /// A session that has sent this much is *spent*, and retires. To a proxy all its requests are
+    /// one body, which nginx by default cuts at 1 MiB.
     private static final int SENT_BYTES_MAX = 1_000_000;
 
     /// The most that a request adds to its message: its frame, and a cancel.
