@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.longboat.cli.LbClient;
 import dev.longboat.rig.Child;
 import dev.longboat.server.LbServer;
+import dev.longboat.testkit.HangTimeout;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +25,7 @@ import tools.jackson.databind.JsonNode;
 /// Runs `lbserver` and `lbclient` of this build as processes, in a directory. Confined to one
 /// thread. Lifetime: ends its servers when closed.
 final class Processes implements Closeable {
-    static final Duration PATIENCE = Duration.ofMinutes(2);
+    static final Duration PATIENCE = HangTimeout.DURATION;
 
     private static final Pattern REASON = Pattern.compile("\\(([A-Z_]+)\\)$");
 
