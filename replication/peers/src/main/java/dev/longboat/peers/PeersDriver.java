@@ -2,6 +2,7 @@ package dev.longboat.peers;
 
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.epoll.Epoll;
@@ -22,16 +23,27 @@ import java.util.concurrent.TimeUnit;
 /// strangers, and threads for tasks, which may wait. Safe for concurrent use.
 final class PeersDriver implements Executor, AutoCloseable {
     private final EventLoopGroup loop = newLoop("peers-loop");
-    private final EventLoopGroup preAuthLoop = newLoop("peers-strangers");
+    private final EventLoopGroup preAuthLoop;
     private final ExecutorService workers = Executors.newCachedThreadPool(
             Thread.ofPlatform().daemon().name("peers-", 1).factory());
     private final CountDownLatch closed = new CountDownLatch(1);
 
+    PeersDriver() {
+        this(newLoop("peers-strangers"));
+    }
+
+    /// @param preAuthLoop its clock decides when a stranger's time is up; it ends with this driver
+    PeersDriver(EventLoopGroup preAuthLoop) {
+        this.preAuthLoop = preAuthLoop;
+    }
+
     private static EventLoopGroup newLoop(String name) {
-        return new MultiThreadIoEventLoopGroup(
-                1,
-                new DefaultThreadFactory(name, true),
-                Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
+        return new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory(name, true), ioHandlers());
+    }
+
+    /// Returns what a loop needs in order to serve the sockets of this class.
+    static IoHandlerFactory ioHandlers() {
+        return Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
     }
 
     EventLoopGroup loop() {

@@ -12,10 +12,15 @@ import dev.longboat.proto.peers.Answer;
 import dev.longboat.proto.peers.Hello;
 import dev.longboat.proto.peers.Question;
 import dev.longboat.raft.NodeId;
+import dev.longboat.testkit.HangTimeout;
 import dev.longboat.testkit.SimClock;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.UnpooledByteBufAllocator;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.SingleThreadIoEventLoop;
 import io.netty.handler.ssl.JdkSslContext;
+import io.netty.util.concurrent.MockTicker;
+import io.netty.util.concurrent.Ticker;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -30,6 +35,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
@@ -39,7 +45,7 @@ import org.junit.jupiter.api.Test;
 /// Calls a switchboard over real sockets, as a node and as all kinds of strangers.
 final class PeerTransportTest {
     private final Authority authority = Authority.create("test", Instant.now());
-    private final PeersDriver driver = new PeersDriver();
+    private final PeersDriver driver = new PeersDriver(loopWithoutTimeouts());
     private final Address address = Samples.freeAddress();
     private final List<byte[]> messages = new CopyOnWriteArrayList<>();
 
@@ -58,6 +64,19 @@ final class PeerTransportTest {
             from.greet(Optional.of(Samples.N2.id()));
             return Answer.newBuilder().setHello(Hello.getDefaultInstance());
         }
+    }
+
+    /// Returns a loop whose clock all but stands still, so that a stranger is cut off only for what
+    /// it does. Each reading adds a nanosecond, without which the loop could not shut down.
+    private static EventLoopGroup loopWithoutTimeouts() {
+        MockTicker clock = Ticker.newMockTicker();
+        return new SingleThreadIoEventLoop(null, Thread.ofPlatform().daemon().factory(), PeersDriver.ioHandlers()) {
+            @Override
+            public Ticker ticker() {
+                clock.advance(1, TimeUnit.NANOSECONDS);
+                return clock;
+            }
+        };
     }
 
     @AfterEach
@@ -86,7 +105,7 @@ final class PeerTransportTest {
 
     private Socket connect() throws IOException {
         Socket socket = new Socket(address.host(), address.port());
-        socket.setSoTimeout(8000); // Strangers who do nothing wrong are given longer.
+        socket.setSoTimeout(HangTimeout.MILLIS);
         return socket;
     }
 
@@ -196,7 +215,7 @@ final class PeerTransportTest {
             while (flood.size() <= PreAuthConnections.COUNT_MAX) {
                 flood.add(new Socket(address.host(), address.port(), otherHost, 0));
             }
-            flood.getFirst().setSoTimeout(8000);
+            flood.getFirst().setSoTimeout(HangTimeout.MILLIS);
             assertThat(isClosed(flood.getFirst())).isTrue();
             assertThat(isGreeted(node)).isTrue();
         } finally {

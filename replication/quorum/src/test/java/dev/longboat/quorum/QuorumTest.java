@@ -15,6 +15,7 @@ import dev.longboat.peers.Entrance;
 import dev.longboat.peers.MemberOptions;
 import dev.longboat.peers.Plan;
 import dev.longboat.raft.NodeOptions;
+import dev.longboat.testkit.HangTimeout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.Phaser;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -169,16 +171,25 @@ final class QuorumTest {
     @Tag("ci")
     void closing_withoutALeader_doesNotWaitForEachLockInTurn() throws Exception {
         List<Quorum> three = three();
+        Phaser releases = new Phaser(8);
         for (int i = 0; i < 8; i++) {
-            var _ = three.get(0).lock("job/" + i, LONG);
+            // A release first reports the loss. Here it goes on only when all have begun.
+            var _ = three.get(0).lock("job/" + i, LONG).lost().thenRun(releases::arriveAndAwaitAdvance);
         }
         three.get(1).member().close();
         three.get(2).member().close();
-        long beganNanos = System.nanoTime();
 
-        three.get(0).close();
+        Future<Quorum> closed = threads.submit(() -> {
+            three.get(0).close();
+            return three.get(0);
+        });
 
-        assertThat(Duration.ofNanos(System.nanoTime() - beganNanos)).isLessThan(Duration.ofSeconds(25));
+        try {
+            Awaitility.await("all releases have begun").until(() -> releases.getPhase() == 1);
+        } finally {
+            releases.forceTermination();
+        }
+        assertThat(closed).succeedsWithin(HangTimeout.DURATION);
     }
 
     /// QU1.

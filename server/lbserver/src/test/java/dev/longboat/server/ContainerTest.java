@@ -21,6 +21,7 @@ import dev.longboat.server.listen.Listening;
 import dev.longboat.server.listen.WebPort;
 import dev.longboat.server.node.RunningNode;
 import dev.longboat.server.node.RunningServer;
+import dev.longboat.testkit.HangTimeout;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
 import java.net.Socket;
@@ -122,7 +123,7 @@ final class ContainerTest {
 
     private static String ask(SocketFactory sockets, int port, String path, String headers) throws IOException {
         try (Socket socket = sockets.createSocket(HOST, port)) {
-            socket.setSoTimeout(60_000);
+            socket.setSoTimeout(HangTimeout.MILLIS);
             String request = "GET " + path + " HTTP/1.1\r\n" + headers + "\r\nConnection: close\r\n\r\n";
             socket.getOutputStream().write(request.getBytes(UTF_8));
             return new String(socket.getInputStream().readAllBytes(), UTF_8);
@@ -131,7 +132,7 @@ final class ContainerTest {
 
     private static void awaitAnswer(SocketFactory sockets, int port, String path, String... parts) {
         Awaitility.await()
-                .atMost(Duration.ofMinutes(2))
+                .atMost(HangTimeout.DURATION)
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .untilAsserted(() ->
                         assertThat(ask(sockets, port, path, "Host: probe")).contains(parts));
@@ -139,7 +140,7 @@ final class ContainerTest {
 
     private static void logIn(int port, ClientOptions options, String password) {
         try (LongboatClient client =
-                LongboatClient.connect(HOST + ":" + port, options.deadline(Duration.ofMinutes(1)))) {
+                LongboatClient.connect(HOST + ":" + port, options.deadline(HangTimeout.DURATION))) {
             assertThatThrownBy(() -> client.get("key")).isInstanceOf(LongboatException.NotPermitted.class);
             assertThat(client.access().login("root", password, Duration.ZERO).token())
                     .isNotEmpty();
@@ -197,7 +198,7 @@ final class ContainerTest {
         awaitAnswer(anyTls(), 8112, "/health/ready", " 503 ", "n2 waits for n1");
         var _ = begin(config("n1", with(shared, "node", "n1")));
 
-        Awaitility.await().atMost(Duration.ofMinutes(2)).until(() -> {
+        Awaitility.await().atMost(HangTimeout.DURATION).until(() -> {
             assertThat(ask(anyTls(), 8112, "/health/live", "Host: probe")).contains(" 200 ");
             return ask(anyTls(), 8112, "/health/ready", "Host: probe").contains(" 200 ");
         });

@@ -12,6 +12,7 @@ import dev.longboat.etcdproto.KVGrpc;
 import dev.longboat.etcdproto.RangeRequest;
 import dev.longboat.server.config.Setting;
 import dev.longboat.server.node.RunningServer;
+import dev.longboat.testkit.HangTimeout;
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.handler.ssl.JdkSslContext;
@@ -61,7 +62,7 @@ final class EtcdGatewayTest {
 
     private static Socket send(RunningServer server, String request) throws IOException {
         Socket socket = new Socket(InetAddress.ofLiteral("127.0.0.1"), EtcdServers.port(server));
-        socket.setSoTimeout(60_000);
+        socket.setSoTimeout(HangTimeout.MILLIS);
         socket.getOutputStream().write(request.getBytes(UTF_8));
         return socket;
     }

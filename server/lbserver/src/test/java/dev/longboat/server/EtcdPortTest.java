@@ -34,6 +34,7 @@ import dev.longboat.proto.v1.NodeVacuum;
 import dev.longboat.server.config.Setting;
 import dev.longboat.server.listen.FreePorts;
 import dev.longboat.server.node.RunningNode;
+import dev.longboat.testkit.HangTimeout;
 import io.grpc.ManagedChannel;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse;
@@ -61,7 +62,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Goal: `--etcd-port` serves Cluster and Maintenance on one server and on every node. Method:
 /// whole servers in this process, and the stubs of gRPC.
 final class EtcdPortTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration PATIENCE = HangTimeout.DURATION;
 
     @TempDir
     Path folder;

@@ -196,7 +196,7 @@ final class ReplicaServicesTest {
         assertThat(later.join()).contains("NO_LEADER");
         heal();
 
-        assertThat(text).succeedsWithin(Duration.ofMinutes(1)).asString().contains("NO_LEADER");
+        assertThat(text).succeedsWithin(HangTimeout.DURATION).asString().contains("NO_LEADER");
     }
 
     /// G10.

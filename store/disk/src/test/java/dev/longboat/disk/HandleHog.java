@@ -9,7 +9,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /// A process that may only open few files. It opens as many as it can, and then works on a data
 /// directory. It prints its findings, one in each line. Confined to its main thread.
@@ -45,9 +44,7 @@ final class HandleHog {
         try (var out = process.inputReader()) {
             out.lines().forEach(lines::add);
         }
-        if (!process.waitFor(60, TimeUnit.SECONDS)) {
-            process.destroyForcibly();
-        }
+        process.waitFor();
         return lines;
     }
 

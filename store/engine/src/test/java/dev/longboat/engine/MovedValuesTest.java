@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.longboat.api.CorruptionException;
 import dev.longboat.api.Key;
 import dev.longboat.disk.Clock;
+import dev.longboat.testkit.HangTimeout;
 import dev.longboat.testkit.Samples;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
@@ -58,12 +59,10 @@ final class MovedValuesTest {
     /// Writes garbage until the first segment is gone.
     private void awaitMove(Store store) {
         String first = DamagePassedByTest.files(disk, "journal/").getFirst();
-        await().atMost(Duration.ofMinutes(2))
-                .pollInterval(Duration.ofMillis(20))
-                .until(() -> {
-                    store.put(Key.of("other"), samples.bytes(3000));
-                    return !DamagePassedByTest.files(disk, "journal/").contains(first);
-                });
+        await().atMost(HangTimeout.DURATION).pollInterval(Duration.ofMillis(20)).until(() -> {
+            store.put(Key.of("other"), samples.bytes(3000));
+            return !DamagePassedByTest.files(disk, "journal/").contains(first);
+        });
     }
 
     private Store open(StoreOptions options) {

@@ -9,6 +9,7 @@ import dev.longboat.client.Value;
 import dev.longboat.rig.Child;
 import dev.longboat.rig.Ports;
 import dev.longboat.server.LbServer;
+import dev.longboat.testkit.HangTimeout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ final class ConsoleServer implements AutoCloseable {
     /// The program, whose other commands tests may run.
     static final OwnProgram PROGRAM = new OwnProgram(LbServer.class);
 
-    private static final Duration START_MAX = Duration.ofSeconds(60);
+    private static final Duration START_MAX = HangTimeout.DURATION;
 
     /// The longest value that a client can send at once.
     private static final int LONG_BYTES = 4 << 20;
