@@ -74,7 +74,7 @@ final class FirstProgramsTest {
     /// `LintTest` runs ESLint on it.
     @Test
     void javaScript_passesItsChecks_andRuns(@TempDir Path directory) throws Exception {
-        Workspace node = Workspace.of("javascript", directory).using(Installed.program("npm", "npm"));
+        Workspace node = Workspace.of("javascript", directory).using(Installed.tool("npm", "npm"));
 
         node.run("npm ci --prefer-offline --ignore-scripts --no-audit --no-fund; npm run types; npm run check");
 

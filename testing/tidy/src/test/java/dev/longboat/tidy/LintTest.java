@@ -33,7 +33,7 @@ final class LintTest {
     @Test
     @Tag("lint")
     void shellScripts_passShellCheck(@TempDir Path directory) throws Exception {
-        Path shellcheck = Installed.program("shellcheck", "shellcheck");
+        Path shellcheck = Installed.tool("shellcheck", "shellcheck");
         Path mistake = Files.writeString(directory.resolve("mistake"), "#!/bin/sh\nrm $1\n");
 
         List<String> findings = run(checked(LintTest::isScript, mistake), shellcheck, "--format=gcc");
@@ -104,7 +104,7 @@ final class LintTest {
 
     /// Returns a program of `lint/package.json`, and installs them all if that has changed.
     private static Path tool(String name) throws IOException, InterruptedException {
-        Path npm = Installed.program("npm", "npm");
+        Path npm = Installed.tool("npm", "npm");
         Path installed = TOOLS.resolve("node_modules/.package-lock.json");
         Path wanted = TOOLS.resolve("package-lock.json");
         if (!Files.exists(installed)
@@ -122,6 +122,9 @@ final class LintTest {
         ProcessBuilder builder = new ProcessBuilder(program.toString());
         builder.command().addAll(List.of(options));
         builder.command().addAll(files);
+        // npm and the programs that it installs look for node on the path.
+        Path node = Installed.tool("node", "npm");
+        builder.environment().put("PATH", node.getParent() + ":" + System.getenv("PATH"));
         Process process = builder.directory(REPOSITORY.root().toFile())
                 .redirectErrorStream(true)
                 .start();
