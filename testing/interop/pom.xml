@@ -15,6 +15,7 @@
   <dependencies>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-rig</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.longboat</groupId><artifactId>longboat-labs</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-etcdproto</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-netty</artifactId><scope>test</scope></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>test</scope></dependency>
@@ -31,8 +32,8 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- They need other programs, and take minutes: make test-etcd and make test-containers. -->
-          <excludes><exclude>**/*SuiteTest.java</exclude><exclude>**/*DeploymentTest.java</exclude></excludes>
+          <!-- They need other programs, and take minutes: make test-etcd, make test-containers and make lab KIND=soak. -->
+          <excludes><exclude>**/*SuiteTest.java</exclude><exclude>**/*DeploymentTest.java</exclude><exclude>**/SoakTest.java</exclude></excludes>
         </configuration>
       </plugin>
     </plugins>

@@ -13,10 +13,15 @@ record Certificates(Path directory) {
 
     /// Makes the files with `openssl`.
     static Certificates issue(Path directory) throws IOException {
+        return issue(directory, CLIENT);
+    }
+
+    /// Makes the files for a client with another common name.
+    static Certificates issue(Path directory, String client) throws IOException {
         Certificates files = new Certificates(Files.createDirectories(directory));
         files.request("ca", "/CN=etcd-ca").run();
         files.signed("server", "/CN=server").run("-addext", "subjectAltName=IP:127.0.0.1");
-        files.signed("client", "/CN=" + CLIENT).run("-addext", "extendedKeyUsage=clientAuth");
+        files.signed("client", "/CN=" + client).run("-addext", "extendedKeyUsage=clientAuth");
         return files;
     }
 

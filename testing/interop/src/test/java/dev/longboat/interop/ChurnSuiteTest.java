@@ -16,7 +16,6 @@ import dev.longboat.testkit.Effort;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -25,11 +24,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.function.ToLongFunction;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -221,8 +218,8 @@ final class ChurnSuiteTest {
 
     private Sample sample(String remark) throws IOException {
         Listing listing = list();
-        Sample sample =
-                new Sample(bytesOf(servers.first().data().toFile()), metric("longboat_tables_size_bytes"), heapBytes());
+        Sample sample = new Sample(
+                Footprint.bytesOf(servers.first().data().toFile()), metric("longboat_tables_size_bytes"), heapBytes());
         System.out.printf(
                 "%,11d %,10d %10.1f %11.1f %9.1f %,13d %7.1f%s%n",
                 keysPut,
@@ -245,13 +242,7 @@ final class ChurnSuiteTest {
     /// looked at before and after the count, and the larger size is taken.
     private long heapBytes() throws IOException {
         long before = metric("longboat_memtables_size_bytes");
-        String total = Program.of(Path.of(System.getProperty("java.home"), "bin", "jcmd"))
-                .run(String.valueOf(servers.first().process().pid()), "GC.class_histogram")
-                .lines()
-                .filter(line -> line.startsWith("Total"))
-                .findFirst()
-                .orElseThrow();
-        return lastNumber(total) - Math.max(before, metric("longboat_memtables_size_bytes"));
+        return Footprint.heapBytes(servers.first()) - Math.max(before, metric("longboat_memtables_size_bytes"));
     }
 
     private long metric(String name) throws IOException {
@@ -267,15 +258,6 @@ final class ChurnSuiteTest {
 
     private static long lastNumber(String line) {
         return (long) Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1));
-    }
-
-    /// A file that is deleted meanwhile counts as empty.
-    private static long bytesOf(File file) {
-        return file.isDirectory()
-                ? Stream.of(Objects.requireNonNullElse(file.listFiles(), new File[0]))
-                        .mapToLong(ChurnSuiteTest::bytesOf)
-                        .sum()
-                : file.length();
     }
 
     private static ByteString text(String text) {

@@ -53,6 +53,15 @@ record Program(List<String> words) {
         return new Program(Stream.concat(words.stream(), Stream.of(arguments)).toList());
     }
 
+    /// Returns this program with more variables in its environment.
+    Program withVariables(Map<String, String> variables) {
+        return of(Path.of("env"))
+                .with(variables.entrySet().stream()
+                        .map(each -> each.getKey() + "=" + each.getValue())
+                        .toArray(String[]::new))
+                .with(words.toArray(String[]::new));
+    }
+
     /// Runs the program to its end, and returns its output and its errors, without outer blanks.
     ///
     /// @throws IOException when it fails; the message has its output

@@ -78,14 +78,19 @@ final class Servers implements Closeable {
 
     /// Waits until a server leads, and returns it.
     Server leader() {
+        return leaderOf(servers);
+    }
+
+    /// Waits until one of these servers leads, and returns it.
+    static Server leaderOf(List<Server> servers) {
         return await("a leader")
                 .atMost(ELECTION_MAX)
                 .ignoreExceptionsInstanceOf(IOException.class)
-                .until(this::findLeader, Optional::isPresent)
+                .until(() -> findLeader(servers), Optional::isPresent)
                 .orElseThrow();
     }
 
-    private Optional<Server> findLeader() throws IOException {
+    private static Optional<Server> findLeader(List<Server> servers) throws IOException {
         for (Server server : servers) {
             if (server.isLeader()) {
                 return Optional.of(server);

@@ -48,7 +48,7 @@ public final class SeaweedFs implements AutoCloseable {
                 "-master.telemetry=false",
                 "-master.peers=none",
                 "-master.volumeSizeLimitMB=64",
-                "-volume.max=100",
+                "-volume.max=1000",
                 "-volume.minFreeSpace=0",
                 "-filer.localSocket=filer.sock",
                 "-s3",
