@@ -13,52 +13,65 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/// A cluster of the second release is upgraded under load, by the recipe in `docs/cluster.md`.
+/// A cluster of an earlier release is upgraded under load, by the recipe in `docs/cluster.md`.
 ///
-/// `scripts/build-release` builds that release, unless the variable `SECOND_RELEASE` names the
-/// directory of a build.
+/// `scripts/build-release` builds that release, unless the variable `SECOND_RELEASE` or
+/// `THIRD_RELEASE` names the directory of a build.
 @Tag("long")
-@Timeout(value = 20, unit = TimeUnit.MINUTES) // The first run also builds the release.
 final class RollingUpgradeTest {
-    private static final String RELEASE = "241a98a9";
     private static final String NODES = "n1=127.0.0.1:7001,n2=127.0.0.1:7002,n3=127.0.0.1:7003";
     private static final String SERVERS = "localhost:50051,localhost:50052,localhost:50053";
     private static final String STATUS = "bin/lbclient cluster status   # repeat until it is healthy";
     private static final String HEALTHY = "Healthy. One more node may fail.";
     private static final long FAR_REVISION = 1_000_000_000;
 
+    /// The releases that have clusters.
+    enum Earlier {
+        SECOND_RELEASE("241a98a9", "0.1.0-SNAPSHOT"),
+        THIRD_RELEASE("aa32113c", "1.0.0");
+
+        private final String commit;
+        private final String version;
+
+        Earlier(String commit, String version) {
+            this.commit = commit;
+            this.version = version;
+        }
+    }
+
     @TempDir
     private Path directory;
 
-    @Test
-    void plainCluster_isUpgradedNodeByNode_andLosesNothing() throws IOException {
-        upgrade(false);
+    @ParameterizedTest
+    @EnumSource
+    void plainCluster_isUpgradedNodeByNode_andLosesNothing(Earlier earlier) throws IOException {
+        upgrade(earlier, false);
     }
 
-    @Test
-    void secureCluster_isUpgradedNodeByNode_andLosesNothing() throws IOException {
-        upgrade(true);
+    @ParameterizedTest
+    @EnumSource
+    void secureCluster_isUpgradedNodeByNode_andLosesNothing(Earlier earlier) throws IOException {
+        upgrade(earlier, true);
     }
 
-    private void upgrade(boolean isSecure) throws IOException {
+    private void upgrade(Earlier earlier, boolean isSecure) throws IOException {
         try (RecipeShell shell = new RecipeShell(directory)) {
-            shell.install("old", release());
+            shell.install("old", release(earlier));
             ClientOptions options = isSecure ? startSecure(shell) : startPlain(shell);
             shell.run(STATUS, HEALTHY);
             try (LongboatClient client = LongboatClient.connect(shell.localized(SERVERS), options);
                     UpgradeLoad load = new UpgradeLoad(client)) {
                 load.awaitProgress();
-                tryTheNewReleaseAndGoBack(shell, load, options);
+                tryTheNewReleaseAndGoBack(earlier, shell, load, options);
 
-                shell.follow("Upgrading");
+                followRecipe(earlier, shell);
 
                 load.awaitProgress();
                 for (String server : shell.localized(SERVERS).split(",", -1)) {
@@ -69,13 +82,26 @@ final class RollingUpgradeTest {
                 assertThat(client.advanceRevision(FAR_REVISION)).isGreaterThanOrEqualTo(FAR_REVISION);
             }
             shell.run("kill $n3; wait $n3; bin/lbserver verify --data data/n3", "verdict sound");
-            shell.run("old/lbserver $OPTIONS3; test $? = 76", "…feature…");
+            if (earlier == Earlier.SECOND_RELEASE) { // The third knows every feature of the manifest.
+                shell.run("old/lbserver $OPTIONS3; test $? = 76", "…feature…");
+            }
+        }
+    }
+
+    /// The manual shows the version of only one earlier release.
+    private static void followRecipe(Earlier earlier, RecipeShell shell) throws IOException {
+        String page = Files.readString(RecipeShell.root().resolve("docs/cluster.md"));
+        for (Earlier shown : Earlier.values()) {
+            page = page.replace(shown.version, earlier.version);
+        }
+        for (Recipe.Step step : Recipe.of(page, "Upgrading").steps()) {
+            shell.run(step.command(), step.shown().toArray(String[]::new));
         }
     }
 
     /// While the others are not upgraded, a node uses nothing new, as a follower or as the leader.
-    private static void tryTheNewReleaseAndGoBack(RecipeShell shell, UpgradeLoad load, ClientOptions options)
-            throws IOException {
+    private static void tryTheNewReleaseAndGoBack(
+            Earlier earlier, RecipeShell shell, UpgradeLoad load, ClientOptions options) throws IOException {
         shell.run("kill $n1; wait $n1; bin/lbserver $OPTIONS1 --etcd-port 8080 & n1=$!");
         shell.run(STATUS, HEALTHY + " New features wait until … upgraded.");
         try (LongboatClient first = LongboatClient.connect(shell.localized("localhost:50051"), options)) {
@@ -85,9 +111,12 @@ final class RollingUpgradeTest {
                     return true;
                 });
                 first.grant(Duration.ofHours(1));
-                assertThatThrownBy(() -> first.advanceRevision(FAR_REVISION)).hasMessageContaining("upgrade");
+                if (earlier == Earlier.SECOND_RELEASE) {
+                    assertThatThrownBy(() -> first.advanceRevision(FAR_REVISION))
+                            .hasMessageContaining("upgrade");
+                }
                 if (options.equals(ClientOptions.DEFAULTS)) {
-                    callEtcd(shell);
+                    callEtcd(earlier, shell);
                 }
                 load.awaitProgress();
             }
@@ -96,10 +125,12 @@ final class RollingUpgradeTest {
         shell.run(STATUS, HEALTHY);
     }
 
-    private static void callEtcd(RecipeShell shell) throws IOException {
+    private static void callEtcd(Earlier earlier, RecipeShell shell) throws IOException {
         String curl = Installed.program("curl", "curl") + " -sS http://127.0.0.1:8080/v3/kv/";
         shell.run(curl + "put -d '{\"key\": \"YQ==\", \"value\": \"Yg==\"}'", "…\"revision\"…");
-        shell.run(curl + "compaction -d '{\"revision\": 2}'", "…upgrade…");
+        if (earlier == Earlier.SECOND_RELEASE) {
+            shell.run(curl + "compaction -d '{\"revision\": 2}'", "…upgrade…");
+        }
     }
 
     private static ClientOptions startPlain(RecipeShell shell) throws IOException {
@@ -142,18 +173,18 @@ final class RollingUpgradeTest {
                 .toList();
     }
 
-    private static Build release() throws IOException {
-        String named = System.getenv("SECOND_RELEASE");
-        try (Stream<Path> files = Files.list(Path.of(named == null ? build() : named, "target", "lib"))) {
+    private static Build release(Earlier earlier) throws IOException {
+        String named = System.getenv(earlier.name());
+        try (Stream<Path> files = Files.list(Path.of(named == null ? build(earlier) : named, "target", "lib"))) {
             return new Build(files.filter(file -> file.toString().endsWith(".jar"))
                     .map(Path::toAbsolutePath)
                     .toList());
         }
     }
 
-    private static String build() throws IOException {
+    private static String build(Earlier earlier) throws IOException {
         Process script = new ProcessBuilder(
-                        RecipeShell.root().resolve("scripts/build-release").toString(), RELEASE)
+                        RecipeShell.root().resolve("scripts/build-release").toString(), earlier.commit)
                 .redirectErrorStream(true)
                 .start();
         String output = new String(script.getInputStream().readAllBytes(), UTF_8);
