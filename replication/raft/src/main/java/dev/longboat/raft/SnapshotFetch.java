@@ -18,9 +18,11 @@ final class SnapshotFetch implements Closeable {
     private final MessageSender sender;
     private final NodeId source;
     private final Disk disk;
+    private final RetransmissionTimer timer;
+
     private Message.SnapshotRequest next = new Message.SnapshotRequest(0, 0, 0);
     private @Nullable DiskFile file;
-    private long askedMillis;
+
     private long heardMillis;
     private long bytes;
     private boolean isWhole;
@@ -29,6 +31,7 @@ final class SnapshotFetch implements Closeable {
         this.sender = sender;
         this.source = source;
         this.disk = disk;
+        this.timer = new RetransmissionTimer(sender.millis());
         this.heardMillis = sender.millis();
     }
 
@@ -73,6 +76,7 @@ final class SnapshotFetch implements Closeable {
                 : new Message.SnapshotRequest(
                         image, next.file(), next.offset() + reply.bytes().remaining());
         heardMillis = sender.millis();
+        timer.advance(heardMillis);
         if (next.file() < reply.fileCount()) {
             ask();
         } else {
@@ -109,14 +113,14 @@ final class SnapshotFetch implements Closeable {
     ///
     /// @return false when the source has been silent for too long
     boolean persist() {
-        if (!isWhole && sender.millis() - askedMillis >= MessageSender.HEARTBEAT_MILLIS) {
+        if (!isWhole && timer.tryRepeat(sender.millis())) {
             ask();
         }
         return isWhole || sender.millis() - heardMillis < MessageSender.PATIENCE_MILLIS;
     }
 
     private void ask() {
-        askedMillis = sender.millis();
+
         sender.send(source, next);
     }
 

@@ -8,7 +8,8 @@
 ///   follower's progress and [WriteCapacity]. The [StallDetector] notices a large entry that too
 ///   few of them take. [CommitNotices] lets the news of a commit wait for the next entry.
 /// - *Snapshots.* A node that lags too far runs a [SnapshotFetch] from the leader's
-///   [SnapshotSources], after a [SnapshotBackoff] if its disk is too full.
+///   [SnapshotSources], after a [SnapshotBackoff] if its disk is too full. A
+///   [RetransmissionTimer] paces its repeated requests.
 /// - *ReadIndex.* Linearizable reads wait in the [ReadIndexQueue] for the [ReadQuorum].
 /// - *Forwarding.* [Forwarding] brings writes to the leader, from a [ForwardClient] to the
 ///   [ForwardServer], and through the [LargeReplyGate] if the reply may be large. If the leader
