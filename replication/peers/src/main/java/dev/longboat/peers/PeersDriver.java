@@ -22,18 +22,19 @@ import java.util.concurrent.TimeUnit;
 /// The threads of a member: one event loop for the connections of nodes, one for those of
 /// strangers, and threads for tasks, which may wait. Safe for concurrent use.
 final class PeersDriver implements Executor, AutoCloseable {
-    private final EventLoopGroup loop = newLoop("peers-loop");
+    private final EventLoopGroup loop;
     private final EventLoopGroup preAuthLoop;
     private final ExecutorService workers = Executors.newCachedThreadPool(
             Thread.ofPlatform().daemon().name("peers-", 1).factory());
     private final CountDownLatch closed = new CountDownLatch(1);
 
     PeersDriver() {
-        this(newLoop("peers-strangers"));
+        this(newLoop("peers-loop"), newLoop("peers-strangers"));
     }
 
-    /// @param preAuthLoop its clock decides when a stranger's time is up; it ends with this driver
-    PeersDriver(EventLoopGroup preAuthLoop) {
+    /// The timers of the loops decide when a connection's time is up. They end with this driver.
+    PeersDriver(EventLoopGroup loop, EventLoopGroup preAuthLoop) {
+        this.loop = loop;
         this.preAuthLoop = preAuthLoop;
     }
 

@@ -19,8 +19,7 @@ import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.SingleThreadIoEventLoop;
 import io.netty.handler.ssl.JdkSslContext;
-import io.netty.util.concurrent.MockTicker;
-import io.netty.util.concurrent.Ticker;
+import io.netty.util.concurrent.ScheduledFuture;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -45,7 +44,7 @@ import org.junit.jupiter.api.Test;
 /// Calls a switchboard over real sockets, as a node and as all kinds of strangers.
 final class PeerTransportTest {
     private final Authority authority = Authority.create("test", Instant.now());
-    private final PeersDriver driver = new PeersDriver(loopWithoutTimeouts());
+    private final PeersDriver driver = new PeersDriver(loopWithoutTimeouts(), loopWithoutTimeouts());
     private final Address address = Samples.freeAddress();
     private final List<byte[]> messages = new CopyOnWriteArrayList<>();
 
@@ -66,15 +65,14 @@ final class PeerTransportTest {
         }
     }
 
-    /// Returns a loop whose clock all but stands still, so that a stranger is cut off only for what
-    /// it does. Each reading adds a nanosecond, without which the loop could not shut down.
+    /// Returns a loop on which no heartbeat is counted, so that a connection ends only for what its
+    /// other side does.
     private static EventLoopGroup loopWithoutTimeouts() {
-        MockTicker clock = Ticker.newMockTicker();
+
         return new SingleThreadIoEventLoop(null, Thread.ofPlatform().daemon().factory(), PeersDriver.ioHandlers()) {
             @Override
-            public Ticker ticker() {
-                clock.advance(1, TimeUnit.NANOSECONDS);
-                return clock;
+            public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, long first, long delay, TimeUnit unit) {
+                return schedule(task, 1, TimeUnit.DAYS);
             }
         };
     }
@@ -246,9 +244,10 @@ final class PeerTransportTest {
     @Test
     @Tag("ci")
     void lineIntoABlackHole_ends() throws IOException {
-        try (ServerSocket _ =
-                new ServerSocket(address.port(), 1, address.resolve().getAddress())) {
-            OutboundConnection outbound = dial(Optional.empty());
+        try (PeersDriver ticking = new PeersDriver();
+                ServerSocket _ =
+                        new ServerSocket(address.port(), 1, address.resolve().getAddress())) {
+            OutboundConnection outbound = new PeerTransport(ticking, Optional.empty(), false).dial(address);
             outbound.connection().greet();
             assertThatThrownBy(() -> isGreeted(outbound)).hasMessage("it does not answer");
         }
