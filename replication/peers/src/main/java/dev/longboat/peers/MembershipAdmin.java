@@ -116,7 +116,7 @@ final class MembershipAdmin {
         return name(learner) + " has a vote now.";
     }
 
-    /// A leader cannot remove itself. It hands over, and its successor is asked.
+    /// A leader cannot remove itself. It hands over, and whoever is elected is asked.
     private String remove(Node node, NodeId member) {
         String name = name(member);
         if (member.isFront() && answers(node, member)) {
@@ -138,7 +138,7 @@ final class MembershipAdmin {
         if (readyVotersWithRoom(node).size() <= rest.size() / 2) {
             throw refusal("without " + name + ", no majority would be ready and have disk space");
         }
-        var _ = transfer(node, successor(node));
+        var _ = handOver(node, successor(node));
         throw NotLeadingException.before(); // This makes ask() repeat the removal at the new leader.
     }
 
@@ -158,6 +158,15 @@ final class MembershipAdmin {
         if (successor.equals(node.id())) {
             return name(successor) + " leads already.";
         }
+        NodeId elected = handOver(node, successor);
+        if (!elected.equals(successor)) {
+            throw refusal(name(elected) + " has been elected instead of " + name(successor));
+        }
+        return name(successor) + " leads now.";
+    }
+
+    /// Returns the next leader, which may be another node if the successor is slow.
+    private NodeId handOver(Node node, NodeId successor) {
         requireRoom(successor);
         try {
             reform(node, new Reform.HandOver(successor));
@@ -166,17 +175,14 @@ final class MembershipAdmin {
                 throw e;
             }
         }
-        return awaitLeader(node, successor);
+        return awaitOtherLeader(node);
     }
 
-    private String awaitLeader(Node node, NodeId successor) {
+    private NodeId awaitOtherLeader(Node node) {
         for (int look = 0; look < LOOKS; look++) {
-            Optional<NodeId> leader = leader(node);
-            if (leader.equals(Optional.of(successor))) {
-                return name(successor) + " leads now.";
-            }
-            if (leader.filter(other -> !other.equals(node.id())).isPresent()) {
-                throw refusal(name(leader.get()) + " has been elected instead of " + name(successor));
+            Optional<NodeId> leader = leader(node).filter(other -> !other.equals(node.id()));
+            if (leader.isPresent()) {
+                return leader.get();
             }
             if (!driver.pause(LOOK_MILLIS)) {
                 break;

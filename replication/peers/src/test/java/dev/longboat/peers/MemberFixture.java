@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -136,8 +137,17 @@ abstract class MemberFixture {
                         () -> assertThat(asked.status().join().getVerdict()).isEqualTo(verdict));
     }
 
+    /// A stall of the machine can let a third node win the election of a transfer. That one is
+    /// then asked to hand over.
     static ClusterChanged change(Member asked, ClusterChange.Builder change) {
-        return asked.change(change.build()).join();
+        try {
+            return asked.change(change.build()).join();
+        } catch (CompletionException e) {
+            if (change.hasTransfer() && String.valueOf(e.getMessage()).contains("has been elected instead")) {
+                return change(asked, change);
+            }
+            throw e;
+        }
     }
 
     static void assertRefused(Member asked, ClusterChange.Builder change, String reason) {
