@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.longboat.engine.StoreOptions;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,6 +29,7 @@ final class FrontTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("ci")
     void learnerThatLagsBeyondTheBacklog_mustCopyTheStore_onlyIfItIsAFront(boolean isFront) throws IOException {
         try (Trio trio = new Trio(OPTIONS)) {
             NodeId learner = trio.addLearner(isFront);

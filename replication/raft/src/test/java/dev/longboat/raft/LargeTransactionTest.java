@@ -65,6 +65,7 @@ final class LargeTransactionTest {
 
     /// They do not fit into an entry together, so each goes ahead as a piece.
     @Test
+    @Tag("ci")
     void manyShortValues_shareTheirRoundTripsAndSyncs() {
         NodeId leader = trio.leader();
         AtomicInteger roundTrips = new AtomicInteger();

@@ -247,6 +247,7 @@ final class EtcdGatewayTest {
     }
 
     @Test
+    @Tag("ci")
     void clientCertAuth_admitsEveryCertificate_andWithoutOneOnlyHealth() throws Exception {
         Authority authority = Authority.create("Operator", Instant.now());
         authority

@@ -85,6 +85,7 @@ final class EtcdSizesTest {
     }
 
     @Test
+    @Tag("ci")
     void longRanges_waitForTheirTurn_andAreTheSameByGrpcAndJson() throws Exception {
         fill();
         List<Future<RangeResponse>> reads = new ArrayList<>();

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ final class AgedExperimentTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("ci")
     void jobs_acceptTheirScene_andNoticeAKeyThatShouldBeDead(AgedScene scene) {
         AgedKeys keys = scene.keys("/scenes/", 600);
         try (EtcdKvClient client = new EtcdKvClient(port)) {

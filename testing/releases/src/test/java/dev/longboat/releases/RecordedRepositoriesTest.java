@@ -41,6 +41,7 @@ final class RecordedRepositoriesTest {
 
     @ParameterizedTest
     @MethodSource("repositories")
+    @Tag("ci")
     void olderBackup_ofARelease_isRestoredByItsName(Recording recording) throws IOException {
         try (Processes processes = new Processes(recording.unpack(directory));
                 Store store = restore(processes, "backup/backups/0000000001")) {
