@@ -226,7 +226,7 @@ final class SharedSession extends ClientCall.Listener<SessionResponse> {
         if (due != null && (alarm == null || due.isBefore(alarm))) {
             Deadline set = due.minimum(Deadline.after(lifetime.toNanos(), TimeUnit.NANOSECONDS));
             alarm = set;
-            Alarms.set(Math.max(0, set.timeRemaining(TimeUnit.MILLISECONDS)) + 1, () -> ring(set));
+            AlarmDriver.set(Math.max(0, set.timeRemaining(TimeUnit.MILLISECONDS)) + 1, () -> ring(set));
         }
     }
 

@@ -15,6 +15,7 @@
 ///
 /// **Threads.** A blocking call needs no threads except the caller's and those of the network.
 /// Futures are completed on a network thread, so actions that depend on them must not block it.
+/// A multiplexed call that misses its deadline is ended by the one thread of the [AlarmDriver].
 /// A stream that is ended early gets a virtual thread for a moment, which discards its answers.
 /// Each kept lease has a thread of its own, and so has a client of several nodes: the monitor,
 /// which asks them how they are. Only classes named `…Driver` read a clock, pause between attempts

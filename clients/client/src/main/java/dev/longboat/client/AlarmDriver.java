@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 /// The thread that ends multiplexed calls at their deadlines. The JDK's delay thread will not do,
 /// because a program may block it in what follows any `orTimeout`. The thread ends when no alarm is
 /// set. Safe for concurrent use.
-final class Alarms {
+final class AlarmDriver {
     private static final ScheduledThreadPoolExecutor TIMER = new ScheduledThreadPoolExecutor(
             1,
             Thread.ofPlatform()
@@ -20,7 +20,7 @@ final class Alarms {
         TIMER.allowCoreThreadTimeOut(true);
     }
 
-    private Alarms() {}
+    private AlarmDriver() {}
 
     static void set(long delayMs, Runnable task) {
         var unused = TIMER.schedule(task, delayMs, TimeUnit.MILLISECONDS);
