@@ -23,11 +23,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `user`, `role` and `token` give nobody a right that was not meant. The tests run the program
 /// against a real store, as a guest who may do everything.
+@Tag("ci")
 final class AccessVerbsTest {
     private final ServedStore served;
     private final Access access;

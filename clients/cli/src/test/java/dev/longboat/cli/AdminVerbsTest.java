@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// With the command line alone, an operator can back up a running server, restore it, and find
 /// damage (L1, L2). The tests run the program in this process against a real store with the real
 /// doors.
+@Tag("ci")
 final class AdminVerbsTest {
     /// The tests write so little that nothing is merged, so every file stays where it is.
     private static final StoreOptions OPTIONS = StoreOptions.defaults().withMemoryBytes(32 << 20);
@@ -108,7 +109,6 @@ final class AdminVerbsTest {
     }
 
     @Test
-    @Tag("ci")
     void rolledBackStore_doesNotReplaceABackupWhoseRevisionItHasPassed() throws IOException, InterruptedException {
         Path old = directory.resolve("old");
         store.checkpoint(old);
@@ -155,7 +155,6 @@ final class AdminVerbsTest {
     }
 
     @Test
-    @Tag("ci")
     void encryptedBackup_needsItsKey_isListed_andIsDeletedOnlyWithYes() {
         String key = "--backup-key-file=" + path("key");
         assertThat(served.lbclient("backup-key", path("key"))).isZero();

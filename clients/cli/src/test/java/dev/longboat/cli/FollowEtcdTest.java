@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// `lbclient import --follow` keeps a live copy of an etcd, and `--finish` ends that. The etcd API
 /// of a second store stands for the etcd.
+@Tag("ci")
 final class FollowEtcdTest {
     private static final StoreOptions OPTIONS = StoreOptions.defaults().withMemoryBytes(32 << 20);
     private static final String CHECKPOINT = ".longboat/import/checkpoint";
@@ -93,7 +94,6 @@ final class FollowEtcdTest {
     }
 
     @Test
-    @Tag("ci")
     void changes_areCopiedOnceOverARestart_andLeasesBeginWithTheFinish() {
         caughtUp(start()).close();
         assertThat(version("shop/a").revision()).isGreaterThan(source.revision() + 1_000_000_000);
@@ -194,7 +194,6 @@ final class FollowEtcdTest {
     }
 
     @Test
-    @Tag("ci")
     void etcdThatHasUsedItsRevisionsAgain_stopsTheImport() {
         caughtUp(start()).close();
         long reused = source.put("other", "of another history").revision();
@@ -211,7 +210,6 @@ final class FollowEtcdTest {
     }
 
     @Test
-    @Tag("ci")
     void finish_whoseLeaseEnds_leavesTheCopyToTheFollower() {
         BackgroundRun run = caughtUp(start());
         etcd.before(
@@ -238,7 +236,6 @@ final class FollowEtcdTest {
     }
 
     @Test
-    @Tag("ci")
     void putBySomebodyElse_stopsTheImport_onlyUnderItsPrefix() {
         BackgroundRun run = start("--prefix", "shop/").untilItSays("lag: 0 revisions");
         target.put("mine", "kept");
@@ -252,7 +249,6 @@ final class FollowEtcdTest {
     }
 
     @Test
-    @Tag("ci")
     void secondImport_takesOver_unlessItIsOfAnotherEtcd() {
         BackgroundRun first = caughtUp(start());
         BackgroundRun second = start();
@@ -267,7 +263,6 @@ final class FollowEtcdTest {
     }
 
     @Test
-    @Tag("ci")
     void serverThatHasForgottenItsPast_isComparedAgain() {
         caughtUp(start()).close();
         target.delete("other");
@@ -282,7 +277,6 @@ final class FollowEtcdTest {
     }
 
     @Test
-    @Tag("ci")
     void finish_whileEtcdIsWrittenTo_isRefused_andTheFollowerGoesOn() {
         BackgroundRun run = caughtUp(start());
         etcd.before(LeaseGrpc.getLeaseLeasesMethod(), () -> source.put("other", "late"));
@@ -297,7 +291,6 @@ final class FollowEtcdTest {
     }
 
     @Test
-    @Tag("ci")
     void finish_withoutAFollower_catchesUp_andAllowsForLeasesThatEnd() {
         caughtUp(start()).close();
         source.put("other", "again");
@@ -311,7 +304,6 @@ final class FollowEtcdTest {
     }
 
     @Test
-    @Tag("ci")
     void finish_thatBrokeOffAfterTheLeasesBegan_losesNoKeyToThem() {
         lock("lock/a", 78);
         caughtUp(start()).close();

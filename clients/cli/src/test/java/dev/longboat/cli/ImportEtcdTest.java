@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `lbclient import` copies a running etcd. The etcd API of a second store stands for it.
+@Tag("ci")
 final class ImportEtcdTest {
     private static final StoreOptions OPTIONS = StoreOptions.defaults().withMemoryBytes(32 << 20);
     private static final long HOUR = Duration.ofHours(1).toMillis();
@@ -101,7 +102,6 @@ final class ImportEtcdTest {
     }
 
     @Test
-    @Tag("ci")
     void manyKeys_areCopiedInPages_withProgress() {
         source.commit(Transaction.of(IntStream.range(0, 10_000)
                 .mapToObj(i -> new Operation.Put(Key.of("many/" + i), NewValue.of(new byte[1])))

@@ -14,11 +14,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `ttl`, `lease`, `txn` and `set --ttl` do what their help says, in every format. The tests run
 /// the program against a real store.
+@Tag("ci")
 final class LeaseVerbsTest {
     private final ServedStore served;
     private final Path directory;

@@ -13,11 +13,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A command or a file gets the whole value that was meant, or nothing. The tests run the program
 /// against a real store, which changes just before a value is fetched.
+@Tag("ci")
 final class LongValueVerbsTest {
     private static final Key KEY = Key.of("k");
     private static final String LONG = "x".repeat((1 << 20) + 1);

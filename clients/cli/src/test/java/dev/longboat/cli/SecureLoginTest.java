@@ -44,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Nothing secret is sent to a server whose authority nobody has confirmed (L7). Certificates that
 /// the program makes are what such a server needs, and their keys are for their owner alone (L6).
+@Tag("ci")
 final class SecureLoginTest {
     @TempDir
     Path folder;
@@ -176,7 +177,6 @@ final class SecureLoginTest {
     }
 
     @Test
-    @Tag("ci")
     void loginAtSeveralNodes_confirmsTheAuthorityOfOneThatAnswers() throws IOException {
         assertThat(cert("ca")).isEqualTo(ExitCode.OK);
         assertThat(cert("server", "127.0.0.1")).isEqualTo(ExitCode.OK);

@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// numbers (L4). The tests compare the catalogues with every sentence of the program. Golden
 /// scripts show sessions in both languages.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("ci")
 final class WordsTest {
     private static final Path CATALOGUES = Path.of("src/main/resources/dev/longboat/cli/language");
     private static final Pattern PLACE = Pattern.compile("%(?:(\\d)\\$)?([a-z%])");

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests scripts, transactions, passwords and arguments as people write them: each is understood
 /// as it was meant or refused with its line. The program runs against a real store.
+@Tag("ci")
 final class WrittenTextTest {
     private final Path home;
     private final Map<String, String> env;

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Shows that a damaged block of a table holds up no updates but those of its own keys.
+@Tag("ci")
 final class DamageTest {
     private static final int KEYS = 1000;
     private static final StoreOptions OPTIONS =
@@ -78,7 +79,6 @@ final class DamageTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    @Tag("ci")
     void keysOutsideTheBlock_areSent(boolean haveMet) {
         bergen.start();
         if (haveMet) {
@@ -115,7 +115,6 @@ final class DamageTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    @Tag("ci")
     void updateThatItsOriginPassesBy_comesFromAThirdSite(boolean isLong) {
         SimulatedSite ship = station("ship");
         stations.forEach(SimulatedSite::start);
@@ -140,7 +139,6 @@ final class DamageTest {
     /// Damage ends when a search has mended it, or when another node of a cluster leads.
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    @Tag("ci")
     void updatesThatWerePassedBy_comeWhenTheDamageHasEnded(boolean isSent) {
         bergen.start();
         oslo.start();
@@ -202,7 +200,6 @@ final class DamageTest {
     }
 
     @Test
-    @Tag("ci")
     void damagedNotesOfKeysToBeTidied_holdUpNoOtherKey() {
         bergen.start();
         List<String> keys = IntStream.range(0, 100)
@@ -226,7 +223,6 @@ final class DamageTest {
     }
 
     @Test
-    @Tag("ci")
     void winnerThatCouldNotBeReadForAWhile_becomesTheNewest() {
         bergen.start();
         oslo.start();
@@ -262,7 +258,6 @@ final class DamageTest {
 
     /// The name of its author tells which site has written a version.
     @Test
-    @Tag("ci")
     void versionWhoseAuthorIsLost_doesNotPassForOneOfTheDamagedSite() {
         bergen.start();
         oslo.start();

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A site whose writes wait, as they do in a cluster whose followers have no room.
+@Tag("ci")
 final class WaitingSiteTest implements MessageSender {
     private static final UpdatePart B = new UpdatePart(
             new Update(Key.of("b"), Update.Kind.PUT, new Rank(1, 1000, "oslo", 1), "(oslo)"), 1, new byte[0], 0, 0);
@@ -78,7 +79,6 @@ final class WaitingSiteTest implements MessageSender {
     }
 
     @Test
-    @Tag("ci")
     void storeThatIsOnlySlow_takesUpdates_althoughAnotherLinkAlwaysNeedsSaving() {
         take("bergen", 1, new Message.Push(0, Message.UpdateBatch.EMPTY, Map.of(), List.of(), Map.of(), Map.of()));
         take("bergen", 1, page(List.of()));

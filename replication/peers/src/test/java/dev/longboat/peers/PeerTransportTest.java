@@ -42,6 +42,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Calls a switchboard over real sockets, as a node and as all kinds of strangers.
+@Tag("ci")
 final class PeerTransportTest {
     private final Authority authority = Authority.create("test", Instant.now());
     private final PeersDriver driver = new PeersDriver(loopWithoutTimeouts(), loopWithoutTimeouts());
@@ -151,7 +152,6 @@ final class PeerTransportTest {
 
     /// PE5. Each update of the keys is answered, and the answers would pile up unread.
     @Test
-    @Tag("ci")
     void stranger_whoKeepsUpdatingItsKeys_isCutOff() throws IOException {
         listen(showing(authority.node("n1", Instant.now())));
         JdkSslContext tls = (JdkSslContext)
@@ -242,7 +242,6 @@ final class PeerTransportTest {
     }
 
     @Test
-    @Tag("ci")
     void lineIntoABlackHole_ends() throws IOException {
         try (PeersDriver ticking = new PeersDriver();
                 ServerSocket _ =
@@ -255,7 +254,6 @@ final class PeerTransportTest {
 
     /// PE3.
     @Test
-    @Tag("ci")
     void tls_vouchesOnlyForTheNodeThatTheAuthorityHasNamed() throws IOException {
         Instant now = Instant.now();
         listen(showing(authority.node("n1", now)));
@@ -281,7 +279,6 @@ final class PeerTransportTest {
     }
 
     @Test
-    @Tag("ci")
     void certificate_isRenewedLongBeforeItEnds() throws IOException {
         SimClock clock = new SimClock(Instant.now().toEpochMilli());
         PeerTls tls = PeerTls.of(authority, "n1", clock);

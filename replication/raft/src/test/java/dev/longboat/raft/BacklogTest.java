@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Shows that the backlog keeps what a node lacks, and gives way to the heap and the disk.
+@Tag("ci")
 final class BacklogTest {
     private static final StoreOptions OPTIONS = StoreOptions.tiny().toBuilder()
             .zeroAheadBytes(0)
@@ -85,7 +86,6 @@ final class BacklogTest {
     /// A full store seals its segment after each write, so each of these deletes keeps a small one.
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    @Tag("ci")
     void deletesInAFullCluster_makeNoNodeCopyTheStore(boolean leaderFails) throws IOException {
         StoreOptions limited = StoreOptions.tiny().toBuilder()
                 .retention(Retention.all())

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Shows that no node ends for a byte that has rotted, for want of file handles, or for a caller
 /// who fills the disks.
+@Tag("ci")
 final class DiskTroubleTest {
     static final String MARK = "this will rot";
     private static final String LARGE = "1x750000";
@@ -247,7 +248,6 @@ final class DiskTroubleTest {
 
     /// The leader knows nothing of these uploads, and goes on to take values.
     @Test
-    @Tag("ci")
     void uploadsThatFillTheFollowers_delayWritesOnlyUntilTheyAreClosed() throws IOException {
         try (Trio trio = new Trio(NodeOptions.of(OPTIONS))) {
             Store leader = trio.store(trio.leader());
@@ -330,7 +330,6 @@ final class DiskTroubleTest {
 
     /// The pieces share their segment with a live value, so their space does not come back.
     @Test
-    @Tag("ci")
     void largeValueThatWasTakenBack_leavesRoomForDeletes() throws IOException {
         StoreOptions options = OPTIONS.toBuilder().segmentBytes(4 << 20).build();
         try (Trio trio = new Trio(NodeOptions.of(options))) {
@@ -350,7 +349,6 @@ final class DiskTroubleTest {
     }
 
     @Test
-    @Tag("ci")
     void revertThatDoesNotFitBesideUploads_waitsUntilTheyAreClosed() throws IOException {
         try (Trio trio = new Trio(NodeOptions.of(OPTIONS))) {
             Store leader = trio.store(trio.leader());
@@ -372,7 +370,6 @@ final class DiskTroubleTest {
     /// The disks are equal, and the entry of this delete takes about 100 KB.
     @ParameterizedTest
     @ValueSource(ints = {90, 100, 130, 140, 200})
-    @Tag("ci")
     void longDelete_onFullDisks_isDoneOrRefused(int freeKib) throws IOException {
         StoreOptions options = OPTIONS.toBuilder()
                 .frameBytesMax(128 << 10)

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Shows that no shape of a transaction ends a follower, or holds up the others for long (RA9).
+@Tag("ci")
 final class LargeTransactionTest {
     private final Trio trio = new Trio(NodeOptions.of(
             StoreOptions.defaults().toBuilder().memoryBytes(64 << 20).build()));
@@ -38,7 +39,6 @@ final class LargeTransactionTest {
 
     /// The network of the module `peers` carries no message of more than 128 MiB.
     @Test
-    @Tag("ci")
     void transactionThatNoLetterHolds_isRefused() {
         trio.lose(envelope -> MessageCodec.encode(envelope).length > 128 << 20);
 
@@ -65,7 +65,6 @@ final class LargeTransactionTest {
 
     /// They do not fit into an entry together, so each goes ahead as a piece.
     @Test
-    @Tag("ci")
     void manyShortValues_shareTheirRoundTripsAndSyncs() {
         NodeId leader = trio.leader();
         AtomicInteger roundTrips = new AtomicInteger();

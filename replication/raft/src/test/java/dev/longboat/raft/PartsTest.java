@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
 
 /// Shows that what goes ahead of an entry or a request harms neither a node nor other callers
 /// (RA9).
+@Tag("ci")
 final class PartsTest {
     private final Trio trio = new Trio(NodeOptions.of(
             StoreOptions.defaults().toBuilder().memoryBytes(64 << 20).build()));
@@ -69,7 +70,6 @@ final class PartsTest {
 
     /// The disks have room for the entry or for its pieces, but for both only without the ballast.
     @Test
-    @Tag("ci")
     void longEntryBehindItsPieces_endsNoFollower() throws IOException {
         Store store = trio.store(leader);
         List<Operation> puts = new ArrayList<>();

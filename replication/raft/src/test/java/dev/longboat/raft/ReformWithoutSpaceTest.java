@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Shows that no change of the members or the leader counts on a node without room for entries.
+@Tag("ci")
 final class ReformWithoutSpaceTest {
     private static final NodeOptions OPTIONS = NodeOptions.of(StoreOptions.tiny().toBuilder()
             .zeroAheadBytes(0)
@@ -128,7 +129,6 @@ final class ReformWithoutSpaceTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    @Tag("ci")
     void election_endsNoNodeWithoutRoomForItsVote(boolean hasLed) throws IOException {
         try (Trio trio = new Trio(OPTIONS)) {
             NodeId full = hasLed ? trio.leader() : trio.followers().getFirst();
@@ -267,7 +267,6 @@ final class ReformWithoutSpaceTest {
     }
 
     @Test
-    @Tag("ci")
     void nodeThatRestartsWithAStuckValue_leavesTheElectionToThoseThatLackIt() throws IOException {
         try (Trio trio = new Trio(OPTIONS)) {
             NodeId leader = trio.leader();
@@ -294,7 +293,6 @@ final class ReformWithoutSpaceTest {
 
     /// No other leader could be elected to take the value back.
     @Test
-    @Tag("ci")
     void largeValueThatNoMajorityTakes_leavesReadsAlone_ifAFollowerCannotVote() throws IOException {
         try (Trio trio = new Trio(OPTIONS)) {
             NodeId leader = trio.leader();
@@ -372,7 +370,6 @@ final class ReformWithoutSpaceTest {
     /// short, they can, if the follower that has the value leaves the election to them.
     @ParameterizedTest
     @ValueSource(ints = {2, 3})
-    @Tag("ci")
     void largeValueThatNoMajorityOfFiveTakes_leavesReadsAlone(int shortCount) throws IOException {
         try (Trio trio = new Trio(OPTIONS)) {
             NodeId leader = trio.leader();
@@ -425,7 +422,6 @@ final class ReformWithoutSpaceTest {
 
     /// Two of five could take a membership entry, but not the committed value before it.
     @Test
-    @Tag("ci")
     void largeValue_leavesReadsAlone_ifOthersHaveNoRoomForAnEarlierOne() throws IOException {
         try (Trio trio = new Trio(OPTIONS)) {
             NodeId leader = trio.leader();

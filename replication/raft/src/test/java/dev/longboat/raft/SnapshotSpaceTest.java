@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Shows that a node which must fetch a snapshot waits until it has room, and harms nobody
 /// meanwhile.
+@Tag("ci")
 final class SnapshotSpaceTest {
     private static final StoreOptions STORE = StoreOptions.tiny().toBuilder()
             .zeroAheadBytes(0)
@@ -37,7 +38,6 @@ final class SnapshotSpaceTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 4, 100, 400})
-    @Tag("ci")
     void nodeWithoutRoom_waits_andCopiesWhenThereIsRoom(int freeKib) throws IOException {
         try (Trio trio = new Trio(OPTIONS)) {
             NodeId lagging = leaveBehind(trio, 30);
@@ -57,7 +57,6 @@ final class SnapshotSpaceTest {
     /// A quota of the user, or a lack of inodes, does not show in the free space.
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
-    @Tag("ci")
     void writeOfTheCopy_thatFindsTheDiskFull_endsNoNode(int firstRefused) throws IOException {
         try (Trio trio = new Trio(OPTIONS)) {
             NodeId lagging = leaveBehind(trio, 2);
@@ -76,7 +75,6 @@ final class SnapshotSpaceTest {
     }
 
     @Test
-    @Tag("ci")
     void longCopy_thatMeetsAUsersQuota_leavesTheLeaderAloneForLongerStill() throws IOException {
         try (Trio trio = new Trio(OPTIONS)) {
             NodeId lagging = copyForTenSeconds(trio);
@@ -128,7 +126,6 @@ final class SnapshotSpaceTest {
     /// A longer backlog would only take the leader's room. Its length shows in whether a learner
     /// that has been away can do without a snapshot.
     @Test
-    @Tag("ci")
     void nodeThatWaits_doesNotStretchTheBacklog() throws IOException {
         try (Trio trio = new Trio(new NodeOptions(STORE, 128 << 10, 1 << 20))) {
             NodeId lagging = leaveBehind(trio, 30);

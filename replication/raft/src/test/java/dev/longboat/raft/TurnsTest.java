@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /// Shows that the callers of a follower take turns, as those of a leader do. The window is so small
 /// that one request, or one part of a value, fills it.
+@Tag("ci")
 final class TurnsTest {
     private static final Duration TTL = Duration.ofSeconds(2);
     private static final int MANY = 400;
@@ -39,7 +40,6 @@ final class TurnsTest {
     }
 
     @Test
-    @Tag("ci")
     void write_passesTheManyOfAnotherCaller() {
         List<CompletableFuture<Commit>> many = askOften(put("1x3000"));
 

@@ -43,6 +43,7 @@ import org.junit.jupiter.api.Test;
 
 /// Goal: no reader at a classic service keeps a store full. Method: while it reads, the store is
 /// filled and its keys are deleted. The test makes fewer looks than a silent caller would get.
+@Tag("ci")
 final class FullStoreTest {
     private static final byte[] VALUE = "v".repeat(1 << 20).getBytes(UTF_8);
     private static final List<Key> KEYS =
@@ -76,7 +77,6 @@ final class FullStoreTest {
     }
 
     @Test
-    @Tag("ci")
     void dumpThatIsReadSlowly_endsWhenTheStoreNeedsItsFiles() throws IOException {
         beginDump();
 
@@ -86,7 +86,6 @@ final class FullStoreTest {
     }
 
     @Test
-    @Tag("ci")
     void dumpOfAStoreWithRoom_isLeftAlone() throws IOException {
         beginDump();
         KEYS.forEach(server.store::delete);
@@ -110,7 +109,6 @@ final class FullStoreTest {
     }
 
     @Test
-    @Tag("ci")
     void rangeThatIsNotRead_endsWhenTheStoreNeedsItsFiles() {
         Unread.ask(server.channel, KeyValueStoreGrpc.getGetRangeMethod(), ALL)
                 .begun
@@ -120,7 +118,6 @@ final class FullStoreTest {
     }
 
     @Test
-    @Tag("ci")
     void putsWhoseAnswersAreNotRead_endWhenTheStoreNeedsTheirFiles() {
         List<KeyValueRequest> puts = KEYS.stream()
                 .map(key -> KeyValueRequest.newBuilder().setKey(key.text()).build())
@@ -146,7 +143,6 @@ final class FullStoreTest {
     }
 
     @Test
-    @Tag("ci")
     void deletedRangeThatIsNotRead_endsWhenTheStoreNeedsItsFiles() {
         Unread.ask(server.channel, KeyValueStoreGrpc.getDelRangeMethod(), ALL)
                 .begun
@@ -156,7 +152,6 @@ final class FullStoreTest {
     }
 
     @Test
-    @Tag("ci")
     void snapshotThatIsNotRead_endsWhenTheStoreNeedsItsFiles() {
         Unread.ask(server.channel, KVSGrpc.getSnapshotMethod(), Versao.getDefaultInstance())
                 .begun
@@ -166,7 +161,6 @@ final class FullStoreTest {
     }
 
     @Test
-    @Tag("ci")
     void largeAnswerThatWaits_isRefusedWhenTheStoreNeedsItsFiles() {
         GetPrefixRequest request =
                 GetPrefixRequest.newBuilder().setPrefix("read").build();

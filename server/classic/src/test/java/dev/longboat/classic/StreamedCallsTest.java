@@ -29,11 +29,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Goal: streams of requests are answered in order, whether the caller sends all requests at once
 /// or waits for each answer. Removals run in chunks (C7), and the server does not read ahead for a
 /// caller that does not read. Method: asynchronous stubs against all services.
+@Tag("ci")
 final class StreamedCallsTest {
     private final ClassicServer server = new ClassicServer();
 

@@ -32,11 +32,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Goal: answers that nobody reads take no more than their connection's share, even if their work
 /// is done (C6, N3). Method: many short requests with long answers are accepted before the first
 /// answer is made.
+@Tag("ci")
 final class UnreadAnswersTest {
     private static final int BUDGET_BYTES = 15 << 20;
     private static final int VALUE_BYTES = 2 << 20;

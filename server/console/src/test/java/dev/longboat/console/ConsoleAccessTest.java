@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Uses the API of the console on a server with users.
+@Tag("ci")
 final class ConsoleAccessTest {
     private final OpenConsole console;
 
@@ -90,7 +91,6 @@ final class ConsoleAccessTest {
     /// Strangers on the same machine try passwords, so that the next one there has to wait.
     /// The clock stands still, so that the wait does not run out on a slow machine.
     @Test
-    @Tag("ci")
     void whoeverShowsAnEarlierLogin_doesNotWaitForStrangers(@TempDir Path directory) {
         try (OpenConsole still = new OpenConsole(directory, StoreOptions.tiny(), new SimClock())) {
             Caller root = still.root();
@@ -110,7 +110,6 @@ final class ConsoleAccessTest {
     /// The thread of a request is interrupted when its visitor leaves. With a clock that stands
     /// still, a login that goes on would wait for as long as it may, and then be told no more.
     @Test
-    @Tag("ci")
     void loginOfAVisitorWhoHasLeft_doesNotWait(@TempDir Path directory) {
         try (OpenConsole still = new OpenConsole(directory, StoreOptions.tiny(), new SimClock())) {
             Caller stranger = new Caller(still, still.root().connectionBudget(), Map.of());
@@ -216,7 +215,6 @@ final class ConsoleAccessTest {
     }
 
     @Test
-    @Tag("ci")
     void watchThatHasWaited_needsTheRightsOfNow() throws Exception {
         assertThat(eva().waitingFor(2, this::lockEvaOut).follow("/watch", 1)).isEmpty();
     }

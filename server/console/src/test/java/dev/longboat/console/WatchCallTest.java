@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Follows changes as a browser does, which is cut off and comes back.
+@Tag("ci")
 final class WatchCallTest {
     private final OpenConsole console;
     private final Caller page;
@@ -96,7 +97,6 @@ final class WatchCallTest {
     }
 
     @Test
-    @Tag("ci")
     void streamThatIsCutBeforeItsFirstEvent_goesOnWhereItBegan() throws Exception {
         EventSink quiet = new EventSink(1, () -> {});
         assertThat(page.follow(quiet, "/watch")).isEmpty();
@@ -108,7 +108,6 @@ final class WatchCallTest {
     }
 
     @Test
-    @Tag("ci")
     void quietStream_goesOn_afterTheRevisionsOfOtherKeysAreTrimmed() throws Exception {
         EventSink quiet = new EventSink(1, () -> console.store.put("other", "1"));
         assertThat(page.follow(quiet, "/watch", "key", "quiet")).isEmpty();
@@ -158,7 +157,6 @@ final class WatchCallTest {
     }
 
     @Test
-    @Tag("ci")
     void watcherWhoTakesItsLinesSlowly_isLetGo_whenTheStoreNeedsItsFiles(@TempDir Path directory) throws Exception {
         try (OpenConsole small = withQuota(directory)) {
             List<Key> keys =
@@ -179,7 +177,6 @@ final class WatchCallTest {
     }
 
     @Test
-    @Tag("ci")
     void watcherWhoWaitsForATurn_isLetGo_whenTheStoreNeedsItsFiles(@TempDir Path directory) {
         try (OpenConsole small = withQuota(directory)) {
             List<Key> keys =
@@ -340,7 +337,6 @@ final class WatchCallTest {
     }
 
     @Test
-    @Tag("ci")
     void slowWatcherOfALargeRevision_leavesRoomForOthers() throws Exception {
         Operation[] puts = IntStream.range(0, 3000)
                 .mapToObj(i -> Operation.put("many/" + i, "v" + i))

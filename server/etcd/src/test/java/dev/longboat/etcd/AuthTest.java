@@ -48,9 +48,11 @@ import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests the service `Auth`, and the rights that the other services ask for.
+@Tag("ci")
 final class AuthTest {
     private final OpenEtcd etcd = new OpenEtcd();
 

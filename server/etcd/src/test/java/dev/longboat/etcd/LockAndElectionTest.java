@@ -34,9 +34,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The services `Lock` and `Election`, as clients see them.
+@Tag("ci")
 final class LockAndElectionTest {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final LeaderRequest LEADER =

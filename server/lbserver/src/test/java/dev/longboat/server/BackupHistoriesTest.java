@@ -47,6 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Copies, rolled-back directories and empty servers beside the backups of a store, in real
 /// directories.
+@Tag("ci")
 final class BackupHistoriesTest {
     private static final StoreOptions OPTIONS =
             StoreOptions.builder().memoryBytes(32 << 20).ballastBytes(0).build();
@@ -348,7 +349,6 @@ final class BackupHistoriesTest {
     }
 
     @Test
-    @Tag("ci")
     void manySmallRounds_leaveFewPiecesInABackup() throws IOException {
         try (Store store = open("data")) {
             BackupSchedule schedule = schedule(store, "data");
@@ -402,7 +402,6 @@ final class BackupHistoriesTest {
     }
 
     @Test
-    @Tag("ci")
     void oneConfiguration_servesTheFirstDayAndTheDisaster() throws Exception {
         Path key = folder.resolve("key");
         BackupKey.create(key);

@@ -48,6 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Starts servers as an orchestrator does: from files, behind other names and addresses, and with
 /// health checks from the first moment.
+@Tag("ci")
 final class ContainerTest {
     private static final long PROCESS = ProcessHandle.current().pid();
 
@@ -148,7 +149,6 @@ final class ContainerTest {
     }
 
     @Test
-    @Tag("ci")
     void nodeWaitsForItsOwnName_andFindsAPeerThatComesBackAtAnotherAddress() throws IOException {
         SocketFactory plain = SocketFactory.getDefault();
         Path hosts = Path.of(file("hosts", ""));
@@ -179,7 +179,6 @@ final class ContainerTest {
     }
 
     @Test
-    @Tag("ci")
     void nodesWithOwnCertificates_areLiveWhileTheyWait_andReadyOnlyWithRoot() throws Exception {
         String own = ownCertificate();
         List<String> shared = List.of(
@@ -210,7 +209,6 @@ final class ContainerTest {
     }
 
     @Test
-    @Tag("ci")
     void clusterWithoutPasswordFile_getsARandomPassword_atItsFirstNode() throws Exception {
         List<String> shared = List.of(
                 "cluster",
@@ -239,7 +237,6 @@ final class ContainerTest {
     }
 
     @Test
-    @Tag("ci")
     void singleServer_takesRootsPasswordOnce_andItsPublicNamesAtEachStart() throws Exception {
         Path password = Files.writeString(folder.resolve("password"), PASSWORD + "\r\n", StandardCharsets.UTF_16);
         List<String> shared = List.of("secure", "true", "root-password-file", password.toString());
@@ -259,7 +256,6 @@ final class ContainerTest {
     }
 
     @Test
-    @Tag("ci")
     void publicName_opensMetricsAndTheConsole_toAProxy() throws Exception {
         try (RunningServer server = RunningServer.start(config("data", "public-name", "db.example,longboat"), "test")) {
             int port = server.web().orElseThrow().listening().port();
@@ -273,7 +269,6 @@ final class ContainerTest {
     }
 
     @Test
-    @Tag("ci")
     void idleConnections_keepNoProbeOut_whileThereIsNoStore() throws Exception {
         ServerConfig config = config("data");
         Listening listening = Listening.of(config);

@@ -50,6 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Goal: what etcd answers is answered, however little memory the connection has. Method: a whole
 /// server with the least budget, of which a connection may hold 3 MiB.
+@Tag("ci")
 final class EtcdSizesTest {
     private static final int KEYS = 40;
     private static final RangeRequest ALL = RangeRequest.newBuilder()
@@ -85,7 +86,6 @@ final class EtcdSizesTest {
     }
 
     @Test
-    @Tag("ci")
     void longRanges_waitForTheirTurn_andAreTheSameByGrpcAndJson() throws Exception {
         fill();
         List<Future<RangeResponse>> reads = new ArrayList<>();
@@ -209,7 +209,6 @@ final class EtcdSizesTest {
     }
 
     @Test
-    @Tag("ci")
     void sortsBeyondTheBudget_takeTurns() throws Exception {
         fill();
         RangeRequest sorted =
@@ -223,7 +222,6 @@ final class EtcdSizesTest {
     }
 
     @Test
-    @Tag("ci")
     void txn_deletes70000KeysAndPutsOne_forGood() throws Exception {
         for (int from = 0; from < 70_000; from += 5000) {
             server.store()

@@ -80,6 +80,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// process, each behind all services. The letters to a follower are held back, and its clock is
 /// moved. Callers without credentials are the guest, who may do everything.
 @Timeout(value = HangTimeout.TEST_SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("ci")
 final class ReplicaServicesTest {
     private static final Map<NodeId, ServedNode> NODES = new ConcurrentHashMap<>();
 
@@ -182,7 +183,6 @@ final class ReplicaServicesTest {
 
     /// The node recovers before it would cut its callers off, so nothing else ends the text's read.
     @Test
-    @Tag("ci")
     void readsThatWaitInVainForALeader_areRefused() throws Exception {
         follower.store().barrier().join();
         follower.hold();
@@ -431,7 +431,6 @@ final class ReplicaServicesTest {
 
     /// G4, C9. The leader commits these writes, and its answers are lost.
     @Test
-    @Tag("ci")
     void writeWhoseAnswerIsLost_isToldAsUnknown_byEveryService() {
         List<String> removed = List.of("lost/del", "lost/all", "lost/remove");
         removed.forEach(key -> leader.store().put(key, "value"));

@@ -52,6 +52,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs the nodes of a cluster in this process, with real sockets, and calls them as clients do.
+@Tag("ci")
 final class RunningNodeTest {
     /// An address of the loopback that only this process uses.
     private static final String HOST = host(ProcessHandle.current().pid());
@@ -190,7 +191,6 @@ final class RunningNodeTest {
     }
 
     @Test
-    @Tag("ci")
     void console_showsTheLimitOfLeasesOfTheSmallestMember() throws IOException {
         Machine small = new Machine(2, 256 << 20, 192 << 20, 4096);
         var first = begin("n1", Map.of(Setting.NODE, "n1", Setting.CLUSTER, LIST));
@@ -204,7 +204,6 @@ final class RunningNodeTest {
     }
 
     @Test
-    @Tag("ci")
     void clientThatIsGivenOneNode_readsItsOwnWritesAtAll() {
         List<RunningNode> three = three();
         ClientOptions options = TestClients.OPTIONS.spreading(Spreading.ALWAYS).freshness(Freshness.OWN_WRITES);
@@ -269,7 +268,6 @@ final class RunningNodeTest {
     }
 
     @Test
-    @Tag("ci")
     void wipedFounder_copiesTheStore_andServesItOnTheSamePorts() throws Exception {
         List<RunningNode> three = three();
         String formerId = three.getFirst().member().here().getId();
@@ -298,7 +296,6 @@ final class RunningNodeTest {
     }
 
     @Test
-    @Tag("ci")
     void secureCluster_growsByItsPrintedLines_andHasOneRootAndOneAuthority() throws Exception {
         RunningNode first = begin("n1", Map.of(Setting.NODE, "n1", Setting.CLUSTER, LIST, Setting.SECURE, "true"))
                 .join()
@@ -385,7 +382,6 @@ final class RunningNodeTest {
     }
 
     @Test
-    @Tag("ci")
     void nodeWithoutAMajority_saysOnItsStartScreenThatItDoesNotServe() throws ConfigException {
         three().forEach(RunningNode::close);
 

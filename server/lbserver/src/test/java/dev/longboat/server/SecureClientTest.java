@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The Java client speaks TLS with a server that it trusts. It says in a sentence why it cannot,
 /// and does not try again (K11).
+@Tag("ci")
 final class SecureClientTest {
     /// A client that tried again would hang.
     private static final ClientOptions PATIENT =
@@ -72,7 +73,6 @@ final class SecureClientTest {
     }
 
     @Test
-    @Tag("ci")
     void trustedServer_letsInWhoHasACertificateOrAPassword() throws Exception {
         try (RunningServer server = start(true)) {
             Path tls = folder.resolve("data/tls");

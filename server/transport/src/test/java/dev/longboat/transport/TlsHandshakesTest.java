@@ -24,10 +24,12 @@ import javax.net.ssl.SNIServerName;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Goal: handshakes that are never finished take a limited part of the memory, and keep nobody out.
 /// Method: strangers send the beginning of a first message, to a server that has room for ten.
+@Tag("ci")
 final class TlsHandshakesTest {
     private static final int BYTES = 4_000;
 

@@ -44,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 import reactor.core.publisher.Hooks;
 
 /// Strangers write frames of HTTP/2 by hand, to make the server hold the heads of requests (W6).
+@Tag("ci")
 final class GreedyHttp2Test {
     private static final Duration HOUR = Duration.ofHours(1);
     private static final int END_STREAM = 1;
@@ -167,7 +168,6 @@ final class GreedyHttp2Test {
     }
 
     @Test
-    @Tag("ci")
     void burstOfShortRequestsThatAreReset_endsItsConnection_whenThereIsNoRoom() throws Exception {
         try (OpenWeb web = open(HOUR);
                 Socket socket = connect(web)) {
@@ -202,7 +202,6 @@ final class GreedyHttp2Test {
 
     /// The heads are let in while they are short, and get their answers all at once.
     @Test
-    @Tag("ci")
     void unreadAnswersOfOnePart_forWhichThereIsNoRoom_areLimited() throws Exception {
         Site site = _ -> new Answer.Bytes(200, "text/plain", new byte[60_000], Map.of());
         try (OpenWeb web = open(HOUR, Map.of("/site", site));
@@ -257,7 +256,6 @@ final class GreedyHttp2Test {
     }
 
     @Test
-    @Tag("ci")
     void requestsThatAreGivenUpBeforeTheirBodies_leaveNothingInMemory() throws Exception {
         try (OpenWeb web = open(HOUR)) {
             try (Socket socket = connect(web)) {
@@ -296,7 +294,6 @@ final class GreedyHttp2Test {
     }
 
     @Test
-    @Tag("ci")
     void framesBehindAFullSocket_endTheirConnection_whenThereIsNoRoom() throws Exception {
         try (OpenWeb web = open(HOUR);
                 Socket socket = connect(web)) {
@@ -316,7 +313,6 @@ final class GreedyHttp2Test {
     }
 
     @Test
-    @Tag("ci")
     void streamWhoseResetCannotLeave_endsItsConnection() throws Exception {
         try (OpenWeb web = open(Duration.ofMillis(1));
                 Socket socket = connect(web)) {

@@ -40,10 +40,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests damage that no read meets. It is reported, and merges, backups and the freeing of space go
 /// on with everything else (E21).
+@Tag("ci")
 final class DamagePassedByTest {
     private static final Key ROTTEN = Key.of("rotten");
     private static final int KEYS = 60;

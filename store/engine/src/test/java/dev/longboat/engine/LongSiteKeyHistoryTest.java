@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What a site tells of a key with a long past. [SendingCostTest] counts what that costs.
+@Tag("ci")
 final class LongSiteKeyHistoryTest {
     private static final int ROUNDS = 1500;
     private static final Key KEY = Key.of("k");
@@ -76,7 +77,6 @@ final class LongSiteKeyHistoryTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    @Tag("ci")
     void feedOfManyKeysWithErases_tellsWhatIsLeft(boolean limitsVersions) {
         int others = 1024;
         try (Store busy = open(limitsVersions ? new Retention.Versions(4 * ROUNDS) : Retention.all())) {

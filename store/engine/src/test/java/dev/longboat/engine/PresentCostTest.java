@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /// Reading the present costs what is alive (E25). All history is kept, keys have scattered names,
 /// and the tests count the blocks that are fetched, from the cache or from the disk.
+@Tag("ci")
 final class PresentCostTest {
     private static final KeyRange JOBS = KeyRange.prefix("job/");
     private static final int ALIVE = 20;
@@ -68,7 +69,6 @@ final class PresentCostTest {
 
     @ParameterizedTest
     @EnumSource
-    @Tag("ci")
     void list_costsNoMoreThanGetsOfItsKeys_straightAfterTheDeletes_andAgainAfterAStart(Order order) {
         assertThat(list(View.NEWEST, order)).isEmpty();
         put(jobs(0, ALIVE + DEAD));
@@ -179,7 +179,6 @@ final class PresentCostTest {
     /// The backlog leaves more rows than a transaction may look at. Its puts lie in a table and its
     /// deletes in the memtable, so no block can be skipped.
     @Test
-    @Tag("ci")
     void transactionOnAnEmptiedQueue_letsOthersGoFirst_andIsCheapFromThenOn() {
         reopen(1 << 30);
         List<Key> backlog = jobs(1, TransactionBudget.ROWS_MAX / 2 + 5000);

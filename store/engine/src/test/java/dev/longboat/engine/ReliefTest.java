@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// When the quota or the disk runs short, compacted history goes before writes are refused, and no
 /// other history does.
+@Tag("ci")
 final class ReliefTest {
     private static final int CAPACITY_BYTES = 2 << 20;
     private static final TrimSettings A_DAY = new TrimSettings(Optional.of(Duration.ofDays(1)), true);
@@ -33,7 +34,6 @@ final class ReliefTest {
 
     @ParameterizedTest
     @CsvSource({"true, 0", "false, 0", "true, 1000000000000"})
-    @Tag("ci")
     void steadyWriter_thatCompacts_isNeverRefused_andKeepsItsNewestHistory(boolean byQuota, long gap) {
         try (Store store = open(byQuota, A_DAY)) {
             store.put("first", "stays");
@@ -82,7 +82,6 @@ final class ReliefTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    @Tag("ci")
     void fullStore_takesWritesAgain_afterADeleteAndACompactionAtItsRevision(boolean byQuota) {
         try (Store store = open(byQuota, A_DAY)) {
             fill(store, 1000);

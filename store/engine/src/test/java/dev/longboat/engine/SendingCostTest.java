@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Counts the blocks that a site reads to tell a key. A past that is twice as long may take about
 /// twice as many, and not four times.
+@Tag("ci")
 final class SendingCostTest {
     private static final int ROUNDS = 400;
     private static final Key KEY = Key.of("k");
@@ -46,7 +47,6 @@ final class SendingCostTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    @Tag("ci")
     void feedOfManyErasesBetweenVersions_readsBlocksInProportion(boolean limitsVersions) throws IOException {
         assertLinear(
                 limitsVersions ? MANY : Retention.all(), SendingCostTest::follow, SendingCostTest::eraseEveryOther);
@@ -173,7 +173,6 @@ final class SendingCostTest {
     }
 
     @Test
-    @Tag("ci")
     void scanOfManyLosersBelowManyErases_readsBlocksInProportion() throws IOException {
         assertLinear(Retention.all(), SendingCostTest::scan, (store, rounds) -> {
             IntStream.range(0, rounds).forEach(_ -> store.put("k", "wins"));
@@ -217,7 +216,6 @@ final class SendingCostTest {
 
     /// Each merge reads the key, and so would pass a row for each erase before it.
     @Test
-    @Tag("ci")
     void newSiteThatGetsManyErasesAboveAVersion_findsItInFewSteps() throws IOException {
         try (Store old = open(Retention.all());
                 Store young = open(Retention.all())) {
@@ -236,7 +234,6 @@ final class SendingCostTest {
     }
 
     @Test
-    @Tag("ci")
     void scanOfManyLeasedVersionsBelowManyErases_readsBlocksInProportion() throws IOException {
         assertLinear(Retention.all(), SendingCostTest::scan, (store, rounds) -> {
             Optional<Operation.Grant> lease = Optional.of(new Operation.Grant(7, 60_000));

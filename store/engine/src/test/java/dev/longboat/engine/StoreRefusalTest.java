@@ -18,10 +18,12 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A directory that cannot be opened is refused with an error that names the file and the reason,
 /// and it stays as it was, byte for byte (E7).
+@Tag("ci")
 final class StoreRefusalTest {
     private final SmallStore small = SmallStore.make();
 

@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// A store gives its space back. What is overwritten, purged or trimmed leaves the disk, and
 /// everything that can be seen stays (E9). The sizes are those of all files on a simulated disk.
+@Tag("ci")
 final class StoreSpaceTest {
     private static final int KEYS = 400;
     private static final int OVERWRITES = Effort.of(5, 20);
@@ -55,7 +56,6 @@ final class StoreSpaceTest {
             .build();
 
     @Test
-    @Tag("ci")
     void overwriting_keepsTheDirectoryNearWhatLives() {
         Seeds.of(StoreSpaceTest.class).run(2, seed -> {
             Samples samples = new Samples(seed);
@@ -80,7 +80,6 @@ final class StoreSpaceTest {
     }
 
     @Test
-    @Tag("ci")
     void purgedAndTrimmed_leavesTheDisk() {
         Seeds.of(StoreSpaceTest.class).run(2, seed -> {
             Samples samples = new Samples(seed);
@@ -116,7 +115,6 @@ final class StoreSpaceTest {
     /// notice it by itself.
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    @Tag("ci")
     void purge_freesItsRoom_beforeAPutMustBeRefused(boolean byQuota) throws IOException {
         SimDisk disk = new SimDisk();
         StoreOptions.Builder options = OPTIONS.toBuilder().ballastBytes(1 << 20);
@@ -200,7 +198,6 @@ final class StoreSpaceTest {
 
     /// The upload stands for whatever takes room for a while, such as the old files of a reader.
     @Test
-    @Tag("ci")
     void storeThatHasExceededItsQuotaForAWhile_takesPutsAgain_whenItIsBackBelow() {
         SimDisk disk = new SimDisk();
         long whole;

@@ -14,10 +14,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Many readers at once see the same as a single one, even while the cache evicts entries (T9) and
 /// the table is closed (T8).
+@Tag("ci")
 final class ConcurrencyTest {
     private static final int THREADS = 6;
 

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// The scenes and jobs of `lbbench aged` at a small size, and how their figures are judged.
+@Tag("ci")
 final class AgedExperimentTest {
     @RegisterExtension
     static final EtcdExtension SERVER = new EtcdExtension();
@@ -23,7 +24,6 @@ final class AgedExperimentTest {
 
     @ParameterizedTest
     @EnumSource
-    @Tag("ci")
     void jobs_acceptTheirScene_andNoticeAKeyThatShouldBeDead(AgedScene scene) {
         AgedKeys keys = scene.keys("/scenes/", 600);
         try (EtcdKvClient client = new EtcdKvClient(port)) {

@@ -22,6 +22,7 @@ import picocli.CommandLine.Model.OptionSpec;
 /// Plants each kind of change in a small sample, and checks that the gate reports exactly the
 /// incompatible ones. A row has the text that is replaced, its replacement, and a part of the fact
 /// that must be reported, if any.
+@Tag("ci")
 final class InterfaceChangesTest {
     private static final String JAVA = """
             package dev.longboat.sample;
@@ -92,14 +93,12 @@ final class InterfaceChangesTest {
             void hear();              | void hear(); default void end() {}  |
             // more                   | public void more() {}               |
             """)
-    @Tag("ci")
     void java_changed_isReportedUnlessOnlyAdded(String from, String to, @Nullable String fact, @TempDir Path scratch)
             throws Exception {
         check(JAVA, from, to, fact, source -> java(scratch, source, "public void stay() {}"));
     }
 
     @Test
-    @Tag("ci")
     void javaTypeThatIsOnlyExposed_changed_isReported(@TempDir Path scratch) throws Exception {
         check("public void stay() {}", "stay", "go", "Exposed: void stay()", members -> java(scratch, JAVA, members));
     }

@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Recipes are read as a reader would, and a step that goes wrong fails its test.
+@Tag("ci")
 final class RecipeShellTest {
     @TempDir
     private Path directory;

@@ -24,10 +24,12 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.zip.DeflaterOutputStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Sends compressed requests, as a client does whose channel is set to that.
+@Tag("ci")
 final class RequestCompressionTest {
     private final OpenService service;
     private final LongboatGrpc.LongboatBlockingStub gzip;

@@ -55,6 +55,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Goal: a client that sends half a request, or does not read its answers, uses up only its own
 /// share and is cut off in the end (G8), and other clients are not affected (G3). Method: two
 /// connections to a small budget, and calls of `look()` instead of time that passes.
+@Tag("ci")
 final class SilentCallersTest {
     private static final int MIB = 1 << 20;
 
@@ -270,7 +271,6 @@ final class SilentCallersTest {
 
     /// Each of its pieces keeps a whole segment of the journal, with all the garbage in it.
     @Test
-    @Tag("ci")
     void uploadThatDrips_endsWhenTheStoreNeedsTheRoom(@TempDir Path directory) {
         try (OpenService small = withQuota(directory)) {
             Unread<SetStreamRequest, ?> upload =
@@ -294,13 +294,11 @@ final class SilentCallersTest {
     }
 
     @Test
-    @Tag("ci")
     void rangeThatIsReadSlowly_endsWhenTheStoreNeedsItsFiles(@TempDir Path directory) {
         endsWhenTheStoreNeedsItsFiles(directory, this::range);
     }
 
     @Test
-    @Tag("ci")
     void watchThatIsReadSlowly_endsWhenTheStoreNeedsItsFiles(@TempDir Path directory) {
         WatchRequest request = WatchRequest.newBuilder()
                 .setPrefix(bytes("r"))
