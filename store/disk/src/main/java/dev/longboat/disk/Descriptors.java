@@ -24,6 +24,12 @@ record Descriptors(Path process) {
         return new Descriptors(Path.of("/proc/" + pid));
     }
 
+    /// Whether the process has a thread with this id. Threads and processes draw their ids from one
+    /// range, and `/proc` shows the same descriptors under each of them.
+    boolean hasThread(long id) {
+        return Files.exists(process.resolve("task/" + id));
+    }
+
     /// Whether the process has `file` open for writing.
     boolean writeTo(Path file) throws IOException {
         return !on(

@@ -104,7 +104,7 @@ final class LockFile implements Closeable {
         } catch (OverlappingFileLockException _) {
             throw heldHere(shown);
         }
-        Optional<Long> other = owner().filter(pid -> pid != PID);
+        Optional<Long> other = owner().filter(pid -> pid != PID && !Descriptors.OWN.hasThread(pid));
         if (first == null
                 || held == null
                 || (other.isPresent() && Descriptors.of(other.get()).writeTo(path))) {

@@ -56,6 +56,18 @@ final class ProcessLocksTest {
     }
 
     @Test
+    void directory_whoseLastOwnerHadTheIdOfOneOfOurThreads_opens() throws Exception {
+        DataDirectory.open(root).close();
+        Path thread = Files.readSymbolicLink(Path.of("/proc/thread-self")).getFileName();
+        Files.writeString(root.resolve("LOCK"), thread + "\n");
+        try (DataDirectory _ = DataDirectory.open(root)) {
+            assertThat(Files.readString(root.resolve("LOCK")))
+                    .isEqualTo(ProcessHandle.current().pid() + "\n")
+                    .isNotEqualTo(thread + "\n");
+        }
+    }
+
+    @Test
     @Tag("ci")
     void directory_heldHere_isRefusedToAnotherProcess_evenAfterASecondTryHere() throws Exception {
         try (DataDirectory _ = DataDirectory.open(root)) {
