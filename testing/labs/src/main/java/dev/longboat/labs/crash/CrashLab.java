@@ -51,8 +51,8 @@ public final class CrashLab {
     /// Makes all rounds, or ends with the first that finds a violation.
     public Findings run() throws IOException, InterruptedException {
         try {
-            while (findings.rounds() < rounds && findings.isClean()) {
-                roundsOfAStore(Math.min(plan.roundsPerStore, rounds - findings.rounds()));
+            while (goesOn()) {
+                roundsOfAStore();
             }
         } catch (IOException e) {
             if (findings.isClean()) {
@@ -63,13 +63,17 @@ public final class CrashLab {
         return findings;
     }
 
-    private void roundsOfAStore(int count) throws IOException, InterruptedException {
+    private boolean goesOn() {
+        return findings.rounds() < rounds && findings.isClean() && plan.hasTimeFor(findings);
+    }
+
+    private void roundsOfAStore() throws IOException, InterruptedException {
         volume.renew();
         findings.store();
         List<Workload> each =
                 IntStream.range(0, plan.clients).mapToObj(workload).toList();
         try (WorkerPool pool = new WorkerPool(subject, each, random, findings.tally())) {
-            for (int i = 0; i < count && findings.isClean(); i++) {
+            for (int i = 0; i < plan.roundsPerStore && goesOn(); i++) {
                 round(pool);
             }
             end(pool);

@@ -65,7 +65,7 @@ public final class FullDisk {
     /// Makes all rounds, or ends with the first that finds a violation.
     public Findings run() throws IOException, InterruptedException {
         try {
-            while (findings.rounds() < plan.rounds && findings.isClean()) {
+            while (findings.rounds() < plan.rounds && findings.isClean() && plan.hasTimeFor(findings)) {
                 if (findings.rounds() % plan.roundsPerStore == 0) {
                     disk.renew();
                     findings.store();

@@ -70,7 +70,7 @@ public final class Interrupts {
     public Findings run() throws IOException, InterruptedException {
         volume.renew();
         findings.store();
-        while (findings.rounds() < plan.rounds && findings.isClean()) {
+        while (findings.rounds() < plan.rounds && findings.isClean() && plan.hasTimeFor(findings)) {
             findings.round();
             try {
                 round(findings.rounds() % ROUNDS_PER_INTERRUPTED_OPENING == 0);

@@ -72,9 +72,6 @@ public final class HostileLab implements Callable<Integer> {
     @Option(names = "--busy", description = "Judge times even if other programs use the processors.")
     private boolean busy;
 
-    @Option(names = "--minutes", paramLabel = "N", description = "Begin no round after this time (default: any time).")
-    private int minutes = (int) Duration.ofDays(365).toMinutes();
-
     @Mixin
     private Plan plan = new Plan();
 
@@ -90,10 +87,9 @@ public final class HostileLab implements Callable<Integer> {
                 .toList();
         return new Trial("Hostile clients", plan).runAlone(missing(), _ -> {
             Findings findings = new Findings("Longboat");
-            long end = System.nanoTime() + Duration.ofMinutes(minutes).toNanos();
             try (Volume volume = new PlainVolume()) {
                 for (AbuseScenario scenario : scenarios) {
-                    if (System.nanoTime() < end) {
+                    if (plan.hasTimeFor(findings)) {
                         run(scenario, volume, findings);
                     }
                 }

@@ -22,6 +22,7 @@ public final class Findings {
     private final Tally tally = new Tally();
     private final Map<String, Long> counts = new LinkedHashMap<>();
     private final Map<String, Durations> times = new LinkedHashMap<>();
+    private final long startNanos = System.nanoTime();
     private int rounds;
 
     public Findings(String subject) {
@@ -56,6 +57,10 @@ public final class Findings {
 
     public int rounds() {
         return rounds;
+    }
+
+    Duration elapsed() {
+        return Duration.ofNanos(System.nanoTime() - startNanos);
     }
 
     /// Returns the median time from the start of a server to its first served read.

@@ -1,5 +1,6 @@
 package dev.longboat.labs.run;
 
+import java.time.Duration;
 import dev.longboat.rig.Peer;
 import java.util.List;
 import picocli.CommandLine.Option;
@@ -9,6 +10,9 @@ import picocli.CommandLine.Option;
 public final class Plan {
     @Option(names = "--rounds", paramLabel = "N", description = "Faults under load (default ${DEFAULT-VALUE}).")
     public int rounds = 100;
+
+    @Option(names = "--minutes", paramLabel = "N", description = "Begin no round after this time (default: any time).")
+    private int minutes = (int) Duration.ofDays(365).toMinutes();
 
     @Option(names = "--clients", paramLabel = "N", description = "Clients at once (default ${DEFAULT-VALUE}).")
     public int clients = 4;
@@ -41,6 +45,11 @@ public final class Plan {
     /// Returns the other servers to test.
     List<Subject> peers() {
         return peers.stream().<Subject>map(Subject.Other::new).toList();
+    }
+
+    /// Whether the subject of these findings has time for another round.
+    public boolean hasTimeFor(Findings findings) {
+        return findings.elapsed().toMinutes() < minutes;
     }
 
     /// Returns how many rounds a subject gets.

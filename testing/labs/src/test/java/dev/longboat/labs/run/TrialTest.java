@@ -2,6 +2,7 @@ package dev.longboat.labs.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import picocli.CommandLine;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -24,6 +25,13 @@ final class TrialTest {
     void findingsOfNoFault_areNoSuccess() throws Exception {
         assertThat(trial.run(Optional.empty(), subject -> new Findings(subject.name())))
                 .isEqualTo(77);
+    }
+
+    @Test
+    void minutes_limitTheRounds() {
+        Findings findings = new Findings("Longboat");
+        assertThat(new Plan().hasTimeFor(findings)).isTrue();
+        assertThat(CommandLine.populateCommand(new Plan(), "--minutes=0").hasTimeFor(findings)).isFalse();
     }
 
     @Test
