@@ -189,6 +189,16 @@ final class BackupScheduleTest {
     }
 
     @Test
+    void storeThatIsClosedForASnapshot_isNoFailure() {
+        schedule.step();
+        change();
+        store.close();
+        clock.advance(Duration.ofSeconds(5));
+        schedule.step();
+        assertThat(status).isEqualTo(new BackupStatus(status.takenMillis(), 0, false));
+    }
+
+    @Test
     void backups_areTakenWhenDue_alsoAcrossARestart() throws IOException {
         schedule.step();
         long first = clock.wallMillis();

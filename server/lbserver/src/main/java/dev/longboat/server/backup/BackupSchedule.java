@@ -1,5 +1,6 @@
 package dev.longboat.server.backup;
 
+import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.NotLeadingException;
 import dev.longboat.backup.Image;
 import dev.longboat.backup.internal.BackupIndex;
@@ -139,7 +140,7 @@ public final class BackupSchedule {
                     : failed(Level.WARNING, "somebody else has published a backup meanwhile");
         } catch (IOException | RuntimeException e) {
             Throwable cause = e instanceof CompletionException && e.getCause() != null ? e.getCause() : e;
-            if (cause instanceof NotLeadingException) {
+            if (cause instanceof NotLeadingException || cause instanceof StoreClosedException) {
                 return withoutLeader();
             }
             return failed(Level.WARNING, "the backup has failed: " + FileErrors.describe(cause));
@@ -147,6 +148,7 @@ public final class BackupSchedule {
     }
 
     /// The next backup must follow an election at once, so there is no growing pause.
+    /// A node also closes its store when a snapshot replaces it.
     private long withoutLeader() {
         choice.forgetWait();
         if (nowMillis() - ledMillis >= ELECTION_MILLIS) {
