@@ -53,8 +53,9 @@ final class BackupScheduleTest {
 
     private final SimClock clock = new SimClock();
 
+    private final SimDisk disk = new SimDisk();
     private final Store store = Store.open(
-            new StorePorts(new SimDisk(), clock, new SimRandomness(1), false),
+            new StorePorts(disk, clock, new SimRandomness(1), false),
             StoreOptions.tiny().toBuilder()
                     .retention(new Retention.Versions(1))
                     .quotaBytes(5 << 20)
@@ -439,7 +440,23 @@ final class BackupScheduleTest {
 
     @Test
     @Tag("ci")
+    void slowBucket_takesNoneOfTheQuota_andGetsItsBackup() throws IOException {
+        write("old/", 3000);
+        long revision = store.revision();
+        duringNextUpload = () -> {
+            write("old/", 0);
+            write("new/", 2000);
+        };
+        schedule.step();
+        assertThat(store.statistics().keys()).isEqualTo(2000);
+        assertThat(status.failures()).isZero();
+        assertThat(verifyNewest().revision()).isEqualTo(revision);
+    }
+
+    @Test
+    @Tag("ci")
     void bucketThatHangs_holdsUpNoWrite_andKeepsNoFilesThatTheStoreNeeds() throws IOException {
+        disk.capacityBytes(6 << 20);
         write("old/", 3000);
         duringNextUpload = () -> {
             write("old/", 0);

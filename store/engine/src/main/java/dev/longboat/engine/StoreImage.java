@@ -25,6 +25,7 @@ import dev.longboat.manifest.ManifestEdit;
 import dev.longboat.manifest.ManifestFile;
 import dev.longboat.manifest.ManifestState;
 import dev.longboat.table.Table;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -69,7 +70,7 @@ final class StoreImage implements MarkedImage.Source {
     private static final int TRIES_MAX = 3;
 
     private final OpenStore store;
-    private final TableSet held;
+    private final List<LiveTable> tables;
     private final SegmentPins.Range pinned;
     private final ManifestState state;
     private final Map<String, ByteBuffer> made = new LinkedHashMap<>();
@@ -91,7 +92,7 @@ final class StoreImage implements MarkedImage.Source {
             OpenStore store, TableSet held, SegmentPins.Range pinned, ManifestState live, Position durable, Plan plan)
             throws IOException {
         this.store = store;
-        this.held = held;
+        this.tables = held.tables();
         this.pinned = pinned;
         ChainedSegment last = live.segments().getLast();
         int end = durable.segment() == last.id() ? durable.offset() : JournalFiles.FIRST_FRAME_OFFSET;
@@ -112,6 +113,7 @@ final class StoreImage implements MarkedImage.Source {
         }
         make(MANIFEST, ManifestFile.whole(id(), 1, state));
         this.reached = RevisionScan.of(disk(), id(), state, plan.earlier());
+        tables.forEach(LiveTable::pinFile);
     }
 
     /// Takes an image of what a store or a replica has committed.
@@ -130,6 +132,14 @@ final class StoreImage implements MarkedImage.Source {
     @Override
     public BackupMark mark() {
         return Objects.requireNonNull(ancestry).mark(reached);
+    }
+
+    /// Whether it keeps files that the store has given up and needs to have deleted.
+    boolean isInTheWay() {
+        return !closed
+                && store.space().isHinderedByCopies()
+                && (tables.stream().anyMatch(LiveTable::isRetired)
+                        || store.pins().isRetired(segments(state)));
     }
 
     /// How far the image reaches.
@@ -225,8 +235,7 @@ final class StoreImage implements MarkedImage.Source {
             boolean taken = false;
             try (SegmentPins.Range _ = store.pins().pinFrom(1)) {
                 ManifestState live = store.manifest().state();
-                List<Integer> segments =
-                        live.segments().stream().map(ChainedSegment::id).toList();
+                List<Integer> segments = segments(live);
                 Position durable = store.journal().durable();
                 if (tables(set).equals(tables(live))
                         && !store.pins().isRetired(segments)
@@ -241,11 +250,15 @@ final class StoreImage implements MarkedImage.Source {
             } finally {
                 if (!taken) {
                     pinned.close();
-                    store.state().release(set);
                 }
+                store.state().release(set);
             }
             Thread.onSpinWait();
         }
+    }
+
+    private static List<Integer> segments(ManifestState state) {
+        return state.segments().stream().map(ChainedSegment::id).toList();
     }
 
     private static Set<Long> tables(TableSet set) {
@@ -394,7 +407,7 @@ final class StoreImage implements MarkedImage.Source {
     }
 
     private LiveTable tableOf(ImageFile file) {
-        return held.tables().stream()
+        return tables.stream()
                 .filter(table -> Table.nameOf(table.entry().id()).equals(file.name()))
                 .findFirst()
                 .orElseThrow();
@@ -413,13 +426,13 @@ final class StoreImage implements MarkedImage.Source {
             return;
         }
         closed = true;
-        try {
-            letGo();
+        try (pinned;
+                Closeable _ = this::letGo) {
+            for (LiveTable table : tables) {
+                table.unpinFile();
+            }
         } catch (IOException e) {
             throw Failures.ofRead(e);
-        } finally {
-            pinned.close();
-            store.state().release(held);
         }
     }
 }

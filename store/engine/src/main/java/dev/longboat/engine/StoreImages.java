@@ -32,6 +32,12 @@ public final class StoreImages {
         return image;
     }
 
+    /// Whether an image of this class keeps old files while the disk is short or a vacuum waits.
+    /// Such files do not count towards the quota.
+    public static boolean isInTheWay(Image image) {
+        return image instanceof StoreImage ours && ours.isInTheWay();
+    }
+
     /// Returns the index of the last entry in the last image.
     public long lastEntry() {
         return last.orElseThrow().index();

@@ -1,7 +1,7 @@
 package dev.longboat.server.backup;
 
-import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.NotLeadingException;
+import dev.longboat.api.StoreClosedException;
 import dev.longboat.backup.Image;
 import dev.longboat.backup.internal.BackupIndex;
 import dev.longboat.backup.internal.BackupListing;
@@ -93,7 +93,7 @@ public final class BackupSchedule {
         this.log = new BackupLog(clock, listener);
         this.place = new BackupConnection(opener, clock);
         this.images = new StoreImages(origin.store());
-        this.source = new RevocableImage(origin.store(), images);
+        this.source = new RevocableImage(images);
         this.lineage = new Lineage(origin, images, place, log);
         this.choice = new SenderChoice(origin, place, clock);
         this.upkeep = new BackupUpkeep(origin.store(), new BackupConnection(opener, clock), keep, clock, log);

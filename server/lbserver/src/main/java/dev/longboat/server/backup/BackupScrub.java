@@ -53,7 +53,7 @@ final class BackupScrub {
 
     /// @param random orders the pieces, so that a server which often restarts reaches all of them
     BackupScrub(Store store, ObjectStore place, Random random, BackupLog log) {
-        this.source = new RevocableImage(store, new StoreImages(store));
+        this.source = new RevocableImage(new StoreImages(store));
         this.place = place;
         this.random = random;
         this.log = log;

@@ -4,8 +4,6 @@ import dev.longboat.api.BackupException;
 import dev.longboat.api.ScrubFinding;
 import dev.longboat.backup.Image;
 import dev.longboat.backup.ImageFile;
-import dev.longboat.engine.Snapshot;
-import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreImages;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -20,21 +18,17 @@ import org.jspecify.annotations.Nullable;
 /// and never while a piece is sent. Lifetime: keeps the store's files from [#take] until it is
 /// closed or revoked.
 final class RevocableImage implements Image {
-    private final Store store;
+
     private final StoreImages images;
 
     /// It is fair, so that a sender who never has to wait cannot keep out the other thread.
     private final ReentrantLock lock = new ReentrantLock(true);
 
-    /// Keeps the same files as the image, and can tell whether the store needs their space.
-    private @Nullable Snapshot snapshot;
-
     private @Nullable Image image;
     private String revocation = "";
     private volatile boolean isStopped;
 
-    RevocableImage(Store store, StoreImages images) {
-        this.store = store;
+    RevocableImage(StoreImages images) {
         this.images = images;
     }
 
@@ -45,12 +39,8 @@ final class RevocableImage implements Image {
             if (isStopped) {
                 throw new BackupException("the server stops");
             }
-            snapshot = store.snapshot();
             image = images.take(isIncremental);
             return this;
-        } catch (RuntimeException e) {
-            close();
-            throw e;
         } finally {
             lock.unlock();
         }
@@ -103,7 +93,7 @@ final class RevocableImage implements Image {
     void revokeIfInTheWay() {
         lock.lock();
         try {
-            if (snapshot != null && snapshot.isInTheWay()) {
+            if (image != null && StoreImages.isInTheWay(image)) {
                 revoke("it was given up, because the store needs the space of the files that waited to be sent");
             }
         } finally {
@@ -124,10 +114,8 @@ final class RevocableImage implements Image {
 
     private void revoke(String reason) {
         lock.lock();
-        try (Snapshot _ = snapshot;
-                Image _ = image) {
+        try (Image _ = image) {
             revocation = reason;
-            snapshot = null;
             image = null;
         } finally {
             lock.unlock();

@@ -1,7 +1,7 @@
 package dev.longboat.labs.run;
 
-import java.time.Duration;
 import dev.longboat.rig.Peer;
+import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine.Option;
 

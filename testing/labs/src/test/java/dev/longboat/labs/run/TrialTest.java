@@ -2,9 +2,9 @@ package dev.longboat.labs.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import picocli.CommandLine;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
 
 /// Tests that the exit code distinguishes a run without violations, a run with violations, and a
 /// laboratory that did not run (F3).
@@ -31,7 +31,8 @@ final class TrialTest {
     void minutes_limitTheRounds() {
         Findings findings = new Findings("Longboat");
         assertThat(new Plan().hasTimeFor(findings)).isTrue();
-        assertThat(CommandLine.populateCommand(new Plan(), "--minutes=0").hasTimeFor(findings)).isFalse();
+        assertThat(CommandLine.populateCommand(new Plan(), "--minutes=0").hasTimeFor(findings))
+                .isFalse();
     }
 
     @Test

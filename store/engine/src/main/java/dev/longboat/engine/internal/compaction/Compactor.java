@@ -128,7 +128,7 @@ public final class Compactor implements WorkerDriver.Work {
             if (collector.retire(set)) {
                 return true;
             }
-            space.noteKeptByReaders(collector.bytesKeptByReaders(set));
+            space.noteKept(collector.bytesKeptByReaders(set), collector.bytesKeptByCopies());
             Reach reach = state.reach();
             boolean hasManyRuns = set.runs().size() > CompactionPicker.RUNS_MAX && reclaimer.hasWork();
             if ((hasManyRuns && compact(set, reach, Set.of(), false, pace))
@@ -141,7 +141,8 @@ public final class Compactor implements WorkerDriver.Work {
             }
             boolean isTight = pressed || space.isTight();
             Set<Integer> kept = !pressed && isTight ? collector.segmentsOfReaders() : Set.of();
-            Set<Integer> victims = collector.victims(set, pressed, kept, space.bytesForMoves(), isTight);
+            Set<Integer> victims =
+                    collector.victims(set, pressed, kept, space.bytesForMoves(), isTight && !space.isLimitedByQuota());
             boolean hasWorked = compact(set, reach, victims, pressed, pace)
                     || (!victims.isEmpty() && compact(set, reach, Set.of(), pressed, pace))
                     || (pressed && (earlySeal.step(set, space.roomBytes()) || shortenHistory(set, reach, pace)))

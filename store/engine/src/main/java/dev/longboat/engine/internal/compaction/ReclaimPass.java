@@ -212,10 +212,10 @@ final class ReclaimPass {
                 .filter(segment -> !parts.pins().isKeptAsBacklog(segment.id()))
                 .toList();
         long bytesLeft = old.stream().mapToLong(ChainedSegment::end).sum();
-        Set<Integer> victims = collector.victimsAmong(set, old, parts.space().headroomBytes() / 2);
+        Set<Integer> victims = collector.victimsAmong(set, old, parts.space().headroomBytes() / 2, awaitsCopies());
         if (victims.isEmpty() && !collector.hasEmptied(set, old)) {
             // One segment at a time may take the store beyond its quota, while writes stall.
-            victims = collector.victimsAmong(set, old, parts.space().roomBytes()).stream()
+            victims = collector.victimsAmong(set, old, parts.space().roomBytes(), awaitsCopies()).stream()
                     .limit(1)
                     .collect(Collectors.toSet());
         }
@@ -230,13 +230,18 @@ final class ReclaimPass {
         return awaitDeletion(set, old, bytesLeft);
     }
 
+    /// The files that copies keep take none of the quota.
+    private boolean awaitsCopies() {
+        return goal == Goal.EVERYTHING || !parts.space().isLimitedByQuota();
+    }
+
     private boolean awaitDeletion(TableSet set, List<ChainedSegment> old, long bytesLeft) throws IOException {
         if (old.stream().anyMatch(segment -> parts.pins().hasEntries(segment.id()))) {
             return await(bytesLeft, "waits until another node has fetched old entries");
         }
         if (old.stream().anyMatch(segment -> parts.pins().isPinned(segment.id()))
                 || parts.collector().hasEmptied(set, old)
-                || parts.collector().isFileKeptBelow(firstNewSegment)
+                || (awaitsCopies() && parts.collector().isFileKeptBelow(firstNewSegment, firstNewTable))
                 || parts.collector().isTableHeldBelow(firstNewTable)) {
             return await(bytesLeft, "waits for reads, uploads or backups that have begun earlier");
         }

@@ -186,7 +186,7 @@ final class Relief {
         for (Memtable memtable : set.memtables()) {
             bytes += memtable.tableBytes() + SegmentCollector.sum(memtable.bytesPerSegment());
         }
-        return 1 - TARGET_SHARE * shortage.measure() / Math.max(1, bytes);
+        return 1 - TARGET_SHARE * (shortage.measure() + parts.space().headroomTakenByCopies()) / Math.max(1, bytes);
     }
 
     /// Begins to give up a share of the changes above the horizon of the last pass, as far as they

@@ -76,11 +76,11 @@ public final class SegmentCollector {
     /// again.
     private final Map<Integer, Set<Long>> stubborn = new HashMap<>();
 
-    /// Tables that merges have retired, and that readers may still hold.
+    /// Tables that merges have retired, and that readers or copies may still keep.
     private final List<LiveTable> retired = new ArrayList<>();
 
     /// Segments that have left the chain, and whose files a copy of the store still needs.
-    private final Set<Integer> undeleted = new LinkedHashSet<>();
+    private final Set<ChainedSegment> undeleted = new LinkedHashSet<>();
 
     /// The bytes that have been chosen to move out of each segment that readers still keep.
     private final Map<Integer, Long> movedFromKept = new HashMap<>();
@@ -110,8 +110,9 @@ public final class SegmentCollector {
     /// @return whether any segment was taken out
     boolean retire(TableSet set) throws IOException {
         journal.segmentBytes(Math.max(SEGMENT_BYTES_LEAST, liveBytes(set) / SEGMENTS_LEAST));
+        List<ChainedSegment> applied = applied();
         List<Integer> taken =
-                pins.retire(applied().stream().map(ChainedSegment::id).toList());
+                pins.retire(applied.stream().map(ChainedSegment::id).toList());
         if (taken.isEmpty()) {
             return deleteFiles();
         }
@@ -122,25 +123,26 @@ public final class SegmentCollector {
             throw e;
         }
         pauseNanos = Math.min(pauseNanos, PAUSE_NANOS_MIN);
-        undeleted.addAll(taken);
+        applied.stream().filter(segment -> taken.contains(segment.id())).forEach(undeleted::add);
         deleteFiles();
         return true;
     }
 
-    /// Whether the file of a retired segment before this one is kept for a copy.
-    boolean isFileKeptBelow(int first) {
-        return undeleted.stream().anyMatch(segment -> segment < first);
+    /// Whether the file of a retired segment or table with a lower id than these is still kept.
+    boolean isFileKeptBelow(int segment, long table) {
+        return undeleted.stream().anyMatch(old -> old.id() < segment)
+                || retired.stream().anyMatch(old -> old.entry().id() < table && old.isFilePinned());
     }
 
     /// Deletes the files of retired segments that no copy needs, and says if there were any.
     private boolean deleteFiles() {
-        List<Integer> free = undeleted.stream()
-                .filter(segment -> !pins.isBeingCopied(segment))
+        List<ChainedSegment> free = undeleted.stream()
+                .filter(segment -> !pins.isBeingCopied(segment.id()))
                 .toList();
-        for (int segment : free) {
+        for (ChainedSegment segment : free) {
             undeleted.remove(segment);
             try {
-                journal.delete(segment);
+                journal.delete(segment.id());
             } catch (IOException e) {
                 LOGGER.log(
                         System.Logger.Level.WARNING, "a segment's file stays until the next start: " + e.getMessage());
@@ -167,15 +169,26 @@ public final class SegmentCollector {
     /// Returns how many bytes readers keep on the disk: the retired tables that they hold, and the
     /// segments to which only these refer.
     long bytesKeptByReaders(TableSet set) {
-        retired.removeIf(table -> !table.isHeld());
-        long bytes =
-                retired.stream().mapToLong(table -> table.entry().fileBytes()).sum();
+        retired.removeIf(table -> !table.isFilePinned());
+        long bytes = retired.stream()
+                .filter(LiveTable::isHeld)
+                .mapToLong(table -> table.entry().fileBytes())
+                .sum();
         Set<Integer> segments = segmentsOfReaders();
         segments.removeAll(live(set).keySet());
         for (ChainedSegment segment : applied()) {
             bytes += segments.contains(segment.id()) ? segment.end() : 0;
         }
         return bytes;
+    }
+
+    /// Returns the size of the old files that only copies keep.
+    long bytesKeptByCopies() {
+        return undeleted.stream().mapToLong(ChainedSegment::end).sum()
+                + retired.stream()
+                        .filter(table -> table.isFilePinned() && !table.isHeld())
+                        .mapToLong(table -> table.entry().fileBytes())
+                        .sum();
     }
 
     /// Returns the segments to which the retired tables of readers refer.
@@ -199,7 +212,7 @@ public final class SegmentCollector {
     /// @param kept segments whose room may not come back soon, so that little is moved out of them
     /// @param roomBytes how many bytes may be written before any are freed. Moved values get three
     ///     quarters at most, because they take several merges, and others write meanwhile
-    /// @param isTight whether space is too scarce for moves out of files that a copy keeps
+    /// @param isTight whether the disk is too full for moves out of files that a copy keeps
     Set<Integer> victims(TableSet set, boolean pressed, Set<Integer> kept, long roomBytes, boolean isTight) {
         movedFromKept.keySet().retainAll(kept);
         return victims(
@@ -214,9 +227,11 @@ public final class SegmentCollector {
 
     /// Chooses victims among these segments, however much of them is live. The one with the least
     /// live bytes comes first.
-    Set<Integer> victimsAmong(TableSet set, List<ChainedSegment> segments, long roomBytes) {
+    ///
+    /// @param awaitsCopies whether a move pays only when copies have let go of the file
+    Set<Integer> victimsAmong(TableSet set, List<ChainedSegment> segments, long roomBytes, boolean awaitsCopies) {
         // A copy may take long, so nothing more leaves its files before earlier moves have paid.
-        boolean waits = hasEmptied(set, segments) || !undeleted.isEmpty();
+        boolean waits = awaitsCopies && (hasEmptied(set, segments) || !undeleted.isEmpty());
         return victims(
                 set,
                 segments,

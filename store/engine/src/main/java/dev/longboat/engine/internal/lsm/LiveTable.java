@@ -12,12 +12,14 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// A table file that may still be read. It counts the table sets and flushed memtables that hold
 /// it. When the last one lets go, the file is closed. If a synced manifest edit has retired it
-/// (E4), it is also deleted, as [ReleasedTables] says. Until then it pins the segments of the
-/// journal to which its rows refer.
+/// (E4), it is also deleted, as [ReleasedTables] says. While it is held, it pins the segments of
+/// the journal to which its rows refer. A copy of the store keeps only the file, so that these
+/// segments can leave the chain and the quota.
 ///
 /// Safe for concurrent use.
 public final class LiveTable {
@@ -31,6 +33,11 @@ public final class LiveTable {
     private final byte[] firstKey;
     private final byte[] lastKey;
     private final AtomicInteger holders = new AtomicInteger();
+
+    /// The copies that need the file, and one for all holders.
+    private final AtomicInteger filePins = new AtomicInteger(1);
+
+    private final AtomicBoolean pinsSegments = new AtomicBoolean(true);
     private volatile boolean retired;
 
     public LiveTable(
@@ -119,7 +126,7 @@ public final class LiveTable {
         retired = true;
     }
 
-    boolean isRetired() {
+    public boolean isRetired() {
         return retired;
     }
 
@@ -128,14 +135,31 @@ public final class LiveTable {
     }
 
     void release() throws IOException {
-        if (holders.decrementAndGet() != 0) {
+        if (holders.decrementAndGet() == 0) {
+            unpinSegments();
+            unpinFile();
+        }
+    }
+
+    /// Keeps the file open and on the disk until [#unpinFile()]. The caller must hold the table.
+    public void pinFile() {
+        filePins.incrementAndGet();
+    }
+
+    /// Whether a holder or a copy keeps the file.
+    public boolean isFilePinned() {
+        return filePins.get() > 0;
+    }
+
+    /// Takes back [#pinFile()].
+    public void unpinFile() throws IOException {
+        if (filePins.decrementAndGet() != 0) {
             return;
         }
         if (retired) {
             released.add(this);
         } else {
             table.close();
-            pins.release(bytesPerSegment().keySet());
         }
     }
 
@@ -149,6 +173,12 @@ public final class LiveTable {
         } catch (IOException e) {
             LOGGER.log(System.Logger.Level.WARNING, "a table's file stays until the next start: " + e.getMessage());
         }
-        pins.release(bytesPerSegment().keySet());
+        unpinSegments();
+    }
+
+    private void unpinSegments() {
+        if (pinsSegments.getAndSet(false)) {
+            pins.release(bytesPerSegment().keySet());
+        }
     }
 }

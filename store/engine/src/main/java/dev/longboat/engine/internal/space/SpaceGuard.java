@@ -56,7 +56,8 @@ import java.util.function.UnaryOperator;
 ///
 /// **Crowded.** While readers keep more bytes of old files than are left on the disk or of the
 /// quota, space is *crowded*. Nothing is refused then, but these readers are in the way, so that
-/// they can go before any writer notices.
+/// they can go before any writer notices. The old files that a copy of the store keeps count
+/// only against the disk.
 ///
 /// Safe for concurrent use. Its monitor is held while the ballast is given up or made, so that
 /// other threads that find the disk full wait until the space is free.
@@ -88,8 +89,13 @@ public final class SpaceGuard {
     /// Written by the store-compaction thread.
     private volatile boolean isCrowded;
 
-    /// Only store-compaction uses it.
+    /// Written by the store-compaction thread.
+    private volatile boolean isDiskCrowded;
+
+    /// Only store-compaction uses these two.
     private long keptByReadersBytes;
+
+    private long keptByCopiesBytes;
 
     /// The free space when housekeeping last found nothing to do while it was pressed. Written by
     /// the store-compaction thread.
@@ -292,6 +298,7 @@ public final class SpaceGuard {
         return isTight()
                 && !isPressed()
                 && keptByReadersBytes == 0
+                && headroomTakenByCopies() == 0
                 && mergeBytes.getAsLong() <= bytesBeforeRefusals() / EARLY_SHARE;
     }
 
@@ -313,7 +320,17 @@ public final class SpaceGuard {
     /// How many more bytes the store may take within its quota, and so that the ballast could be
     /// made if it were missing. It is negative if the store takes too much.
     public long headroomBytes() {
-        return Math.min(diskHeadroomBytes(), quota.bytes() == 0 ? Long.MAX_VALUE : quota.bytes() - usedBytes());
+        return Math.min(diskHeadroomBytes(), quotaHeadroomBytes());
+    }
+
+    /// By how many bytes the headroom will grow when all copies have ended.
+    public long headroomTakenByCopies() {
+        long onDisk = diskHeadroomBytes();
+        return Math.clamp(quotaHeadroomBytes(), onDisk, onDisk + keptByCopiesBytes) - onDisk;
+    }
+
+    private long quotaHeadroomBytes() {
+        return quota.bytes() == 0 ? Long.MAX_VALUE : quota.bytes() - usedBytes();
     }
 
     private long diskHeadroomBytes() {
@@ -347,10 +364,17 @@ public final class SpaceGuard {
         freeBytesAtRest = isPressed() ? freeBytes() : Long.MAX_VALUE;
     }
 
-    /// Notes how many bytes would be freed if all readers let go of their files.
-    public void noteKeptByReaders(long bytes) {
-        keptByReadersBytes = bytes;
-        isCrowded = bytes > 0 && bytes > Math.min(quota.bytesLeft(), roomBytes());
+    /// Notes how many bytes of old files readers keep, and how many more copies keep.
+    public void noteKept(long byReaders, long byCopies) {
+        keptByReadersBytes = byReaders;
+        keptByCopiesBytes = byCopies;
+        isDiskCrowded = byReaders + byCopies > 0 && byReaders + byCopies > roomBytes();
+        isCrowded = isDiskCrowded || byReaders > quota.bytesLeft();
+    }
+
+    /// Whether copies should let go of the old files that they keep.
+    public boolean isHinderedByCopies() {
+        return isDiskCrowded || areReadersAwaited || reserve instanceof Reserve.Spent;
     }
 
     /// Whether the holder of this set keeps files from being deleted while their room is needed.

@@ -77,7 +77,7 @@ final class SpaceGuardTest {
         SpaceGuard guard = withBallast(disk);
         disk.capacityBytes(BALLAST_BYTES + (freeKib << 10));
         mergeBytes = tablesKib << 10;
-        guard.noteKeptByReaders(keptKib << 10);
+        guard.noteKept(keptKib << 10, 0);
 
         assertThat(guard.allowsEarlyRemovals()).isEqualTo(areAllowed);
     }
