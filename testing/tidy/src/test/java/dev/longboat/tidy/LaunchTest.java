@@ -135,6 +135,12 @@ final class LaunchTest {
     }
 
     @Test
+    void server_compilesItsCiphersEarly() throws Exception {
+        shell.write("target/lib/longboat-server-1.jar", "");
+        assertThat(shell.run(environment, "bin/lbserver").output()).contains("Scaling,com.sun.crypto.provider.*::*,");
+    }
+
+    @Test
     void launcherVariables_winAndStayOutsideTheProgram() throws Exception {
         shell.write("target/lib/longboat-server-1.jar", "");
         Map<String, String> own = Map.of(
