@@ -289,7 +289,11 @@ final class FollowerRole implements Closeable {
     }
 
     void take(NodeId source, Message.SnapshotReply reply) throws IOException {
-        if (snapshotFetch == null || !snapshotFetch.awaits(source, reply)) {
+        if (snapshotFetch == null) {
+            return;
+        }
+        if (!snapshotFetch.awaits(source, reply)) {
+            snapshotFetch.hear(source, reply);
             return;
         }
         long lackingBytes = reply.imageBytes() - snapshotFetch.bytes() - replica.bytesToSpare();

@@ -17,7 +17,8 @@ final class RetransmissionTimer {
     /// Notes that the reply has come, and the next request is sent.
     void advance(long nowMillis) {
         if (!isRepeated) {
-            timeoutMillis = doubled(nowMillis - sentMillis);
+            // One short reply says little about the next.
+            timeoutMillis = doubled(Math.max(nowMillis - sentMillis, timeoutMillis / 4));
         }
         isRepeated = false;
         sentMillis = nowMillis;

@@ -59,6 +59,13 @@ final class SnapshotFetch implements Closeable {
         return isWhole;
     }
 
+    /// Notes any reply. On a slow link, the awaited one comes behind copies of the last.
+    void hear(NodeId from, Message.SnapshotReply reply) {
+        if (from.equals(source) && reply.wanted().image() == next.image()) {
+            heardMillis = sender.millis();
+        }
+    }
+
     /// Whether this is the range that was asked for last.
     boolean awaits(NodeId from, Message.SnapshotReply reply) {
         Message.SnapshotRequest awaited =
