@@ -73,6 +73,7 @@ final class StoreImage implements MarkedImage.Source {
     private final List<LiveTable> tables;
     private final SegmentPins.Range pinned;
     private final ManifestState state;
+    private final List<Integer> segments;
     private final Map<String, ByteBuffer> made = new LinkedHashMap<>();
     private final List<ImageFile> files = new ArrayList<>();
     private final RevisionScan reached;
@@ -94,6 +95,7 @@ final class StoreImage implements MarkedImage.Source {
         this.store = store;
         this.tables = held.tables();
         this.pinned = pinned;
+        this.segments = segments(live);
         ChainedSegment last = live.segments().getLast();
         int end = durable.segment() == last.id() ? durable.offset() : JournalFiles.FIRST_FRAME_OFFSET;
         ChainedSegment next = new ChainedSegment(live.nextSegment(), 1, ChainedSegment.OPEN);
@@ -139,7 +141,7 @@ final class StoreImage implements MarkedImage.Source {
         return !closed
                 && store.space().isHinderedByCopies()
                 && (tables.stream().anyMatch(LiveTable::isRetired)
-                        || store.pins().isRetired(segments(state)));
+                        || store.pins().isRetired(segments));
     }
 
     /// How far the image reaches.

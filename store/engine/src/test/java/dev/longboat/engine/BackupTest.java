@@ -383,8 +383,10 @@ final class BackupTest {
             int oldest = store.parts.manifest().state().segments().getFirst().id();
             storeDisk.atRest().flipBit("store/" + JournalFiles.nameOf(oldest), 8 * 4106);
             store.put(Key.of("later"), new byte[1]);
-            backup(store, backupDisk);
-            assertThat(store.statistics().damagedFiles()).isEqualTo(1);
+            try (Snapshot _ = store.snapshot()) { // It keeps the store from dropping the file.
+                backup(store, backupDisk);
+                assertThat(store.statistics().damagedFiles()).isEqualTo(1);
+            }
             restore(backupDisk, target);
             try (Store restored = CopiedStore.open(target, "restored")) {
                 restored.scrub().start();

@@ -8,6 +8,7 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.api.SpaceAlarm;
 import dev.longboat.api.TrimSettings;
+import dev.longboat.backup.Image;
 import dev.longboat.testkit.SimClock;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
@@ -49,6 +50,39 @@ final class ReliefTest {
             assertThat(store.get("first")).isPresent();
             assertThat(store.space().historySince())
                     .contains(Instant.ofEpochSecond(clock.wallMillis() / 1000 - undoable + 1));
+        }
+    }
+
+    @Test
+    void image_thatStaysOpen_costsNeitherQuotaNorHistory_andStaysWhole() {
+        try (Store store = open(true, A_DAY)) {
+            IntStream.range(0, 90).forEach(i -> put(store, "key/" + i % 10));
+            try (Image image = store.image()) {
+                for (int i = 0; i < 300; i++) {
+                    long revision = put(store, "key/" + i % 10);
+                    compact(store);
+                    assertThat(revision - store.oldestRevision()).isGreaterThanOrEqualTo(60);
+                    assertThat(StoreImages.isInTheWay(image)).isFalse();
+                }
+                assertThat(store.oldestRevision()).isGreaterThan(image.revision());
+                assertThat(image.files())
+                        .allMatch(file -> image.damageIn(file, 0, file.bytes()).isEmpty());
+            }
+        }
+    }
+
+    @Test
+    void image_onAShortDisk_isInTheWay_beforeItCostsHistory() {
+        try (Store store = open(false, A_DAY)) {
+            IntStream.range(0, 90).forEach(i -> put(store, "key/" + i % 10));
+            try (Image image = store.image()) {
+                for (int i = 0; i < 300 && !StoreImages.isInTheWay(image); i++) {
+                    long revision = put(store, "key/" + i % 10);
+                    compact(store);
+                    assertThat(revision - store.oldestRevision()).isGreaterThanOrEqualTo(60);
+                }
+                assertThat(StoreImages.isInTheWay(image)).isTrue();
+            }
         }
     }
 

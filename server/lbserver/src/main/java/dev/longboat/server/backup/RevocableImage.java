@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 /// and never while a piece is sent. Lifetime: keeps the store's files from [#take] until it is
 /// closed or revoked.
 final class RevocableImage implements Image {
-
     private final StoreImages images;
 
     /// It is fair, so that a sender who never has to wait cannot keep out the other thread.

@@ -212,14 +212,14 @@ public final class SegmentCollector {
     /// @param kept segments whose room may not come back soon, so that little is moved out of them
     /// @param roomBytes how many bytes may be written before any are freed. Moved values get three
     ///     quarters at most, because they take several merges, and others write meanwhile
-    /// @param isTight whether the disk is too full for moves out of files that a copy keeps
-    Set<Integer> victims(TableSet set, boolean pressed, Set<Integer> kept, long roomBytes, boolean isTight) {
+    /// @param isDiskTight whether the disk is too full for moves out of files that a copy keeps
+    Set<Integer> victims(TableSet set, boolean pressed, Set<Integer> kept, long roomBytes, boolean isDiskTight) {
         movedFromKept.keySet().retainAll(kept);
         return victims(
                 set,
                 applied(),
                 (segment, move) -> move.liveBytes() > 0
-                        && !(isTight && pins.isBeingCopied(segment.id()))
+                        && !(isDiskTight && pins.isBeingCopied(segment.id()))
                         && (pressed ? isWorthMoving(segment, move) : isSparseAndFree(segment, move.liveBytes())),
                 kept,
                 roomBytes);
