@@ -16,6 +16,7 @@ import dev.longboat.etcdproto.TxnResponse;
 import dev.longboat.etcdproto.UnlockRequest;
 import io.grpc.Channel;
 import io.grpc.Deadline;
+import io.grpc.StatusRuntimeException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -25,6 +26,9 @@ final class LockSessions {
     /// Where the keys with leases are.
     static final String FOLDER = "/soak/sessions";
 
+    /// Matches the errors of a call whose lease has ended.
+    static final String LEASE_GONE = ".*(lease not found|session is expired)";
+
     private static final ByteString LOCK = ByteString.copyFromUtf8(FOLDER + "/lock");
     private static final ByteString COUNTER = ByteString.copyFromUtf8("/counters" + FOLDER);
     private static final long TTL_SECONDS = 10;
@@ -33,8 +37,26 @@ final class LockSessions {
 
     /// Runs one session.
     ///
-    /// @throws AssertionError when the counter has fallen, or another session has written meanwhile
+    /// @throws AssertionError when the counter has fallen, another session has written meanwhile,
+    ///     or the lease has ended early
     void run(Channel channel) {
+        Deadline earliestEnd = Deadline.after(TTL_SECONDS, TimeUnit.SECONDS);
+        try {
+            assertThat(tryRaise(channel) || earliestEnd.isExpired())
+                    .as("the lock lasts as long as its lease")
+                    .isTrue();
+        } catch (StatusRuntimeException e) {
+            if (!earliestEnd.isExpired()) {
+                assertThat(e.getMessage())
+                        .as("an error within the time to live")
+                        .doesNotMatch(LEASE_GONE);
+            }
+            throw e;
+        }
+    }
+
+    /// Returns whether the lock was still held when the counter was to be raised.
+    private boolean tryRaise(Channel channel) {
         Deadline deadline = Deadline.after(2 * TTL_SECONDS, TimeUnit.SECONDS);
         KVGrpc.KVBlockingStub kv = KVGrpc.newBlockingStub(channel).withDeadline(deadline);
         LockGrpc.LockBlockingStub locks = LockGrpc.newBlockingStub(channel).withDeadline(deadline);
@@ -69,5 +91,6 @@ final class LockSessions {
                     .isGreaterThanOrEqualTo(least);
         }
         locks.unlock(UnlockRequest.newBuilder().setKey(held).build());
+        return response.getSucceeded();
     }
 }

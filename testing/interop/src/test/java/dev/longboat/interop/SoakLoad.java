@@ -98,7 +98,7 @@ final class SoakLoad implements AutoCloseable {
         return status.getCode() == Status.Code.UNAVAILABLE
                 || status.getCode() == Status.Code.DEADLINE_EXCEEDED
                 || status.getCause() instanceof IOException
-                || String.valueOf(status.getDescription()).matches(".*(lease not found|session is expired)");
+                || String.valueOf(status.getDescription()).matches(LockSessions.LEASE_GONE);
     }
 
     /// Returns the acknowledged puts of all scenes.
@@ -110,10 +110,9 @@ final class SoakLoad implements AutoCloseable {
         return answered.getOrDefault(scene.folder(), 0L) * ChainedWriter.PUTS_PER_TXN;
     }
 
-    /// Ends the clients, and prints the rates that they have reached.
-    void finish() {
+    /// Prints the rates that the writers have reached, which must be near the planned ones.
+    void judgeRates() {
         double seconds = (System.nanoTime() - startNanos) / 1e9;
-        close();
         for (ChainedWriter.Scene scene : ChainedWriter.Scene.values()) {
             System.out.printf(
                     Locale.ROOT,
@@ -124,7 +123,15 @@ final class SoakLoad implements AutoCloseable {
                     puts(scene) / seconds,
                     (double) scene.putsPerDay() / DAY.toSeconds(),
                     (double) puts(scene) / scene.putsPerDay());
+            if (puts(scene) / seconds < 0.9 * scene.putsPerDay() / DAY.toSeconds()) {
+                violations.add(scene.folder() + " has had less than nine tenths of its load");
+            }
         }
+    }
+
+    /// Ends the clients, and prints their errors.
+    void finish() {
+        close();
         System.out.println(answered.getOrDefault(SESSIONS, 0L) + " " + SESSIONS
                 + "; calls that failed and were repeated: " + errors);
         assertThat(answered).containsKey(SESSIONS);

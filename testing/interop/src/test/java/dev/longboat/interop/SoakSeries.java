@@ -15,12 +15,19 @@ final class SoakSeries {
             "minute  puts/s  heap MiB  resident MiB  disk MiB  tables MiB  list ms  locks ms  history s  backup age s";
 
     private static final int JUDGED_SAMPLES_MIN = 9;
+    private static final int BACKUP_AGE_SECONDS_MAX = 60;
     private static final int LISTS = 9;
     private static final double MIB = 1 << 20;
 
     /// @param heapMib what is reachable, besides the memtables
     /// @param diskMib the size of the largest store of all nodes
-    private record Sample(double heapMib, double residentMib, double diskMib, double listMillis, double locksMillis) {}
+    private record Sample(
+            double heapMib,
+            double residentMib,
+            double diskMib,
+            double listMillis,
+            double locksMillis,
+            double backupAgeSeconds) {}
 
     private final SoakCluster cluster;
     private final Server node;
@@ -53,7 +60,8 @@ final class SoakSeries {
                 metrics.applyAsDouble("process_resident_memory_bytes") / MIB,
                 diskBytes / MIB,
                 listMillis,
-                locksMillis);
+                locksMillis,
+                metrics.applyAsDouble("longboat_backup_age_seconds"));
         samples.add(sample);
         System.out.printf(
                 Locale.ROOT,
@@ -67,7 +75,7 @@ final class SoakSeries {
                 listMillis,
                 locksMillis,
                 metrics.applyAsDouble("longboat_history_age_seconds"),
-                metrics.applyAsDouble("longboat_backup_age_seconds"));
+                sample.backupAgeSeconds());
     }
 
     /// Returns the time of the fastest of some lists, which other processes have disturbed least.
@@ -83,7 +91,7 @@ final class SoakSeries {
 
     /// Compares the last third of the run with the second. In the first, caches and the quota fill.
     void judge(int quotaMib, Violations violations) throws IOException {
-        // A node that fetches a snapshot holds a second copy.
+        // A snapshot or a backup keeps a second copy. These nodes have no ballast.
         if (samples.stream().anyMatch(sample -> sample.diskMib() > 2.0 * quotaMib)) {
             violations.add("a store has taken more than twice its quota");
         }
@@ -97,6 +105,11 @@ final class SoakSeries {
         requireLevel("disk MiB", Sample::diskMib, 16, violations);
         requireLevel("list ms", Sample::listMillis, 20, violations);
         requireLevel("locks ms", Sample::locksMillis, 20, violations);
+        double backupAge = medianOfThird(2, Sample::backupAgeSeconds);
+        System.out.printf(Locale.ROOT, "backup age s: median %.1f in the last third%n", backupAge);
+        if (backupAge > BACKUP_AGE_SECONDS_MAX) {
+            violations.add("the backups fall behind");
+        }
         assertThat(cluster.metrics(node).applyAsDouble("longboat_revision_oldest"))
                 .as("the oldest revision, once history has given way")
                 .isGreaterThan(1);

@@ -44,6 +44,7 @@ final class SoakTest {
             SoakNemesis nemesis = new SoakNemesis(cluster, violations);
             try (SoakLoad load = new SoakLoad(cluster, kubernetes, violations)) {
                 soak(load, nemesis, new SoakSeries(cluster, nemesis.spared()));
+                load.judgeRates();
                 violations.attempt("the last power cut", nemesis::cutAllPower);
                 violations.attempt("the load", load::finish);
                 violations.attempt("the keys", load::verify);
