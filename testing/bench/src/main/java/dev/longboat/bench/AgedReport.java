@@ -119,10 +119,10 @@ final class AgedReport {
                 List.of(
                         "job, ms",
                         "Longboat: median · p95",
-                        "etcd",
+                        "etcd: median · p95",
                         "with a tenth of the history",
                         "Longboat: start · first call · the writer's longest wait",
-                        "etcd"),
+                        "etcd: the same"),
                 lines);
     }
 
