@@ -24,6 +24,11 @@ final class RetransmissionTimer {
         sentMillis = nowMillis;
     }
 
+    /// Notes that a copy of an earlier reply has come, behind which the awaited one had to wait.
+    void restart(long nowMillis) {
+        sentMillis = nowMillis;
+    }
+
     /// Returns whether the request is overdue. If so, the caller must send it again.
     boolean tryRepeat(long nowMillis) {
         if (nowMillis - sentMillis < timeoutMillis) {

@@ -63,6 +63,7 @@ final class SnapshotFetch implements Closeable {
     void hear(NodeId from, Message.SnapshotReply reply) {
         if (from.equals(source) && reply.wanted().image() == next.image()) {
             heardMillis = sender.millis();
+            timer.restart(heardMillis);
         }
     }
 

@@ -21,6 +21,8 @@ final class RetransmissionTimerTest {
             if (now % replyMillis == 0 && link.remove() == range) {
                 timer.advance(now);
                 link.add(++range);
+            } else if (now % replyMillis == 0) {
+                timer.restart(now);
             } else if (timer.tryRepeat(now)) {
                 link.add(range);
             }
