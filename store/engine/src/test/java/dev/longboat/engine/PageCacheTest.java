@@ -58,6 +58,7 @@ final class PageCacheTest {
     void damageBelowThePageCache_isNotReadByAGet_butFoundByBackupAndScrub(String folder) {
         String file = damage(device, folder);
         try (Store store = open();
+                Snapshot _ = store.snapshot(); // It keeps the store from dropping the file.
                 Image image = store.image()) {
             assertThat(read(store)).isEqualTo(VALUE);
 
