@@ -103,6 +103,8 @@ final class Programs {
         for (String name : names) {
             if (name.startsWith("Embedded")) {
                 runToEnd(EXAMPLES + name, served.resolve("data").toString());
+            } else if (name.equals("Shop")) {
+                runToEnd(EXAMPLES + name);
             } else if (name.equals("Lighthouse")) {
                 runLighthouse();
             } else if (!name.startsWith("Remote")) {

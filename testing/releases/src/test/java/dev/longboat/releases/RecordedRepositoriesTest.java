@@ -22,11 +22,15 @@ final class RecordedRepositoriesTest {
     private Path directory;
 
     static Stream<Recording> repositoriesAndArchives() {
-        return Recording.named("repository|archive");
+        return Recording.named("repository.*|archive");
     }
 
     static Stream<Recording> repositories() {
-        return Recording.named("repository");
+        return Recording.named("repository.*");
+    }
+
+    static Stream<Recording> repositoriesOfClusters() {
+        return Recording.named("cluster-backups");
     }
 
     @ParameterizedTest
@@ -58,7 +62,8 @@ final class RecordedRepositoriesTest {
         }
         String recorded = newestIndex();
         try (Processes processes = new Processes(directory)) {
-            processes.launch("data", Ports.free(), "--backup-to", directory + "/backup", "--backup-every", "1s");
+            processes.launch(
+                    "data", Ports.free(), withKey("--backup-to", directory + "/backup", "--backup-every", "1s"));
             processes.awaitReady("data");
             await().atMost(Processes.PATIENCE).until(() -> newestIndex().compareTo(recorded) > 0);
         }
@@ -67,6 +72,26 @@ final class RecordedRepositoriesTest {
             assertThat(store.get("later")).isPresent();
             assertThat(store.get("large").orElseThrow().value().bytes()).hasSize(1_100_000);
         }
+    }
+
+    @ParameterizedTest
+    @MethodSource("repositoriesOfClusters")
+    @Tag("ci")
+    void backup_ofAClusterOfARelease_isRestoredWithItsLargeCommit(Recording recording) throws IOException {
+        try (Processes processes = new Processes(recording.unpack(directory));
+                Store store = restore(processes, "backup")) {
+            assertThat(Path.of(newestIndex())).content().contains("format 2\nseries cluster-");
+            assertThat(store.get("kept").orElseThrow().value().text()).isEqualTo("last");
+            assertThat(store.get("app/KEY1").orElseThrow().value().text()).isEqualTo("replaced");
+            assertThat(store.get("app/KEY200")).isEmpty();
+        }
+    }
+
+    /// Adds the key file to a command line, if the recording has one.
+    private String[] withKey(String... arguments) {
+        Stream<String> option =
+                Stream.of(directory.resolve("backup.key")).filter(Files::exists).map(key -> "--backup-key-file=" + key);
+        return Stream.concat(Stream.of(arguments), option).toArray(String[]::new);
     }
 
     private String newestIndex() throws IOException {
@@ -78,8 +103,8 @@ final class RecordedRepositoriesTest {
     private Store restore(Processes processes, String backup) throws IOException {
         Path data = directory.resolve("restored");
         String from = "--from=" + directory.resolve(backup);
-        Processes.Result result =
-                processes.client(Map.of(), List.of(), "restore", from, "--data=" + data, "--revision-bump=1000");
+        Processes.Result result = processes.client(
+                Map.of(), List.of(), withKey("restore", from, "--data=" + data, "--revision-bump=1000"));
         assertThat(result.exitCode()).as("%s", result).isZero();
         return RecordedStoresTest.open(data);
     }

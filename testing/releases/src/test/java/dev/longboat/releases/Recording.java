@@ -26,7 +26,9 @@ record Recording(String release, String name) {
             "241a98a9",
             "33ff1331cd8e164a251dc586c93c23f5662d52578d6c6235dc5e33237d225f4c",
             "aa32113c",
-            "6cc71f7dc3f668de02624ed52bae93b8905d2f6cce9ac39ec27c583fb57b7b70");
+            "6cc71f7dc3f668de02624ed52bae93b8905d2f6cce9ac39ec27c583fb57b7b70",
+            "17e09a54",
+            "77afe6f3aa3b11ba10d58509720a2114db1ec463f7e2ee18f1be07758bf7b475");
 
     /// Returns the recordings of all releases.
     static Stream<Recording> all() {

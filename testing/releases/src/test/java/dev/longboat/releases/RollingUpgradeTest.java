@@ -22,8 +22,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /// A cluster of an earlier release is upgraded under load, by the recipe in `docs/cluster.md`.
 ///
-/// `scripts/build-release` builds that release, unless the variable `SECOND_RELEASE` or
-/// `THIRD_RELEASE` names the directory of a build.
+/// `scripts/build-release` builds that release, unless the variable with its name, such as
+/// `FOURTH_RELEASE`, names the directory of a build.
 @Tag("long")
 final class RollingUpgradeTest {
     private static final String NODES = "n1=127.0.0.1:7001,n2=127.0.0.1:7002,n3=127.0.0.1:7003";
@@ -35,7 +35,8 @@ final class RollingUpgradeTest {
     /// The releases that have clusters.
     enum Earlier {
         SECOND_RELEASE("241a98a9", "0.1.0-SNAPSHOT"),
-        THIRD_RELEASE("aa32113c", "1.0.0");
+        THIRD_RELEASE("aa32113c", "1.0.0"),
+        FOURTH_RELEASE("17e09a54", "1.1.0");
 
         private final String commit;
         private final String version;
@@ -82,7 +83,7 @@ final class RollingUpgradeTest {
                 assertThat(client.advanceRevision(FAR_REVISION)).isGreaterThanOrEqualTo(FAR_REVISION);
             }
             shell.run("kill $n3; wait $n3; bin/lbserver verify --data data/n3", "verdict sound");
-            if (earlier == Earlier.SECOND_RELEASE) { // The third knows every feature of the manifest.
+            if (earlier == Earlier.SECOND_RELEASE) { // Later ones know the features that this store uses.
                 shell.run("old/lbserver $OPTIONS3; test $? = 76", "…feature…");
             }
         }
@@ -115,6 +116,9 @@ final class RollingUpgradeTest {
                     assertThatThrownBy(() -> first.advanceRevision(FAR_REVISION))
                             .hasMessageContaining("upgrade");
                 }
+                if (earlier == Earlier.FOURTH_RELEASE) {
+                    commitLargeAtEveryNode(shell, options);
+                }
                 if (options.equals(ClientOptions.DEFAULTS)) {
                     callEtcd(earlier, shell);
                 }
@@ -123,6 +127,17 @@ final class RollingUpgradeTest {
         }
         shell.run("kill $n1; wait $n1; old/lbserver $OPTIONS1 & n1=$!");
         shell.run(STATUS, HEALTHY);
+    }
+
+    /// Followers of either release forward the request that the feature 0x800 announces.
+    private static void commitLargeAtEveryNode(RecipeShell shell, ClientOptions options) {
+        for (String server : shell.localized(SERVERS).split(",", -1)) {
+            try (LongboatClient one = LongboatClient.connect(server, options)) {
+                one.put("queue/job", server);
+                assertThat(one.takeFirst("queue/").orElseThrow().value().text()).isEqualTo(server);
+                assertThat(one.get("queue/job")).isEmpty();
+            }
+        }
     }
 
     private static void callEtcd(Earlier earlier, RecipeShell shell) throws IOException {
