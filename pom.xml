@@ -100,6 +100,9 @@
     <palantir.version>2.101.0</palantir.version>
     <grpc.version>1.83.1</grpc.version>
     <protobuf.version>4.36.2</protobuf.version>
+    <!-- Stubs refuse a runtime that is older than their generator, and frameworks choose the runtime. -->
+    <protoc.version>4.28.2</protoc.version>
+    <guava.version>33.6.0-jre</guava.version>
     <netty.version>4.2.22.Final</netty.version>
     <aws.version>2.59.7</aws.version>
     <jmh.version>1.37</jmh.version>
@@ -124,7 +127,8 @@
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>6.1.3</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>com.google.api.grpc</groupId><artifactId>proto-google-common-protos</artifactId><version>2.64.1</version></dependency>
       <!-- Where what we use disagrees about what it uses, one version for all. -->
-      <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId><version>33.6.0-jre</version></dependency>
+      <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId><version>${guava.version}</version></dependency>
+      <dependency><groupId>com.google.guava</groupId><artifactId>guava-testlib</artifactId><version>${guava.version}</version></dependency>
       <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>2.14.0</version></dependency>
       <dependency><groupId>org.reactivestreams</groupId><artifactId>reactive-streams</artifactId><version>1.0.4</version></dependency>
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>1.0.1</version></dependency>

@@ -29,7 +29,7 @@
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
         <configuration>
-          <protoc>${protobuf.version}</protoc>
+          <protoc>${protoc.version}</protoc>
           <plugins>
             <plugin kind="binary-maven">
               <groupId>io.grpc</groupId>

@@ -33,7 +33,7 @@
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
         <configuration>
-          <protoc>${protobuf.version}</protoc>
+          <protoc>${protoc.version}</protoc>
           <!-- For other languages; its Java classes are in a library. -->
           <excludes><exclude>google/**</exclude></excludes>
           <plugins>
