@@ -110,6 +110,10 @@ final class KeyVerbsTest {
         told("set", "n", "40", "--ttl", "1h");
         assertThat(told("incr", "n", "2", "-o", "json")).startsWith("{\"value\":42,\"revision\":");
         assertThat(told("ttl", "n")).contains("ttl_ms=3600000\n");
+        told("set", "n", "7\n");
+        assertThat(told("incr", "n")).isEqualTo("8\n");
+        served.store().put(Key.of("n"), new byte[] {-1});
+        assertThat(served.lbclient("incr", "n")).isEqualTo(4);
         told("set", "n", "many");
         assertThat(served.lbclient("incr", "n")).isEqualTo(4);
         told("set", "n", "" + Long.MAX_VALUE);

@@ -29,7 +29,11 @@ public final class TextValues {
     ///
     /// @param name the key as messages show it
     public static long increment(Attempt<?> attempt, byte[] key, String name, long delta) {
-        return Long.parseLong(update(attempt, key, name, old -> Long.toString(add(name, old.orElse("0"), delta))));
+        byte[] sum = attempt.update(key, old -> {
+            String number = old.map(bytes -> new String(bytes, StandardCharsets.UTF_8)).orElse("0");
+            return Long.toString(add(name, number, delta)).getBytes(StandardCharsets.UTF_8);
+        });
+        return Long.parseLong(new String(sum, StandardCharsets.UTF_8));
     }
 
     private static long add(String name, String number, long delta) {

@@ -5,17 +5,11 @@ import dev.longboat.cli.output.OutputFormat;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
-import dev.longboat.client.Condition;
-import dev.longboat.client.Condition.Is;
 import dev.longboat.client.Key;
-import dev.longboat.client.KeyValue;
-import dev.longboat.client.KeyVersion;
-import dev.longboat.client.Lifetime;
-import dev.longboat.client.Operation;
-import dev.longboat.client.Transaction;
-import dev.longboat.client.Value;
+import dev.longboat.client.LongboatException;
+import dev.longboat.client.Transacted;
+import dev.longboat.client.TransactionContext;
 import java.io.IOException;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -45,48 +39,36 @@ public final class IncrVerb implements Verb {
     public ExitCode run(Call call) throws IOException {
         Key counter = call.key(key);
         while (true) {
-            Optional<KeyValue> seen = call.client().get(counter);
-            long sum;
             try {
-                sum = Math.addExact(
-                        seen.isEmpty() ? 0 : Long.parseLong(seen.get().value().text()), by);
+                Transacted<Long> sum = call.client().transactAndReport(tx -> add(call, tx, counter));
+                say(call, sum.result(), sum.revision());
+                return ExitCode.OK;
             } catch (NumberFormatException _) {
                 call.say("the value is not a whole number; nothing was changed");
                 return ExitCode.REFUSED;
             } catch (ArithmeticException _) {
                 call.say("the sum would be too large; nothing was changed");
                 return ExitCode.REFUSED;
+            } catch (LongboatException.Conflict _) {
+                // A busy counter makes the verb slow, but does not fail it.
             }
-            Optional<KeyVersion> written = SwapResult.of(call.client()
-                    .commit(Transaction.when(unchanged(counter, seen))
-                            .then(Operation.put(counter, Value.of(Long.toString(sum)))
-                                    .living(lifetime(call, seen)))));
-            if (written.isPresent()) {
-                say(call, sum, written.get());
-                return ExitCode.OK;
-            }
-            // Another writer has changed the key. Read it again.
         }
     }
 
-    private static Condition unchanged(Key counter, Optional<KeyValue> seen) {
-        return seen.isEmpty()
-                ? Condition.on(counter).isAbsent()
-                : Condition.on(counter).revision(Is.EQUAL, seen.get().version().revision());
-    }
-
-    private static Lifetime lifetime(Call call, Optional<KeyValue> seen) {
-        return seen.flatMap(pair -> KeyLease.of(call, pair.version()))
-                .map(held -> Lifetime.ofLease(held.lease().id()))
-                .orElse(Lifetime.UNLIMITED);
+    private long add(Call call, TransactionContext tx, Key counter) {
+        // A key that has outlived its lease must not be put on that lease again.
+        tx.get(counter)
+                .filter(seen -> KeyLease.of(call, seen.version()).isEmpty())
+                .ifPresent(seen -> tx.put(counter, seen.value()));
+        return tx.increment(counter, by);
     }
 
     /// Writes only the number for people and pipes, and also the revision for other formats.
-    private static void say(Call call, long sum, KeyVersion written) throws IOException {
+    private static void say(Call call, long sum, long revision) throws IOException {
         if (call.format() == OutputFormat.table || call.format() == OutputFormat.raw) {
             call.stdout().line(Long.toString(sum));
         } else {
-            call.report().facts(new Facts().number("value", sum).number("revision", written.revision()));
+            call.report().facts(new Facts().number("value", sum).number("revision", revision));
         }
     }
 }
