@@ -8,26 +8,22 @@ import dev.longboat.cli.output.StatusLine;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
 import dev.longboat.client.Key;
-import dev.longboat.client.KeyRange;
-import dev.longboat.client.KeyValue;
+import dev.longboat.client.KeyVersion;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
 import dev.longboat.client.Operation;
-import dev.longboat.client.RangeCursor;
-import dev.longboat.client.RangeQuery;
 import dev.longboat.client.Session;
+import dev.longboat.client.View;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Gatherers;
 
 /// Copies the keys that an etcd has at one revision, so that no client sees revisions go back.
 /// Confined to the main thread.
@@ -63,8 +59,6 @@ final class EtcdImport {
     private long keysCopied;
     private long bytesCopied;
 
-    private record Listed(ByteString key, long createRevision) {}
-
     /// Asks etcd for the revision that is copied.
     EtcdImport(Sides sides) {
         this.sides = sides;
@@ -85,8 +79,9 @@ final class EtcdImport {
             throw EtcdException.refused(
                     Phrase.of("the server has a live copy of these keys; give --follow or --finish"));
         });
-        compareWithTarget(replace);
-        List<ByteString> missing = missingKeys();
+        Comparison comparison = Comparison.of(sides, revision, View.NEWEST);
+        classify(comparison, replace);
+        List<ByteString> missing = missingKeys(comparison);
         Facts facts = new Facts().number("source_revision", revision).number("keys_present", present.size());
         if (dryRun) {
             return facts.number("keys_to_replace", differing.size()).number("keys_to_copy", missing.size());
@@ -108,58 +103,34 @@ final class EtcdImport {
                 .flag("source_changed", newest != revision);
     }
 
-    private void compareWithTarget(boolean replace) {
-        try (RangeCursor cursor = target.range(RangeQuery.of(new KeyRange.Prefix(prefix)))) {
-            cursor.stream()
-                    .filter(pair -> sides.covers(pair.key()))
-                    .gather(Gatherers.windowFixed(EtcdSource.VALUES_MAX))
-                    .forEach(pairs -> {
-                        compare(pairs);
-                        if (!differing.isEmpty() && !replace) {
-                            throw new EtcdException(
-                                    ExitCode.REFUSED,
-                                    Phrase.of(
-                                            "the server has keys that differ from etcd's, such as '%s'; nothing was changed."
-                                                    + " Import into an empty store or --prefix, or give --replace",
-                                            ShownText.of(differing.getFirst())));
-                        }
-                    });
+    private void classify(Comparison comparison, boolean replace) {
+        comparison.onlyAtServer().forEach(version -> differing.add(version.key()));
+        comparison.entries().forEach(entry -> entry.twin().ifPresent(twin -> classify(entry, twin)));
+        if (!differing.isEmpty() && !replace) {
+            throw EtcdException.refused(Phrase.of(
+                    "the server has keys that differ from etcd's, such as '%s'; nothing was changed."
+                            + " Import into an empty store or --prefix, or give --replace",
+                    ShownText.of(Collections.min(differing))));
         }
     }
 
     /// An equal key with a revision that etcd may have used too is written again.
-    private void compare(List<KeyValue> pairs) {
-        Map<ByteString, dev.longboat.etcdproto.KeyValue> originals = new HashMap<>();
-        source.read(pairs.stream().map(pair -> Sides.wire(pair.key())).toList(), revision)
-                .forEach(original -> originals.put(original.getKey(), original));
-        for (KeyValue pair : pairs) {
-            dev.longboat.etcdproto.KeyValue original = originals.get(Sides.wire(pair.key()));
-            if (original == null || !isCopy(pair, original)) {
-                differing.add(pair.key());
-            } else if (pair.version().revision() > revision && original.getLease() >= 0) {
-                present.add(original.getKey());
-                presentLeases.add(original.getLease());
-            }
+    private void classify(Comparison.Entry entry, KeyVersion twin) {
+        boolean hasSameLease = entry.lease() < 0 ? twin.lease() != 0 : twin.lease() == entry.lease();
+        if (!entry.isEqual() || !hasSameLease) {
+            differing.add(twin.key());
+        } else if (twin.revision() > revision && entry.lease() >= 0) {
+            present.add(entry.key());
+            presentLeases.add(entry.lease());
         }
     }
 
-    private static boolean isCopy(KeyValue pair, dev.longboat.etcdproto.KeyValue original) {
-        long lease = pair.version().lease();
-        return (original.getLease() < 0 ? lease != 0 : lease == original.getLease())
-                && pair.value().buffer().equals(original.getValue().asReadOnlyByteBuffer());
-    }
-
     /// Returns the keys that must be copied, in the order of their creation.
-    private List<ByteString> missingKeys() {
-        List<Listed> missing = new ArrayList<>();
-        sides.listEtcd(revision, listed -> {
-            if (!present.contains(listed.getKey())) {
-                missing.add(new Listed(listed.getKey(), listed.getCreateRevision()));
-            }
-        });
-        return missing.stream()
-                .sorted(Comparator.comparingLong(Listed::createRevision))
-                .map(Listed::key)
+    private List<ByteString> missingKeys(Comparison comparison) {
+        return comparison.entries().stream()
+                .filter(entry -> !present.contains(entry.key()))
+                .sorted(Comparator.comparingLong(Comparison.Entry::created))
+                .map(Comparison.Entry::key)
                 .toList();
     }
 
