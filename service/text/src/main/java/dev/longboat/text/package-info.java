@@ -4,7 +4,7 @@
 ///
 /// **Nouns.** A [TextReader] decodes a file or a stream, and a [MalformedTextException] names the
 /// line that it cannot decode. [Sizes] and [Durations] parse amounts with units. A [TypedPath] is a
-/// path that no shell has expanded.
+/// path that no shell has expanded. [EditDistance] finds the word that was meant.
 ///
 /// **Files.** Those that the caller names. None is written.
 ///

@@ -1,6 +1,7 @@
 package dev.longboat.cli.help;
 
 import dev.longboat.cli.language.Phrase;
+import dev.longboat.text.EditDistance;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -70,7 +71,7 @@ final class Suggestions {
         for (int distance = 0; distance <= DISTANCE_MAX; distance++) {
             int exactly = distance;
             List<String> near = known.stream()
-                    .filter(candidate -> !candidate.equals(word) && distance(lowerCase, candidate) == exactly)
+                    .filter(candidate -> !candidate.equals(word) && EditDistance.between(lowerCase, candidate) == exactly)
                     .sorted()
                     .toList();
             if (!near.isEmpty()) {
@@ -78,24 +79,5 @@ final class Suggestions {
             }
         }
         return Optional.empty();
-    }
-
-    /// Returns the smallest number of edits between two words. An edit inserts, removes or changes
-    /// a letter, or swaps two neighbours.
-    static int distance(String a, String b) {
-        int[][] d = new int[a.length() + 1][b.length() + 1];
-        for (int i = 0; i <= a.length(); i++) {
-            for (int j = 0; j <= b.length(); j++) {
-                d[i][j] = i == 0 || j == 0 ? i + j : step(a, b, i, j, d);
-            }
-        }
-        return d[a.length()][b.length()];
-    }
-
-    private static int step(String a, String b, int i, int j, int[][] d) {
-        int change = a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1;
-        int least = Math.min(Math.min(d[i - 1][j], d[i][j - 1]) + 1, d[i - 1][j - 1] + change);
-        boolean swapped = i > 1 && j > 1 && a.charAt(i - 1) == b.charAt(j - 2) && a.charAt(i - 2) == b.charAt(j - 1);
-        return swapped ? Math.min(least, d[i - 2][j - 2] + 1) : least;
     }
 }
