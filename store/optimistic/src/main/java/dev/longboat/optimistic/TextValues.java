@@ -30,7 +30,8 @@ public final class TextValues {
     /// @param name the key as messages show it
     public static long increment(Attempt<?> attempt, byte[] key, String name, long delta) {
         byte[] sum = attempt.update(key, old -> {
-            String number = old.map(bytes -> new String(bytes, StandardCharsets.UTF_8)).orElse("0");
+            String number =
+                    old.map(bytes -> new String(bytes, StandardCharsets.UTF_8)).orElse("0");
             return Long.toString(add(name, number, delta)).getBytes(StandardCharsets.UTF_8);
         });
         return Long.parseLong(new String(sum, StandardCharsets.UTF_8));

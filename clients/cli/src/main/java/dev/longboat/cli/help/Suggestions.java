@@ -71,7 +71,8 @@ final class Suggestions {
         for (int distance = 0; distance <= DISTANCE_MAX; distance++) {
             int exactly = distance;
             List<String> near = known.stream()
-                    .filter(candidate -> !candidate.equals(word) && EditDistance.between(lowerCase, candidate) == exactly)
+                    .filter(candidate ->
+                            !candidate.equals(word) && EditDistance.between(lowerCase, candidate) == exactly)
                     .sorted()
                     .toList();
             if (!near.isEmpty()) {
