@@ -6,9 +6,11 @@ import dev.longboat.api.Commit;
 import dev.longboat.api.Condition;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.KeyValue;
 import dev.longboat.api.Transaction;
-import dev.longboat.console.ImportDifference.Effect;
-import dev.longboat.console.ImportDifference.Step;
+import dev.longboat.formats.ImportPlan;
+import dev.longboat.formats.ImportPlan.Effect;
+import dev.longboat.formats.ImportPlan.Step;
 import dev.longboat.grpc.Failure;
 import dev.longboat.grpc.RefusedException;
 import dev.longboat.proto.v1.ErrorReason;
@@ -55,7 +57,7 @@ final class ImportCalls {
         question.store().requireAllowed(new Transaction(List.of(), file.puts(), List.of()));
         try (GuardedSnapshot snapshot = question.store().snapshot()) {
             Optional<KeyRange> replaced = question.flag("replace") ? Optional.of(question.keys()) : Optional.empty();
-            ImportDifference difference = ImportDifference.of(file, snapshot, replaced);
+            ImportPlan<KeyValue> difference = ImportDifference.of(file, snapshot, replaced);
             ValueReading values = ValueReading.cut();
             Rows items = Rows.main();
             boolean _ = difference.steps().stream()
@@ -70,28 +72,30 @@ final class ImportCalls {
                     difference.count(Effect.CHANGED),
                     difference.count(Effect.UNCHANGED),
                     replaced.map(_ -> difference.count(Effect.DELETED)),
-                    replaced.isPresent() ? Optional.empty() : leftOver(question, file, snapshot),
+                    replaced.isPresent() ? Optional.empty() : leftOver(question, difference, snapshot),
                     file.warnings(),
                     items);
         }
     }
 
-    private static Optional<List<KeyName>> leftOver(Question question, ImportFile file, GuardedSnapshot snapshot) {
+    private static Optional<List<KeyName>> leftOver(Question question, ImportPlan<?> plan, GuardedSnapshot snapshot) {
         if (!question.mayStillRead(List.of(question.keys()))) {
             return Optional.empty();
         }
-        List<Key> keys = ImportDifference.lacking(file, snapshot, question.keys(), LEFT_OVER_MAX);
+        List<Key> keys = new ArrayList<>();
+        ImportDifference.visitLacking(
+                plan, snapshot, question.keys(), stored -> keys.add(stored.key()) && keys.size() < LEFT_OVER_MAX);
         return keys.isEmpty()
                 ? Optional.empty()
                 : Optional.of(keys.stream().map(KeyName::of).toList());
     }
 
-    private static Item item(Step step, ValueReading values) {
+    private static Item item(Step<KeyValue> step, ValueReading values) {
         return new Item(
-                KeyName.of(step.key()),
+                KeyName.of(Key.of(step.key())),
                 Json.word(step.effect()),
-                step.pair().map(pair -> ValueReading.beginning(pair.value())).orElse(null),
-                step.now().map(pair -> ShownEvent.of(pair, values::read)));
+                step.value().map(ValueReading::beginning).orElse(null),
+                step.stored().map(pair -> ShownEvent.of(pair, values::read)));
     }
 
     /// What an import has done.
@@ -134,22 +138,22 @@ final class ImportCalls {
     }
 
     private static Imported replace(Question question, ImportFile file) {
-        byte[] prefix = question.prefix();
-        boolean isFolder = prefix.length > 0 && prefix[prefix.length - 1] == '/';
-        if (!question.flag("yes") && (!isFolder || file.pairs().isEmpty())) {
-            throw Json.malformed((isFolder
+        Optional<ImportPlan.Danger> danger =
+                ImportPlan.Danger.of(question.prefix(), file.pairs().size());
+        if (!question.flag("yes") && danger.isPresent()) {
+            throw Json.malformed((danger.get() == ImportPlan.Danger.NO_KEYS
                             ? "the file has no keys, so replace deletes the whole folder"
                             : "the prefix does not end with /, so replace also deletes in other folders")
                     + "; give yes=true if that is meant");
         }
-        ImportDifference difference;
+        ImportPlan<KeyValue> difference;
         long seen;
         try (GuardedSnapshot snapshot = question.store().snapshot()) {
             difference = ImportDifference.of(file, snapshot, Optional.of(question.keys()));
             seen = Math.min(
                     snapshot.revision(), question.condition("unchanged_since").orElse(Long.MAX_VALUE));
         }
-        Commit commit = question.commit(difference.replacing(question.keys(), seen));
+        Commit commit = question.commit(ImportDifference.replacing(difference, question.keys(), seen));
         if (!commit.succeeded()) {
             throw new RefusedException(
                     Failure.of(ErrorReason.CONFLICT, "nothing was imported, because the folder was written meanwhile"));

@@ -7,6 +7,7 @@ import dev.longboat.calls.Limits;
 import dev.longboat.formats.DistinctKeys;
 import dev.longboat.formats.Format;
 import dev.longboat.formats.FormatException;
+import dev.longboat.formats.ImportPlan;
 import dev.longboat.formats.Pair;
 import dev.longboat.formats.PairReader;
 import dev.longboat.formats.PairSink;
@@ -29,7 +30,7 @@ import java.util.regex.Pattern;
 /// Immutable.
 record ImportFile(PairReader.Summary summary, List<Pair> pairs) {
     /// What the keys and values of an import may have together.
-    static final int BYTES_MAX = 4 << 20;
+    static final int BYTES_MAX = ImportPlan.BYTES_MAX;
 
     private static final int MEMORY_BYTES_MAX = 32 << 20;
     private static final Pattern OPTION = Pattern.compile("--(columns|encoding|document|profile) ");

@@ -6,7 +6,7 @@
 /// [FormatException] names a line and its [Problem]. [DistinctKeys] finds a key that comes twice. A
 /// [PairWriter] writes an export. Jackson parses JSON, SnakeYAML Engine YAML, Commons CSV tables,
 /// TomlJ TOML, and the JDK .properties. [ReadOptions] settle what a file leaves open, and a
-/// [Warning] tells what was assumed.
+/// [Warning] tells what was assumed. An [ImportPlan] says what the pairs would change in a store.
 ///
 /// **Files.** None; the caller opens and closes the streams.
 ///

@@ -6,6 +6,7 @@ import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
 import dev.longboat.client.Operation;
 import dev.longboat.client.Value;
+import dev.longboat.formats.ImportPlan;
 import dev.longboat.formats.Pair;
 import dev.longboat.formats.PairSink;
 import java.io.InterruptedIOException;
@@ -20,10 +21,10 @@ import java.util.function.Supplier;
 /// Commits pairs in as few revisions as the server allows. An interrupt stops it between two
 /// batches, so that it knows every revision that it has made. Confined to the main thread.
 final class BatchWriter implements PairSink {
-    static final int KEYS_MAX = 10_000;
+    static final int KEYS_MAX = ImportPlan.KEYS_MAX;
 
     /// With what each key adds, a batch of this size fits into a request and into a journal entry.
-    static final int BYTES_MAX = 4 << 20;
+    static final int BYTES_MAX = ImportPlan.BYTES_MAX;
 
     private final LongboatClient client;
     private final LongConsumer progress;

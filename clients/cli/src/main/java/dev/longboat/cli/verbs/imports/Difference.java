@@ -11,48 +11,27 @@ import dev.longboat.client.RangeCursor;
 import dev.longboat.client.RangeQuery;
 import dev.longboat.client.Value;
 import dev.longboat.client.View;
+import dev.longboat.formats.ImportPlan;
+import dev.longboat.formats.ImportPlan.Effect;
 import java.io.IOException;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
-import java.util.TreeMap;
 
-/// How the pairs of a file differ from the keys of the server. Confined to the main thread.
+/// Fills an [ImportPlan] from the server, and prints it. Confined to the main thread.
 final class Difference {
     static final int LISTED_MAX = 100;
     private static final int LISTED_VALUE_BYTES_MAX = 200;
     private static final int PAGE_KEYS = 1000;
 
-    /// What an import does to a key, in the order in which a preview lists them.
-    enum Effect {
-        DELETED,
-        CHANGED,
-        CREATED,
-        UNCHANGED;
-
-        Phrase phrase() {
-            return switch (this) {
-                case DELETED -> Phrase.of("deleted");
-                case CHANGED -> Phrase.of("changed");
-                case CREATED -> Phrase.of("new");
-                case UNCHANGED -> Phrase.of("unchanged");
-            };
-        }
-    }
-
-    /// @param before the cell that shows the stored value
-    private record Step(Effect effect, Object before) {}
-
     private final NavigableMap<Key, Value> file;
-    private final Map<Key, Step> steps = new TreeMap<>();
-    private long leased;
 
-    /// Every key of the file counts as new until [#compare] has seen it.
+    /// Of each stored key it keeps the cell that shows its value.
+    private final ImportPlan<Object> plan = new ImportPlan<>();
+
     Difference(NavigableMap<Key, Value> file) {
         this.file = file;
-        file.keySet().forEach(key -> steps.put(key, new Step(Effect.CREATED, "")));
+        file.forEach((key, value) -> plan.add(key.bytes(), value.bytes()));
     }
 
     /// Compares the keys of a file at one revision. Each page begins at one of them, so long runs
@@ -88,63 +67,48 @@ final class Difference {
         return bytes <= LISTED_VALUE_BYTES_MAX || (wanted != null && wanted.size() == bytes);
     }
 
-    /// Takes note of a stored key. One that would lose its lease counts as changed.
     void compare(KeyValue stored) {
-        Value wanted = file.get(stored.key());
-        boolean hasLease = stored.version().lease() != 0;
-        boolean isSame = wanted != null
-                && !hasLease
-                && needsValue(stored)
-                && stored.value().equals(wanted);
-        Effect effect = wanted == null ? Effect.DELETED : isSame ? Effect.UNCHANGED : Effect.CHANGED;
-        steps.put(
-                stored.key(),
-                new Step(
-                        effect,
-                        isSame
-                                ? ""
-                                : cell(
-                                        stored.valueOmitted() ? Value.EMPTY : stored.value(),
-                                        stored.version().valueBytes())));
-        leased += hasLease ? 1 : 0;
+        long bytes = stored.version().valueBytes();
+        Value value = stored.valueOmitted() ? Value.EMPTY : stored.value();
+        plan.compare(stored.key().bytes(), bytes, stored.version().lease() != 0, value::bytes, cell(value, bytes));
     }
 
-    /// Returns how many keys lose their lease, or are deleted with one.
-    long leased() {
-        return leased;
-    }
-
-    List<Key> keys(Effect effect) {
-        return steps.entrySet().stream()
-                .filter(step -> step.getValue().effect() == effect)
-                .map(Map.Entry::getKey)
-                .toList();
+    ImportPlan<?> plan() {
+        return plan;
     }
 
     void count(Facts facts) {
-        facts.number("keys_created", keys(Effect.CREATED).size())
-                .number("keys_changed", keys(Effect.CHANGED).size())
-                .number("keys_unchanged", keys(Effect.UNCHANGED).size());
+        facts.number("keys_created", plan.count(Effect.CREATED))
+                .number("keys_changed", plan.count(Effect.CHANGED))
+                .number("keys_unchanged", plan.count(Effect.UNCHANGED));
     }
 
     /// Writes the facts, and the first keys with what happens to them.
     void list(Call call, Facts facts) throws IOException {
         Records items = new Records("items", "key", "value", "change", "before");
-        steps.entrySet().stream()
-                .sorted(Map.Entry.comparingByValue(Comparator.comparing(Step::effect)))
+        List<ImportPlan.Step<Object>> steps = plan.steps();
+        steps.stream()
                 .limit(LISTED_MAX)
-                .forEach(step -> {
-                    Value value = file.get(step.getKey());
-                    items.row(
-                            step.getKey(),
-                            value == null ? "" : cell(value, value.size()),
-                            step.getValue().effect().phrase(),
-                            step.getValue().before());
-                });
+                .forEach(step -> items.row(
+                        Key.of(step.key()),
+                        step.value()
+                                .map(value -> cell(Value.wrap(value), value.length))
+                                .orElse(""),
+                        phrase(step.effect()),
+                        step.effect() == Effect.UNCHANGED ? "" : step.stored().orElse("")));
         call.report().records(facts, items);
         if (steps.size() > LISTED_MAX) {
             call.say("only the first %d keys are listed", LISTED_MAX);
         }
+    }
+
+    private static Phrase phrase(Effect effect) {
+        return switch (effect) {
+            case DELETED -> Phrase.of("deleted");
+            case CHANGED -> Phrase.of("changed");
+            case CREATED -> Phrase.of("new");
+            case UNCHANGED -> Phrase.of("unchanged");
+        };
     }
 
     /// Returns a short value, or the length of a long one.

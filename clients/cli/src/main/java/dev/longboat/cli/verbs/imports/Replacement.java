@@ -5,7 +5,6 @@ import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
-import dev.longboat.cli.verbs.imports.Difference.Effect;
 import dev.longboat.client.Key;
 import dev.longboat.client.KeyRange;
 import dev.longboat.client.KeyValue;
@@ -13,12 +12,12 @@ import dev.longboat.client.RangeQuery;
 import dev.longboat.client.Transacted;
 import dev.longboat.client.TransactionContext;
 import dev.longboat.client.Value;
+import dev.longboat.formats.ImportPlan;
+import dev.longboat.formats.ImportPlan.Effect;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /// Makes the keys of a prefix equal to a file, in one transaction. Keys that are equal already are
 /// not written, so their watchers hear nothing. Confined to the main thread.
@@ -30,7 +29,7 @@ final class Replacement {
     private volatile boolean isCancelled;
 
     Replacement(Call call, Key prefix, PairSpool spool) throws IOException {
-        if (spool.count() > BatchWriter.KEYS_MAX || spool.bytes() > BatchWriter.BYTES_MAX) {
+        if (spool.count() > ImportPlan.KEYS_MAX || spool.bytes() > ImportPlan.BYTES_MAX) {
             throw tooLarge();
         }
         this.call = call;
@@ -63,30 +62,26 @@ final class Replacement {
         }
     }
 
-    /// An unset variable or a failed command before a pipe leads to these cases.
     private Optional<Phrase> danger() {
-        if (prefix.size() == 0) {
-            return Optional.of(
-                    Phrase.of("without a prefix, --replace deletes every key of the server that the source lacks"));
-        } else if (prefix.bytes()[prefix.size() - 1] != '/') {
-            return Optional.of(Phrase.of(
-                    "'%s' does not end with /, so --replace also deletes in other folders that begin with it",
-                    ShownText.of(prefix)));
-        }
-        return file.isEmpty()
-                ? Optional.of(
-                        Phrase.of("the source has no keys, so --replace deletes all of '%s'", ShownText.of(prefix)))
-                : Optional.empty();
+        return ImportPlan.Danger.of(prefix.bytes(), file.size()).map(danger -> switch (danger) {
+            case NO_PREFIX ->
+                Phrase.of("without a prefix, --replace deletes every key of the server that the source lacks");
+            case NO_FOLDER ->
+                Phrase.of(
+                        "'%s' does not end with /, so --replace also deletes in other folders that begin with it",
+                        ShownText.of(prefix));
+            case NO_KEYS -> Phrase.of("the source has no keys, so --replace deletes all of '%s'", ShownText.of(prefix));
+        });
     }
 
     private Difference compare(TransactionContext tx) {
         Difference difference = new Difference(file);
         RangeQuery folder = RangeQuery.of(new KeyRange.Prefix(prefix));
         // A folder that reaches this limit needs too many deletes.
-        RangeQuery limited = folder.limit(spool.count() + BatchWriter.KEYS_MAX + 1);
+        RangeQuery limited = folder.limit(spool.count() + ImportPlan.KEYS_MAX + 1);
         List<KeyValue> keys = tx.range(limited.withoutValues()).toList();
         boolean isSmall =
-                keys.stream().mapToLong(key -> key.version().valueBytes()).sum() <= 2L * BatchWriter.BYTES_MAX;
+                keys.stream().mapToLong(key -> key.version().valueBytes()).sum() <= 2L * ImportPlan.BYTES_MAX;
         for (KeyValue stored : isSmall ? tx.range(limited).toList() : keys) {
             requireNotCancelled();
             difference.compare(
@@ -94,10 +89,7 @@ final class Replacement {
                             ? tx.get(stored.key()).orElseThrow()
                             : stored);
         }
-        int puts = file.size() - difference.keys(Effect.UNCHANGED).size();
-        List<Key> deletes = difference.keys(Effect.DELETED);
-        if (puts + deletes.size() > BatchWriter.KEYS_MAX
-                || spool.bytes() + deletes.stream().mapToLong(Key::size).sum() > BatchWriter.BYTES_MAX) {
+        if (!difference.plan().fitsOneRevision()) {
             throw tooLarge();
         }
         return difference;
@@ -105,10 +97,13 @@ final class Replacement {
 
     private Difference apply(TransactionContext tx) {
         Difference difference = compare(tx);
-        Map<Key, Value> puts = new TreeMap<>(file);
-        difference.keys(Effect.UNCHANGED).forEach(puts::remove);
-        puts.forEach(tx::put);
-        difference.keys(Effect.DELETED).forEach(tx::delete);
+        for (ImportPlan.Step<?> step : difference.plan().steps()) {
+            if (step.effect() == Effect.DELETED) {
+                tx.delete(Key.of(step.key()));
+            } else if (step.effect() != Effect.UNCHANGED) {
+                tx.put(Key.of(step.key()), Value.wrap(step.value().orElseThrow()));
+            }
+        }
         requireNotCancelled();
         return difference;
     }
@@ -121,11 +116,11 @@ final class Replacement {
 
     private void describe(Difference difference, Facts facts) {
         difference.count(facts.bytes("bytes", spool.bytes()));
-        facts.number("keys_deleted", difference.keys(Effect.DELETED).size());
-        if (difference.leased() > 0) {
+        facts.number("keys_deleted", difference.plan().count(Effect.DELETED));
+        if (difference.plan().leased() > 0) {
             call.say(
                     "replaced keys with a lease or a time to live, which undo may not bring back: %d",
-                    difference.leased());
+                    difference.plan().leased());
         }
     }
 
@@ -134,6 +129,6 @@ final class Replacement {
                 ExitCode.REFUSED,
                 Phrase.of(
                         "--replace is one revision of at most %d keys and %d MiB, deletes included; replace smaller folders. Nothing was changed",
-                        BatchWriter.KEYS_MAX, BatchWriter.BYTES_MAX >> 20));
+                        ImportPlan.KEYS_MAX, ImportPlan.BYTES_MAX >> 20));
     }
 }

@@ -1,0 +1,120 @@
+package dev.longboat.formats;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// What an import does to each key. The caller reads the store, and shows this plan what it finds.
+/// Confined to one thread.
+///
+/// @param <S> what the caller keeps of a stored key, for its preview
+public final class ImportPlan<S> {
+    /// The most keys that one revision of an import puts and deletes.
+    public static final int KEYS_MAX = 10_000;
+
+    /// The most bytes of those keys and their new values together.
+    public static final int BYTES_MAX = 4 << 20;
+
+    /// A preview lists keys in this order, so that it shows first what would be lost.
+    public enum Effect {
+        DELETED,
+        CHANGED,
+        CREATED,
+        UNCHANGED
+    }
+
+    /// Why a replacement must be confirmed. An unset variable or a failed command before a pipe
+    /// leads to these cases.
+    public enum Danger {
+        NO_PREFIX,
+        NO_FOLDER,
+        NO_KEYS;
+
+        public static Optional<Danger> of(byte[] prefix, long keys) {
+            if (prefix.length == 0) {
+                return Optional.of(NO_PREFIX);
+            } else if (prefix[prefix.length - 1] != '/') {
+                return Optional.of(NO_FOLDER);
+            }
+            return keys == 0 ? Optional.of(NO_KEYS) : Optional.empty();
+        }
+    }
+
+    /// A key, the value that the file has for it, and what the store has.
+    public record Step<S>(byte[] key, Optional<byte[]> value, Optional<S> stored, Effect effect) {}
+
+    private final Map<ByteBuffer, Step<S>> steps = new LinkedHashMap<>();
+    private long writtenKeys;
+    private long writtenBytes;
+    private long leased;
+
+    public ImportPlan() {}
+
+    /// Adds a pair of the file. It counts as new until [#compare] has seen its key.
+    public void add(byte[] key, byte[] value) {
+        put(new Step<>(key, Optional.of(value), Optional.empty(), Effect.CREATED));
+    }
+
+    /// Whether the file has a key.
+    public boolean has(byte[] key) {
+        return wanted(key).isPresent();
+    }
+
+    /// Takes note of a stored key, which is deleted if the file lacks it. One that would lose its
+    /// lease counts as changed.
+    ///
+    /// @param value is asked only if the file has a value of the same length
+    public void compare(byte[] key, long valueBytes, boolean hasLease, Supplier<byte[]> value, S stored) {
+        Optional<byte[]> wanted = wanted(key);
+        Effect effect = wanted.map(bytes -> !hasLease && bytes.length == valueBytes && Arrays.equals(bytes, value.get())
+                        ? Effect.UNCHANGED
+                        : Effect.CHANGED)
+                .orElse(Effect.DELETED);
+        put(new Step<>(key, wanted, Optional.of(stored), effect));
+        leased += hasLease ? 1 : 0;
+    }
+
+    private Optional<byte[]> wanted(byte[] key) {
+        return Optional.ofNullable(steps.get(ByteBuffer.wrap(key))).flatMap(Step::value);
+    }
+
+    private void put(Step<S> step) {
+        tally(step, 1);
+        Optional.ofNullable(steps.put(ByteBuffer.wrap(step.key()), step)).ifPresent(earlier -> tally(earlier, -1));
+    }
+
+    private void tally(Step<S> step, long sign) {
+        if (step.effect() != Effect.UNCHANGED) {
+            writtenKeys += sign;
+            writtenBytes += sign
+                    * (step.key().length
+                            + step.value().map(bytes -> bytes.length).orElse(0));
+        }
+    }
+
+    /// Whether the puts and deletes so far fit into one revision.
+    public boolean fitsOneRevision() {
+        return writtenKeys <= KEYS_MAX && writtenBytes <= BYTES_MAX;
+    }
+
+    /// Returns the steps in the order of their effects, and else in that of their arrival.
+    public List<Step<S>> steps() {
+        return steps.values().stream()
+                .sorted(Comparator.comparing(Step::effect))
+                .toList();
+    }
+
+    public long count(Effect effect) {
+        return steps.values().stream().filter(step -> step.effect() == effect).count();
+    }
+
+    /// Returns how many keys lose their lease, or are deleted with one.
+    public long leased() {
+        return leased;
+    }
+}
