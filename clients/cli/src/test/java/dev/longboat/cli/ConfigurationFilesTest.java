@@ -98,6 +98,28 @@ final class ConfigurationFilesTest {
     }
 
     @Test
+    void repeatedNames_becomeAList_byTheOptionThatTheRefusalNames() {
+        String file = "[php]\nextension=curl\nlimit=8M\n[other]\n[php]\nextension=gd";
+        assertThat(importing(file, "")).isEqualTo(2);
+        assertThat(served.err()).contains("--lists");
+        assertThat(read(file, "--lists")).containsExactly("php/extension/0,curl", "php/extension/1,gd", "php/limit,8M");
+        assertThat(importing(file + "\nextension/1=zip", "--lists")).isEqualTo(2);
+        assertThat(importing(file, "--lists --last-wins")).isEqualTo(2);
+    }
+
+    @Test
+    void typedExport_givesTheFileBack_andAnUntypedOneNamesTheOption() {
+        String file = "---\nagent: \"007\"\ndata: {}\ndebug: false\nhosts: []\nproxy: ~\nreplicas: 3\n";
+        importing(file, "");
+        assertThat(served.lbclient("export", "-o", "yaml", "--typed")).isZero();
+        assertThat(served.out()).isEqualTo(file);
+        assertThat(served.err()).isEmpty();
+        assertThat(served.lbclient("export", "-o", "yaml")).isZero();
+        assertThat(served.err()).contains("as strings: 5; --typed");
+        assertThat(served.lbclient("export", "-o", "csv", "--typed")).isEqualTo(2);
+    }
+
+    @Test
     void import_namesWhatIsLeftOver_andItsDryRunTheDifference() {
         importing("allow: [a, b]\nport: 1", "");
         importing("allow: [a]\nport: 2\nzone: x", "--dry-run -o table");

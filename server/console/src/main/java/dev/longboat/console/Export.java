@@ -1,5 +1,6 @@
 package dev.longboat.console;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.longboat.access.GuardedSnapshot;
 import dev.longboat.access.GuardedStore;
 import dev.longboat.api.Key;
@@ -20,6 +21,7 @@ import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 
@@ -36,9 +38,15 @@ record Export(Question question, KeyRange range, long at, Format format, int str
         int stripped = question.text("strip_prefix").isEmpty()
                 ? PairWriter.strippedByDefault(format, question.prefix())
                 : question.flag("strip_prefix") ? question.prefix().length : 0;
+        if (question.flag("typed") && !format.isNested()) {
+            throw Json.malformed("typed needs the format yaml or json-tree");
+        }
         question.store().requireReading(question.keys());
         return new Export(question, question.keys(), question.at(), format, stripped, question.flag("as_text"));
     }
+
+    /// @param quotedLiterals how many values would be strings only because `typed` is not given
+    private record Preview(@JsonUnwrapped ExportSize size, Optional<Long> quotedLiterals) {}
 
     /// Tells what an export would have, or why there can be none.
     static Object preview(Question question) {
@@ -48,12 +56,15 @@ record Export(Question question, KeyRange range, long at, Format format, int str
             size.checkCanFit(question.request().visitor().connectionBudget());
             if (export.format.isConfiguration()) {
                 try (HeldExport held = export.held(OutputStream.nullOutputStream())) {
-                    held.read(snapshot, export.range, export.stripped);
+                    return new Preview(
+                            size,
+                            Json.ifNotZero(held.read(snapshot, export.range, export.stripped)
+                                    .quotedLiterals()));
                 } catch (IOException e) {
                     throw new UncheckedIOException(e);
                 }
             }
-            return size;
+            return new Preview(size, Optional.empty());
         }
     }
 
@@ -72,7 +83,9 @@ record Export(Question question, KeyRange range, long at, Format format, int str
     }
 
     private HeldExport held(OutputStream out) throws IOException {
-        return new HeldExport(question.request().visitor().connectionBudget(), PairWriter.of(format, out));
+        return new HeldExport(
+                question.request().visitor().connectionBudget(),
+                PairWriter.of(format, out, false, question.flag("typed")));
     }
 
     private void send(Answer.Output output) throws IOException, InterruptedException {
@@ -129,7 +142,7 @@ record Export(Question question, KeyRange range, long at, Format format, int str
     private void sendParts(KeyCursor cursor, Answer.Output output, BooleanSupplier mustEnd)
             throws IOException, InterruptedException {
         ByteArrayOutputStream part = new ByteArrayOutputStream();
-        PairWriter writer = PairWriter.of(format, part, asText);
+        PairWriter writer = PairWriter.of(format, part, asText, false);
         for (boolean hasMore = true; hasMore; ) {
             if (mustEnd.getAsBoolean()) {
                 throw new CancellationException("the export may not go on");

@@ -76,12 +76,15 @@ record ImportFile(PairReader.Summary summary, List<Pair> pairs) {
                 .orElse(List.of());
         if (document > 0 && !profiles.isEmpty()) {
             throw Json.malformed("give document or profile, not both");
+        } else if (question.flag("lists") && (question.flag("last_wins") || !profiles.isEmpty())) {
+            throw Json.malformed("lists does not go with last_wins or profile");
         }
         return new ReadOptions(
                 encoding,
                 document,
                 profiles,
                 question.flag("last_wins"),
+                question.flag("lists"),
                 question.flag("allow_partial"),
                 MEMORY_BYTES_MAX);
     }
@@ -91,6 +94,7 @@ record ImportFile(PairReader.Summary summary, List<Pair> pairs) {
         String ours = OPTION.matcher(sentence)
                 .replaceAll("$1=")
                 .replace("--format", "the parameter format")
+                .replace("--lists", "lists=true")
                 .replace("--last-wins", "last_wins=true")
                 .replace("--allow-partial", "allow_partial=true");
         return String.format(Locale.ROOT, ours, arguments.toArray());

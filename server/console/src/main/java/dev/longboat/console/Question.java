@@ -41,10 +41,11 @@ record Question(Request request, Map<String, String> parameters) {
             "document",
             "profile",
             "last_wins",
+            "lists",
             "allow_partial",
             "replace");
     private static final List<String> EXPORT =
-            List.of("prefix", "prefix_base64", "at", "format", "strip_prefix", "as_text");
+            List.of("prefix", "prefix_base64", "at", "format", "strip_prefix", "as_text", "typed");
 
     /// The fields of each call that has a JSON body.
     static final Map<String, List<String>> FIELDS = Map.ofEntries(

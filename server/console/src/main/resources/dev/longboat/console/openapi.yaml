@@ -337,6 +337,7 @@ paths:
         - $ref: '#/components/parameters/document'
         - $ref: '#/components/parameters/profile'
         - $ref: '#/components/parameters/last_wins'
+        - $ref: '#/components/parameters/lists'
         - $ref: '#/components/parameters/allow_partial'
         - $ref: '#/components/parameters/replace'
         - {name: 'yes', in: query, description: Allows `replace` with an empty file or a prefix without a final slash., schema: {type: boolean}}
@@ -370,6 +371,7 @@ paths:
         - $ref: '#/components/parameters/document'
         - $ref: '#/components/parameters/profile'
         - $ref: '#/components/parameters/last_wins'
+        - $ref: '#/components/parameters/lists'
         - $ref: '#/components/parameters/allow_partial'
         - $ref: '#/components/parameters/replace'
       requestBody:
@@ -393,6 +395,7 @@ paths:
         - $ref: '#/components/parameters/export_format'
         - $ref: '#/components/parameters/strip_prefix'
         - $ref: '#/components/parameters/as_text'
+        - $ref: '#/components/parameters/typed'
       responses:
         '200':
           description: the file
@@ -412,6 +415,7 @@ paths:
         - $ref: '#/components/parameters/export_format'
         - $ref: '#/components/parameters/strip_prefix'
         - $ref: '#/components/parameters/as_text'
+        - $ref: '#/components/parameters/typed'
       responses:
         '200':
           description: the counts
@@ -844,6 +848,11 @@ components:
       in: query
       description: Spring's active profiles, with commas. Their documents are merged.
       schema: {type: string}
+    lists:
+      name: lists
+      in: query
+      description: Keeps all values of a key that comes twice, as `KEY/0`, `KEY/1` and so on.
+      schema: {type: boolean}
     last_wins:
       name: last_wins
       in: query
@@ -868,6 +877,11 @@ components:
       name: strip_prefix
       in: query
       description: Leaves the prefix out of the keys. Without it, the last four formats leave out its folder.
+      schema: {type: boolean}
+    typed:
+      name: typed
+      in: query
+      description: In YAML and nested JSON, writes plain numbers, booleans, null and empty collections without quotes.
       schema: {type: boolean}
     as_text:
       name: as_text
@@ -1165,6 +1179,7 @@ components:
         value_bytes: {type: integer}
         leased: {type: integer, description: How many keys have a lease. Leases are not exported.}
         longest_bytes: {type: integer, description: The length of the longest value.}
+        quoted_literals: {type: integer, description: How many values are strings only because `typed` is not given.}
 
     History:
       type: object

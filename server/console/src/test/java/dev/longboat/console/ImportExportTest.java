@@ -132,6 +132,16 @@ final class ImportExportTest {
     }
 
     @Test
+    void repeatedNames_becomeAList_andATypedExportHasNumbers() {
+        curl.upload("POST", "/import", "port=80\nport=443", "format", "ini", "lists", true);
+        assertThat(curl.get("/export/preview", "format", "yaml").number("/quoted_literals"))
+                .isEqualTo(2);
+        assertThat(curl.get("/export", "format", "yaml", "typed", true).body())
+                .asString(UTF_8)
+                .isEqualTo("---\nport:\n  - 80\n  - 443\n");
+    }
+
+    @Test
     void deleteWithAnEmptyPrefix_isDone_withAWarning() {
         console.store.put("a", "1");
         assertThat(curl.transact("{'else': [{'op': 'delete', 'prefix': ''}]}")

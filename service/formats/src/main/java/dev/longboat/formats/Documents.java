@@ -4,14 +4,17 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 
 /// Hands on the pairs of the documents that were chosen. They are held until the end only if later
-/// ones may override them. Confined to one thread.
+/// ones may override or repeat them. Confined to one thread.
 final class Documents {
     private static final int PAIR_OVERHEAD_BYTES = 300;
 
@@ -22,6 +25,9 @@ final class Documents {
 
     /// The pairs of the present document, by their names in ISO 8859-1.
     private final NavigableMap<String, Pair> held = new TreeMap<>();
+
+    /// All pairs of each name, if equal names become a list.
+    private final Map<String, List<Pair>> lists = new LinkedHashMap<>();
 
     private long heldBytes;
     private Optional<String> slashed = Optional.empty();
@@ -77,18 +83,26 @@ final class Documents {
         }
         allHavePrefix &= Arrays.mismatch(prefix, name) == prefix.length;
         Pair pair = Pair.checked(prefix, name, value, line);
-        if (options.lastWins() || !options.profiles().isEmpty()) {
+        if (options.makesLists()) {
+            reserve(pair);
+            lists.computeIfAbsent(new String(name, ISO_8859_1), _ -> new ArrayList<>())
+                    .add(pair);
+        } else if (options.lastWins() || !options.profiles().isEmpty()) {
             hold(new String(name, ISO_8859_1), pair);
         } else {
             sink.accept(pair);
         }
     }
 
-    private void hold(String name, Pair pair) throws FormatException {
+    private void reserve(Pair pair) throws FormatException {
         heldBytes += 3L * pair.key().length + pair.value().length + PAIR_OVERHEAD_BYTES;
         if (heldBytes > options.memoryBytesMax()) {
             throw new FormatException(pair.line(), Problem.TOO_MUCH_TO_MERGE, options.memoryBytesMax() >> 20);
         }
+    }
+
+    private void hold(String name, Pair pair) throws FormatException {
+        reserve(pair);
         Pair earlier = held.put(name, pair);
         if (earlier != null && !options.lastWins()) {
             throw new FormatException(
@@ -108,6 +122,13 @@ final class Documents {
         }
         for (Pair pair : options.profiles().isEmpty() ? held.values() : profiles.finish(warnings)) {
             sink.accept(pair);
+        }
+        for (List<Pair> items : lists.values()) {
+            for (int i = 0; i < items.size(); i++) {
+                Pair item = items.get(i);
+                byte[] index = ("/" + i).getBytes(UTF_8);
+                sink.accept(items.size() == 1 ? item : Pair.checked(item.key(), index, item.value(), item.line()));
+            }
         }
     }
 }

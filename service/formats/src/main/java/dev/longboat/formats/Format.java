@@ -50,6 +50,11 @@ public enum Format {
         return this == ENV || this == PROPERTIES || this == YAML || this == JSON_TREE;
     }
 
+    /// Whether an export in this format has nested names, and can have other values than strings.
+    public boolean isNested() {
+        return this == YAML || this == JSON_TREE;
+    }
+
     /// Returns the name that people type, such as `json-tree`.
     @Override
     public String toString() {

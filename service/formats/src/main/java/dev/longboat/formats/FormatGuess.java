@@ -31,6 +31,8 @@ final class FormatGuess {
                 .orElse("");
         if (head.startsWith(PROPERTIES_MARK)) {
             return Format.PROPERTIES;
+        } else if (IniPairs.INCLUDE.matcher(first).matches()) {
+            return Format.INI;
         } else if (SECTION.matcher(first).matches()
                 && !first.matches("\\[\\[? *[\"\\d-].*,.*")
                 && !JsonShape.isValid(head)) {

@@ -2,6 +2,7 @@ package dev.longboat.formats;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,9 +17,15 @@ import org.jspecify.annotations.Nullable;
 /// nor reads the indented values of Python's files.
 final class IniPairs {
     private static final Pattern SECTION = Pattern.compile("\\[([^\\[].*?)]\\s*+(?:[#;].*)?");
-    private static final Pattern COMMENT = Pattern.compile("\\s[#;]");
-    private static final Pattern BARE_NAME = Pattern.compile("[\\w.-]++");
-    private static final Pattern ASSIGNMENT = Pattern.compile("\\w[\\w. \\[\\]-]*+(?:=|:\\s)");
+    private static final Pattern BARE_NAME = Pattern.compile("(?U)[\\w.-]++");
+    private static final Pattern USUAL_ASSIGNMENT = Pattern.compile("(?U)\\w[\\w.\\h\\[\\]-]*+(?:=|:\\s)");
+    private static final Pattern ANY_ASSIGNMENT = Pattern.compile(".(?:=|:\\s|:$)");
+
+    /// Matches the lines by which MySQL and MariaDB read other files.
+    static final Pattern INCLUDE = Pattern.compile("!include(?:dir)?\\s++[^=\\s].*");
+
+    /// Matches a folder of Windows, such as `C:\data\`, `\\host\share\` or `%TEMP%\`.
+    private static final Pattern FOLDER = Pattern.compile("(?=(?:[A-Za-z]:|\\\\|\\.\\.?|%\\w++%)\\\\).*[^\\s,;]\\\\");
 
     /// Matches the no-break spaces that a web page puts around a separator.
     private static final Pattern PADDING = Pattern.compile("^\\h++|(?<!\\h)\\h++$");
@@ -38,7 +45,7 @@ final class IniPairs {
     private final boolean isGuessed;
     private final StringBuilder value = new StringBuilder();
 
-    /// How many items each name that ends with `[]` has had in this section.
+    /// How many items each name that ends with `[]` has had, by its key.
     private final Map<String, Integer> items = new HashMap<>();
 
     private String section = "";
@@ -48,8 +55,18 @@ final class IniPairs {
     private @Nullable Entry open;
 
     private int blankLines;
-    private long cutValues;
-    private long firstCutLine;
+    private IniComments comments = new IniComments();
+
+    /// Whether the last line of the open value ends with a backslash that is not in quotes.
+    private boolean hasBackslash;
+
+    /// Whether that line looks like a path of Windows.
+    private boolean isPath;
+
+    /// Where another program may read the file otherwise.
+    private final Map<Warning.Kind, Doubt> doubts = new EnumMap<>(Warning.Kind.class);
+
+    private record Doubt(long count, long firstLine) {}
 
     private record Entry(String key, long line, int indentation) {}
 
@@ -65,9 +82,11 @@ final class IniPairs {
             file.take(Input.withoutMark(text));
         }
         file.endEntry();
-        if (file.cutValues > 0) {
-            warnings.add(Warning.Kind.COMMENTS.with(file.cutValues, file.firstCutLine));
-        }
+        file.doubts.forEach((kind, doubt) -> warnings.add(kind.with(doubt.count(), doubt.firstLine())));
+    }
+
+    private void warn(Warning.Kind kind) {
+        doubts.merge(kind, new Doubt(1, line), (earlier, _) -> new Doubt(earlier.count() + 1, earlier.firstLine()));
     }
 
     private void take(String written) throws IOException {
@@ -79,40 +98,47 @@ final class IniPairs {
         }
         int indentation = written.length() - written.stripLeading().length();
         boolean isIndented = open != null && indentation > open.indentation();
-        if (joins(text, isIndented)) {
+        boolean mayJoin =
+                hasBackslash && blankLines == 0 && !SECTION.matcher(text).matches();
+        if (INCLUDE.matcher(text).matches()) {
+            endEntry();
+            warn(Warning.Kind.INCLUDES);
+        } else if (mayJoin && !isName(text, isIndented)) {
             value.deleteCharAt(value.length() - 1).append(cut(text));
+            warn(Warning.Kind.JOINED);
         } else if (isIndented) {
             continueValue(text);
+            warn(Warning.Kind.JOINED);
         } else {
+            if (mayJoin && !isPath) {
+                warn(Warning.Kind.NOT_JOINED);
+            }
             endEntry();
             begin(text, indentation);
         }
         blankLines = 0;
     }
 
-    /// Whether a backslash at the end of the value joins this line to it.
-    private boolean joins(String text, boolean isIndented) throws FormatException {
-        String end = value.substring(Math.max(0, value.length() - 2));
-        if (blankLines > 0 || !end.endsWith("\\") || SECTION.matcher(text).matches()) {
+    /// Whether a line is a new name although the value before it ends with a backslash.
+    private boolean isName(String text, boolean isIndented) throws FormatException {
+        boolean isBare = !isIndented && BARE_NAME.matcher(withoutComment(text)).matches();
+        if (!isPath && (isIndented || text.startsWith("-"))) {
             return false;
-        }
-        boolean isName = !isIndented
-                && !text.startsWith("-")
-                && (ASSIGNMENT.matcher(text).lookingAt()
-                        || BARE_NAME.matcher(text).matches());
-        if (isName && end.startsWith(" ")) {
+        } else if (value.length() < 2 || value.charAt(value.length() - 2) != ' ') {
+            return isBare || ANY_ASSIGNMENT.matcher(text).find();
+        } else if (isBare || USUAL_ASSIGNMENT.matcher(text).lookingAt()) {
             throw new FormatException(line - 1, Problem.CONTINUATION);
         }
-        return !isName;
+        return false;
     }
 
     /// An indented assignment is part of the value for Python, and a key of its own for Git or PHP.
     /// It is taken for the former only in a value that begins below its name.
     private void continueValue(String text) throws FormatException {
-        if (!value.isEmpty() && value.charAt(0) != '\n' && text.matches("[\\w. -]++=(?!=).*|\\[.*]")) {
+        if (!value.isEmpty() && value.charAt(0) != '\n' && text.matches("(?U)[\\w.\\h-]++=(?!=).*|\\[.*]")) {
             throw new FormatException(line, Problem.INDENTED_NAME);
         }
-        value.repeat('\n', blankLines + 1).append(text);
+        value.repeat('\n', blankLines + 1).append(notingEnd(text));
     }
 
     private void begin(String text, int indentation) throws IOException {
@@ -121,7 +147,6 @@ final class IniPairs {
         Matcher separator = SEPARATOR.matcher(text);
         if (header.matches()) {
             section = header.group(1).strip() + "/";
-            items.clear();
         } else if (BARE_NAME.matcher(withoutComment(text)).matches()) {
             input.add(section + withoutComment(text), "", line);
         } else if (text.startsWith("[") || !separator.find() || separator.start() == 0) {
@@ -129,7 +154,7 @@ final class IniPairs {
         } else {
             String name = PADDING.matcher(text.substring(0, separator.start())).replaceAll("");
             if (name.endsWith("[]")) {
-                name = name.substring(0, name.length() - 2) + "/" + (items.merge(name, 1, Integer::sum) - 1);
+                name = name.substring(0, name.length() - 2) + "/" + (items.merge(section + name, 1, Integer::sum) - 1);
             }
             open = new Entry(section + name, line, indentation);
             value.append(
@@ -143,6 +168,9 @@ final class IniPairs {
         if (isGuessed && FOREIGN.matcher(text).lookingAt()) {
             throw unfit();
         } else if (quoted.matches()) {
+            if (quoted.end(1) < text.length() && !Character.isWhitespace(text.charAt(quoted.end(1)))) {
+                warn(Warning.Kind.COMMENTS); // "a";"b" may be a list.
+            }
             String inner = text.substring(1, quoted.end(1) - 1);
             return text.startsWith("'") ? inner : inner.replace("\\\"", "\"");
         } else if (text.startsWith("\"") && text.indexOf('"', 1) < 0) {
@@ -154,27 +182,21 @@ final class IniPairs {
 
     /// Drops a comment from a value and counts it, because some programs take it for text.
     private String cut(String text) {
-        String kept = withoutComment(text);
-        if (!kept.equals(text.strip()) && cutValues++ == 0) {
-            firstCutLine = line;
+        String kept = comments.strip(text);
+        if (!kept.equals(text.strip())) {
+            warn(Warning.Kind.COMMENTS);
         }
-        return kept;
+        return notingEnd(kept);
     }
 
-    /// A comment begins after a space, outside of double quotes.
+    private String notingEnd(String text) {
+        hasBackslash = text.endsWith("\\");
+        isPath = FOLDER.matcher(text).matches();
+        return text;
+    }
+
     private static String withoutComment(String text) {
-        Matcher comment = COMMENT.matcher(text);
-        long quotes = 0;
-        for (int from = 0; comment.find(); from = comment.start()) {
-            quotes += text.substring(from, comment.start())
-                    .chars()
-                    .filter(c -> c == '"')
-                    .count();
-            if (quotes % 2 == 0) {
-                return text.substring(0, comment.start()).strip();
-            }
-        }
-        return text.strip();
+        return new IniComments().strip(text);
     }
 
     private void endEntry() throws IOException {
@@ -182,6 +204,8 @@ final class IniPairs {
             input.add(open.key(), value.toString(), open.line());
             open = null;
             value.setLength(0);
+            comments = new IniComments();
+            hasBackslash = false;
         }
     }
 

@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /// Writes YAML or JSON whose names are the parts of the keys between slashes. A folder with exactly
-/// the names 0, 1, … is a list. Every value is a quoted string, with the escapes that JSON and all
-/// versions of YAML share. Confined to one thread.
+/// the names 0, 1, … is a list. A value is a quoted string, with the escapes that JSON and all
+/// versions of YAML share, or in a typed export perhaps a literal. Confined to one thread.
 final class NestedExport extends ConfigurationExport {
     private static final String INDENT = "  ";
 
@@ -24,11 +24,29 @@ final class NestedExport extends ConfigurationExport {
     /// YAML needs `?` before a name of over 1,024 characters, and an escape takes six.
     private static final int SIMPLE_NAME_CHARS_MAX = 160;
 
-    private final boolean isYaml;
+    /// Matches what JSON and all versions of YAML read alike, and without losing a digit: not
+    /// `007`, `1.10` or `1e3`, and no number with more digits than a double holds.
+    private static final Pattern LITERAL = Pattern.compile(
+            "true|false|null|\\[]|\\{}" + "|(?!-0\\z)-?(?=(?:\\d\\.?){1,15}\\z)(?:0|[1-9]\\d*)(?:\\.(?:0|\\d*[1-9]))?");
 
-    NestedExport(OutputStream out, boolean isYaml) {
+    private static final Set<String> YAML_LITERALS = Set.of("True", "TRUE", "False", "FALSE", "Null", "NULL", "~");
+
+    private final boolean isYaml;
+    private final boolean isTyped;
+
+    NestedExport(OutputStream out, boolean isYaml, boolean isTyped) {
         super(out);
         this.isYaml = isYaml;
+        this.isTyped = isTyped;
+    }
+
+    @Override
+    public long quotedLiterals() {
+        return isTyped ? 0 : pairs.values().stream().filter(this::isLiteral).count();
+    }
+
+    private boolean isLiteral(String value) {
+        return LITERAL.matcher(value).matches() || (isYaml && YAML_LITERALS.contains(value));
     }
 
     @Override
@@ -92,7 +110,7 @@ final class NestedExport extends ConfigurationExport {
             if (value == null) {
                 json(folder + name + "/", newLine + INDENT);
             } else {
-                quoted(value);
+                scalar(value);
             }
         }
         out.append(newLine).append(children.isList() ? ']' : '}');
@@ -114,7 +132,7 @@ final class NestedExport extends ConfigurationExport {
             if (value == null) {
                 yaml(folder + name + "/", newLine + INDENT);
             } else {
-                quoted(value);
+                scalar(value);
             }
         }
     }
@@ -128,6 +146,14 @@ final class NestedExport extends ConfigurationExport {
             quoted(name);
         }
         out.append(isLong ? newLine : "").append(':');
+    }
+
+    private void scalar(String value) throws IOException {
+        if (isTyped && isLiteral(value)) {
+            out.append(value);
+        } else {
+            quoted(value);
+        }
     }
 
     private void quoted(String text) throws IOException {

@@ -23,19 +23,20 @@ public abstract sealed class PairWriter permits JsonExport, CsvExport, Configura
 
     /// Begins an export in one of the [#FORMATS].
     public static PairWriter of(Format format, OutputStream out) throws IOException {
-        return of(format, out, false);
+        return of(format, out, false, false);
     }
 
     /// Begins an export in one of the [#FORMATS].
     ///
     /// @param asText whether CSV also escapes what a spreadsheet would rewrite, such as `1.10`
-    public static PairWriter of(Format format, OutputStream out, boolean asText) throws IOException {
+    /// @param isTyped whether a [nested][Format#isNested] format leaves numbers and the like bare
+    public static PairWriter of(Format format, OutputStream out, boolean asText, boolean isTyped) throws IOException {
         return switch (format) {
             case NDJSON, JSON -> new JsonExport(out, format == Format.JSON);
             case CSV -> new CsvExport(out, asText);
             case ENV -> new EnvExport(out);
             case PROPERTIES -> new PropertiesExport(out);
-            case YAML, JSON_TREE -> new NestedExport(out, format == Format.YAML);
+            case YAML, JSON_TREE -> new NestedExport(out, format == Format.YAML, isTyped);
             case TOML, INI, CONSUL, ETCD -> throw new IllegalArgumentException("no export has the format " + format);
         };
     }
@@ -60,6 +61,11 @@ public abstract sealed class PairWriter permits JsonExport, CsvExport, Configura
     ///
     /// @throws FormatException if the format cannot hold it
     public abstract void write(byte[] key, byte[] value) throws IOException;
+
+    /// Returns how many values so far are strings only because the export is not typed.
+    public long quotedLiterals() {
+        return 0;
+    }
 
     /// Ends the export and flushes the stream, which stays open.
     public abstract void finish() throws IOException;

@@ -27,7 +27,7 @@ public enum Problem {
     SYNTAX("this is not %s: %s"),
     KEY_EMPTY("the key is empty"),
     KEY_TOO_LONG("the key is longer than %d bytes"),
-    KEY_TWICE("the key '%s' is in line %d too; --last-wins takes the later one"),
+    KEY_TWICE("the key '%s' is in line %d too; --lists keeps all its values, and --last-wins takes the later one"),
     VALUE_TOO_LONG("the value is longer than %d MiB, or its quote is never closed"),
     TOO_DEEP("names are nested more than %d deep"),
     SURROGATE("an escape stands for half a character"),

@@ -54,7 +54,7 @@ final class RivalFormats {
         Map<String, String> pairs = new LinkedHashMap<>();
         long memory = input.options().memoryBytesMax();
         // Merging is what bounds the memory.
-        ReadOptions options = new ReadOptions(Optional.empty(), 0, List.of(), true, false, memory);
+        ReadOptions options = new ReadOptions(Optional.empty(), 0, List.of(), true, false, false, memory);
         try {
             new PairReader(Optional.of(format), ByteBuffer.allocate(0), List.of(), options)
                     .read(

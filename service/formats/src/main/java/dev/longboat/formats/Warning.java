@@ -12,6 +12,11 @@ public record Warning(Kind kind, List<Object> arguments) {
         BARE_NAMES("names without = were skipped: %d, the first in line %d"),
         RIVAL("read as %s, but as %s the key '%s' would differ; name the format with --format"),
         COMMENTS("values that were cut at a comment: %d, the first in line %d; quotes keep a # or ; in a value"),
+        JOINED(
+                "lines that were joined to the value above, after a backslash or by their indentation: %d, the first is line %d"),
+        NOT_JOINED(
+                "lines that follow a backslash but were read as new names: %d, the first is line %d; indent one to join it"),
+        INCLUDES("!include and !includedir were skipped: %d, the first in line %d; import those files too"),
         SLASH("the name '%s' has a /, so it cannot be told from nested names, and an export nests it"),
         RECORDS("this looks like a list of records; --columns %s,%s reads each as one key"),
         PREFIX_TWICE("the keys of the file begin with '%s' already, and get it twice"),

@@ -11,6 +11,7 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -111,6 +112,25 @@ final class ConfigurationExportTest {
         }
         writer.finish();
         return out.toString(UTF_8);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"YAML", "JSON_TREE"})
+    void typedExport_hasLiterals_onlyWhereNoDigitIsLost(Format format) throws IOException {
+        List<Object> values =
+                Arrays.asList(false, true, null, 0, -3, 0.25, 1.0, 999_999_999_999_999L, List.of(), Map.of());
+        List<String> texts = List.of("007 1.10 1e3 -0 +1 1. .5 0x1F no 1.2.3 9007199254740993 ".split(" ", -1));
+        List<Object> all = Stream.concat(values.stream(), texts.stream()).toList();
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        PairWriter writer = PairWriter.of(format, out, false, true);
+        for (int i = 0; i < all.size(); i++) {
+            writer.write(
+                    ("list/" + i).getBytes(UTF_8), String.valueOf(all.get(i)).getBytes(UTF_8));
+        }
+        writer.finish();
+
+        Load yaml = new Load(LoadSettings.builder().setSchema(new CoreSchema()).build());
+        assertThat(yaml.loadFromString(out.toString(UTF_8))).isEqualTo(Map.of("list", all));
     }
 
     @ParameterizedTest

@@ -335,6 +335,43 @@ final class PairReaderTest {
         refuses("a.ini", "s = a \\\nk=v", 1, Problem.CONTINUATION);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"Übersicht", "名前", "*.txt", "$home", "a/b", "@x (y)", "-x", "\"a b\"", "a\tb"})
+    void ini_nameAfterAFolder_isAKey_whateverItsCharacters(String name) throws IOException {
+        for (String folder : List.of("C:\\data\\", "C:\\", "\\\\host\\a b\\", "%TEMP%\\")) {
+            String text = "[a]\ndir=" + folder + "\n" + name + "=1";
+            assertThat(read("a.ini", text)).containsExactly("a/dir=" + folder, "a/" + name + "=1");
+            assertThat(warnings(text)).isEmpty();
+        }
+        assertThat(read("a.ini", "d=\"x \\\"\n" + name + "=1")).containsExactly("d=x \\", name + "=1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/bin/sh -c 'a ; b'", "x --y='a #1' 'b ; c'", "sh -c \"a \\\" ; b\"", "sh -c 'a \" ; b'"})
+    void ini_commentSignInQuotes_isPartOfTheValue(String value) throws IOException {
+        assertThat(read("a.ini", "k=" + value + "\nl=" + value + " ; note"))
+                .containsExactly("k=" + value, "l=" + value);
+        assertThat(warnings("[a]\nk=" + value)).isEmpty();
+    }
+
+    @Test
+    void ini_joinsCutsAndSkips_onlyWithAWarning() throws IOException {
+        readsAndWarns("k=sh -c 'a \\\n  b ; c'", Warning.Kind.JOINED, "a/k=sh -c 'a b ; c'");
+        readsAndWarns("k=x\n  *.txt=1", Warning.Kind.JOINED, "a/k=x\n*.txt=1");
+        readsAndWarns("k=x,\\\ny", Warning.Kind.NOT_JOINED, "a/k=x,\\", "a/y=");
+        readsAndWarns("k=logs\\\n*.é=1", Warning.Kind.NOT_JOINED, "a/k=logs\\", "a/*.é=1");
+        readsAndWarns("k=O'Brien ; it's him", Warning.Kind.COMMENTS, "a/k=O'Brien");
+        readsAndWarns("k=\"x\";\"y\"", Warning.Kind.COMMENTS, "a/k=x");
+        readsAndWarns("k=x\n!includedir /etc/mysql/conf.d/\n!include C:\\my.cnf", Warning.Kind.INCLUDES, "a/k=x");
+        assertThat(warnings("!includedir /etc/mysql/conf.d/")).containsExactly(Warning.Kind.INCLUDES);
+        refuses("a.ini", "dir=C:\\data\\\n  Übersicht=1", 2, Problem.INDENTED_NAME);
+    }
+
+    private static void readsAndWarns(String lines, Warning.Kind warning, String... pairs) throws IOException {
+        assertThat(read("", "[a]\n" + lines)).containsExactly(pairs);
+        assertThat(warnings("[a]\n" + lines)).containsExactly(warning);
+    }
+
     @Test
     void guess_mustFitTheWholeFile() throws IOException {
         refuses("", "a.b = 1\nserver {\n  port = 2\n}", 2, Problem.GUESS_UNFIT);

@@ -74,7 +74,7 @@ final class PairWriterTest {
     @Test
     void table_asText_quotesSeparators_andEscapesWhatASpreadsheetRewrites() throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        PairWriter writer = PairWriter.of(Format.CSV, out, true);
+        PairWriter writer = PairWriter.of(Format.CSV, out, true, false);
         for (String value : List.of("x;=1+1", "x\t=1", "true", "1.10", "007", "1e3", "3/4", "8080", "1.5", "v1")) {
             writer.write(new byte[] {'k'}, value.getBytes(UTF_8));
         }

@@ -38,11 +38,17 @@ final class FileExport {
                     "With -o csv: put an apostrophe before what a spreadsheet would rewrite, such as 007, 1.10 or true.")
     private boolean asText;
 
+    @Option(
+            names = "--typed",
+            description =
+                    "With -o yaml or json-tree: write plain numbers, true, false, null, [] and {} without quotes; 007 and 1.10 stay text.")
+    private boolean isTyped;
+
     /// Refuses these options for a target that is no file.
     void requireNone(Call call) {
-        if (strips || keeps || asText || format(call).isConfiguration()) {
+        if (strips || keeps || asText || isTyped || format(call).isConfiguration()) {
             throw new UsageException(
-                    "--strip-prefix, --keep-prefix, --as-text and the formats of configurations are for files only");
+                    "--strip-prefix, --keep-prefix, --typed, --as-text and the formats of configurations are for files only");
         }
     }
 
@@ -50,6 +56,8 @@ final class FileExport {
         Format format = format(call);
         if (strips && keeps) {
             throw new UsageException("give either --strip-prefix or --keep-prefix, not both");
+        } else if (isTyped && !format.isNested()) {
+            throw new UsageException("--typed needs -o yaml or -o json-tree");
         }
         int stripped = strips ? prefix.size() : keeps ? 0 : PairWriter.strippedByDefault(format, prefix.bytes());
         RangeQuery query = RangeQuery.of(new KeyRange.Prefix(prefix)).in(view).valueBytesMax(Pair.VALUE_BYTES_MAX);
@@ -68,7 +76,7 @@ final class FileExport {
     }
 
     private ExitCode write(Call call, RangeCursor pairs, Format format, int stripped) throws IOException {
-        PairWriter writer = PairWriter.of(format, call.stdout().stream(), asText);
+        PairWriter writer = PairWriter.of(format, call.stdout().stream(), asText, isTyped);
         ExitCode code = ExitCode.OK;
         long leased = 0;
         while (pairs.hasNext()) {
@@ -93,6 +101,12 @@ final class FileExport {
             }
         }
         writer.finish();
+        long quoted = writer.quotedLiterals();
+        if (quoted > 0) {
+            call.say(
+                    "values that look like numbers, booleans, null, [] or {} but were exported as strings: %d; --typed writes them without quotes",
+                    quoted);
+        }
         if (leased > 0) {
             call.say("keys that are exported without their lease or time to live: %d", leased);
         }

@@ -48,6 +48,9 @@ final class FileOptions {
             description = "Merge the documents as Spring does with these profiles active; 'default' activates none.")
     private List<String> profiles = new ArrayList<>();
 
+    @Option(names = "--lists", description = "Of a key that comes twice, keep all values, as KEY/0, KEY/1 and so on.")
+    private boolean makesLists;
+
     @Option(names = "--last-wins", description = "Of a key that comes twice, take the later value.")
     private boolean lastWins;
 
@@ -58,7 +61,7 @@ final class FileOptions {
     void requireNone() {
         if (format != null || columns != null || !options().equals(ReadOptions.DEFAULTS)) {
             throw new UsageException(
-                    "--format, --columns, --encoding, --document, --profile, --last-wins and --allow-partial are for files only");
+                    "--format, --columns, --encoding, --document, --profile, --lists, --last-wins and --allow-partial are for files only");
         }
     }
 
@@ -77,12 +80,15 @@ final class FileOptions {
     private ReadOptions options() {
         if (document != null && (document < 1 || !profiles.isEmpty())) {
             throw new UsageException("--document counts from 1, and does not go with --profile");
+        } else if (makesLists && (lastWins || !profiles.isEmpty())) {
+            throw new UsageException("--lists does not go with --last-wins or --profile");
         }
         return new ReadOptions(
                 Optional.ofNullable(encoding).map(FileOptions::charset),
                 document == null ? 0 : document,
                 profiles,
                 lastWins,
+                makesLists,
                 allowsPartial,
                 ReadOptions.DEFAULTS.memoryBytesMax());
     }

@@ -43,7 +43,8 @@ final class PairSpoolTest {
             spool.accept(new Pair(("k" + line).getBytes(UTF_8), new byte[0], 501));
             assertThatThrownBy(spool::requireDistinctKeys)
                     .hasMessage(
-                            "line 501: the key 'k%d' is in line %d too; --last-wins takes the later one", line, line);
+                            "line 501: the key 'k%d' is in line %d too; --lists keeps all its values, and --last-wins takes the later one",
+                            line, line);
         }
     }
 }

@@ -22,9 +22,14 @@ export function Export({ address: { prefix = '', at } }) {
   const [format, setFormat] = useState('ndjson');
   const [strips, setStrips] = useState(true);
   const [asText, setAsText] = useState(true);
-  const query = { prefix, at, format, strip_prefix: strips, as_text: asText && format === 'csv' };
+  const [typed, setTyped] = useState(false);
+  const isNested = format === 'yaml' || format === 'json-tree';
+  const query = { prefix, at, format, strip_prefix: strips, as_text: asText && format === 'csv', typed: typed && isNested };
   const { data: size, error, isCurrent } = useAnswer('/export/preview', query);
-  const options = [...(prefix ? [strips ? '--strip-prefix' : '--keep-prefix'] : []), ...(query.as_text ? ['--as-text'] : [])];
+  const options = [
+    ...(prefix ? [strips ? '--strip-prefix' : '--keep-prefix'] : []), ...(query.as_text ? ['--as-text'] : []),
+    ...(query.typed ? ['--typed'] : []),
+  ];
   const title = text.exporting.title(briefName(prefix));
   const moment = at && size ? ['--rev', size.revision] : [];
   return html`
@@ -35,6 +40,8 @@ export function Export({ address: { prefix = '', at } }) {
       <div><${Choice} label=${text.importing.format} options=${formats()} chosen=${format} onChoose=${setFormat} /></div>
       ${prefix && html`<${CheckField} label=${text.exporting.strip} name="strip_prefix" checked=${strips} onCheck=${setStrips} />`}
       ${format === 'csv' && html`<${CheckField} label=${text.exporting.asText} name="as_text" checked=${asText} onCheck=${setAsText} />`}
+      ${isNested && html`<${CheckField} label=${text.exporting.typed} name="typed" checked=${typed} onCheck=${setTyped} />`}
+      ${size?.quoted_literals > 0 && html`<p class="notice">${text.exporting.quoted}</p>`}
       <${Command} line=${keyCommand('export', prefix, ...moment, '-o', format, ...options)} />
       <${Footer} error=${error} note=${text.exporting.note}>
         ${size && isCurrent && !error && html`

@@ -142,6 +142,7 @@ function ReadOptions({ options, onChange }) {
         ${field('profile', text.importing.profile, '')}
         ${field('document', text.importing.document, '')}
       </div>
+      ${check('lists', text.importing.lists)}
       ${check('last_wins', text.importing.lastWins)}
       ${check('allow_partial', text.importing.allowPartial)}
     </details>`;

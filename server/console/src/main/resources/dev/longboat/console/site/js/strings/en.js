@@ -254,6 +254,7 @@ export default {
     encoding: 'Encoding',
     profile: 'Spring profile',
     document: 'Document number',
+    lists: 'A key that comes twice becomes a list',
     lastWins: 'Of a key that comes twice, the last wins',
     allowPartial: 'Allow a partial dump of etcd',
     replace: 'Replace the folder: delete the keys that the file lacks',
@@ -265,6 +266,8 @@ export default {
   exporting: {
     nested: 'Nested JSON',
     strip: 'Leave the folder out of the keys',
+    typed: 'Write numbers, true, false, null, [] and {} without quotes',
+    quoted: 'Without this, a program reads values such as 3 and false as text.',
     asText: 'Keep 007, 1.10 and true as text in a spreadsheet',
     open: 'Export',
     title: (/** @type {string} */ prefix) => `Export ${prefix || 'everything'}`,

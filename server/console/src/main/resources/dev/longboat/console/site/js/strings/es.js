@@ -260,6 +260,7 @@ export default {
     encoding: 'Codificación',
     profile: 'Perfil de Spring',
     document: 'Número de documento',
+    lists: 'Una clave repetida se convierte en lista',
     lastWins: 'Si una clave se repite, gana la última',
     allowPartial: 'Permitir un volcado parcial de etcd',
     replace: 'Reemplazar la carpeta: borrar las claves que faltan en el archivo',
@@ -271,6 +272,8 @@ export default {
   exporting: {
     nested: 'JSON anidado',
     strip: 'Omitir la carpeta en las claves',
+    typed: 'Escribir números, true, false, null, [] y {} sin comillas',
+    quoted: 'Sin esto, un programa lee como texto valores como 3 y false.',
     asText: 'Mantener 007, 1.10 y true como texto en una hoja de cálculo',
     open: 'Exportar',
     title: (/** @type {string} */ prefix) => `Exportar ${prefix || 'todo'}`,

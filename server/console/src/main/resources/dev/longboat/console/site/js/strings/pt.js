@@ -260,6 +260,7 @@ export default {
     encoding: 'Codificação',
     profile: 'Perfil do Spring',
     document: 'Número do documento',
+    lists: 'Uma chave repetida vira uma lista',
     lastWins: 'Se uma chave se repete, vale a última',
     allowPartial: 'Permitir um dump parcial do etcd',
     replace: 'Substituir a pasta: apagar as chaves que faltam no arquivo',
@@ -271,6 +272,8 @@ export default {
   exporting: {
     nested: 'JSON aninhado',
     strip: 'Omitir a pasta nas chaves',
+    typed: 'Escrever números, true, false, null, [] e {} sem aspas',
+    quoted: 'Sem isso, um programa lê como texto valores como 3 e false.',
     asText: 'Manter 007, 1.10 e true como texto em uma planilha',
     open: 'Exportar',
     title: (/** @type {string} */ prefix) => `Exportar ${prefix || 'tudo'}`,
