@@ -1,4 +1,5 @@
 /// The embeddable store.
+@SuppressWarnings("module") // Raft is compiled later.
 module dev.longboat.engine {
     requires transitive dev.longboat.api;
     requires transitive dev.longboat.backup;
@@ -13,4 +14,6 @@ module dev.longboat.engine {
     requires static com.google.errorprone.annotations;
 
     exports dev.longboat.engine;
+    exports dev.longboat.engine.internal.repair to
+            dev.longboat.raft;
 }

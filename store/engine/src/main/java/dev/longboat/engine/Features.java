@@ -34,12 +34,16 @@ public record Features(long bits) {
     /// The request of `Store.commitLarge`. It is only announced, and is in no manifest.
     public static final Features LARGE_COMMITS = new Features(0x800);
 
+    /// A node checks each snapshot that it fetches. It is only announced, and is in no manifest.
+    public static final Features CHECKED_SNAPSHOTS = new Features(0x1000);
+
     /// What this release announces.
     public static final Features SUPPORTED = LEASE_UPKEEP
             .union(TRIM_STATE)
             .union(ETCD_SETUP)
             .union(SEEDED)
             .union(BACKUP_LINES)
+            .union(CHECKED_SNAPSHOTS)
             .union(LARGE_COMMITS);
 
     /// Whether this set has every feature of another one.

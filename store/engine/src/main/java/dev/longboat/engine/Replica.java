@@ -8,6 +8,7 @@ import dev.longboat.engine.internal.base.Failures;
 import dev.longboat.engine.internal.base.UnreadableException;
 import dev.longboat.engine.internal.commit.Proposal;
 import dev.longboat.engine.internal.lsm.EntryLog;
+import dev.longboat.engine.internal.repair.ReplicaDamage;
 import dev.longboat.engine.internal.wire.Part;
 import dev.longboat.journal.ChainedSegment;
 import dev.longboat.journal.JournalStatistics;
@@ -69,6 +70,10 @@ public final class Replica implements AutoCloseable {
             return Features.NONE;
         }
 
+        /// Is told that the opening is about to cut off a damaged end of the log, with an entry
+        /// that this replica may have confirmed.
+        default void beforeDamagedEndIsCut(String description) throws IOException {}
+
         /// Whether the calling thread is the one that runs the replica, and so must not wait for
         /// it.
         boolean isRunningHere();
@@ -116,6 +121,12 @@ public final class Replica implements AutoCloseable {
     /// What the callers of the store have asked for and only the leader can do.
     public Errands errands() {
         return writer.errands();
+    }
+
+    /// What is damaged here, and the means to repair it. The type is internal, and may change.
+    @SuppressWarnings("exports")
+    public ReplicaDamage damage() {
+        return writer.repairWaits().damage();
     }
 
     /// Asks for a step soon. Safe for concurrent use.

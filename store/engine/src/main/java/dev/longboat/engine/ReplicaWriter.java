@@ -53,6 +53,7 @@ final class ReplicaWriter implements Writer, Replicator, Leader {
     private final StorePorts ports;
     private final Replica.Host host;
     private final Errands errands;
+    private final RepairWaits repairWaits;
     private final CommitQueue changes;
     private final CommitQueue local;
     private final Deque<ReplicaEntry> found = new ArrayDeque<>();
@@ -94,6 +95,7 @@ final class ReplicaWriter implements Writer, Replicator, Leader {
     ReplicaWriter(StorePorts ports, Replica.Host host) {
         this.ports = ports;
         this.host = host;
+        this.repairWaits = new RepairWaits(host, ports.threads());
         this.errands = new Errands(host, this, ports.clock());
         this.changes = new CommitQueue(ports.clock());
         this.local = new CommitQueue(ports.clock());
@@ -157,6 +159,20 @@ final class ReplicaWriter implements Writer, Replicator, Leader {
 
     void wake() {
         host.wake();
+    }
+
+    RepairWaits repairWaits() {
+        return repairWaits;
+    }
+
+    @Override
+    public boolean tryHoldForRepair() {
+        return repairWaits.tryHold();
+    }
+
+    @Override
+    public void beforeDamagedEndIsCut(String description) throws IOException {
+        host.beforeDamagedEndIsCut(description);
     }
 
     Errands errands() {
@@ -296,7 +312,7 @@ final class ReplicaWriter implements Writer, Replicator, Leader {
     Optional<Replica.Batch> nextBatch() {
         takeWhatCame();
         changes.stall(wired().committer().stallsCallers());
-        while (changes.hasWork()) {
+        while (changes.hasWork() && !repairWaits.isHolding()) {
             step(changes);
             if (proposed.isPresent()) {
                 return Optional.of(new Replica.Batch.Changing(proposed.get(), slips()));
@@ -385,6 +401,7 @@ final class ReplicaWriter implements Writer, Replicator, Leader {
             closed = true;
         }
         errands.close();
+        repairWaits.damage().close();
         follow();
         refuse(local, new StoreClosedException("the store is closed"));
         wired().health().everybodyTold();

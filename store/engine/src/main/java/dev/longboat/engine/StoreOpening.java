@@ -18,6 +18,7 @@ import dev.longboat.engine.internal.base.StoreHealth;
 import dev.longboat.engine.internal.base.Uptime;
 import dev.longboat.engine.internal.base.WriteBudget;
 import dev.longboat.engine.internal.check.OlderFormat;
+import dev.longboat.engine.internal.check.StoreFiles;
 import dev.longboat.engine.internal.commit.Background;
 import dev.longboat.engine.internal.commit.CallerDriver;
 import dev.longboat.engine.internal.commit.Committer;
@@ -38,6 +39,7 @@ import dev.longboat.engine.internal.compaction.CompactionTally;
 import dev.longboat.engine.internal.compaction.Compactor;
 import dev.longboat.engine.internal.compaction.EagerMerges;
 import dev.longboat.engine.internal.compaction.EarlySeal;
+import dev.longboat.engine.internal.compaction.Evacuation;
 import dev.longboat.engine.internal.compaction.Flush;
 import dev.longboat.engine.internal.compaction.InlineBackground;
 import dev.longboat.engine.internal.compaction.LongHistories;
@@ -55,10 +57,13 @@ import dev.longboat.engine.internal.lsm.TableFiles;
 import dev.longboat.engine.internal.lsm.TablePreload;
 import dev.longboat.engine.internal.lsm.ValueReader;
 import dev.longboat.engine.internal.read.ReadPath;
+import dev.longboat.engine.internal.repair.ReplicaDamage;
+import dev.longboat.engine.internal.repair.WantedPieces;
 import dev.longboat.engine.internal.space.LiveBytes;
 import dev.longboat.engine.internal.space.Quota;
 import dev.longboat.engine.internal.space.Shortage;
 import dev.longboat.engine.internal.space.SpaceGuard;
+import dev.longboat.journal.CutTail;
 import dev.longboat.journal.FrameHead;
 import dev.longboat.journal.FrameVisitor;
 import dev.longboat.journal.Journal;
@@ -326,6 +331,11 @@ final class StoreOpening implements FrameVisitor {
         }
     }
 
+    @Override
+    public void beforeDamagedEndIsCut(CutTail end) throws IOException {
+        replicator.beforeDamagedEndIsCut(end.file() + " ends with a damaged frame at byte " + end.offset());
+    }
+
     private OpenStore wire(Journal journal) throws IOException {
         WriteBudget writeBudget = new WriteBudget();
         CallerDriver callers = new CallerDriver(ports.threads(), options.callbacksBlock(), writeBudget);
@@ -353,20 +363,19 @@ final class StoreOpening implements FrameVisitor {
         SegmentCollector collector = new SegmentCollector(
                 manifest, journal, pins, ports.clock(), options.collectBelowPercent(), options.extentBytes());
         EarlySeal seal = new EarlySeal(state, log, manifest, writer, ports.clock());
-        Reclaimer reclaimer = new Reclaimer(
-                new ReclaimParts(
-                        state,
-                        manifest,
-                        directory.disk(),
-                        pins,
-                        collector,
-                        seal,
-                        space,
-                        damaged,
-                        writer,
-                        replicator,
-                        ports.clock()),
-                shortage);
+        ReclaimParts reclaiming = new ReclaimParts(
+                state,
+                manifest,
+                directory.disk(),
+                pins,
+                collector,
+                seal,
+                space,
+                damaged,
+                writer,
+                replicator,
+                ports.clock());
+        Reclaimer reclaimer = new Reclaimer(reclaiming, shortage, wireRepair(reclaiming, journal));
         Compactor compactor = new Compactor(
                 state,
                 manifest,
@@ -437,6 +446,23 @@ final class StoreOpening implements FrameVisitor {
                 readers,
                 options.extentBytes(),
                 options.leasesHeldMax());
+    }
+
+    /// Lets reads report damage, and a replica repair it.
+    private Optional<Evacuation> wireRepair(ReclaimParts parts, Journal journal) throws IOException {
+        files.reportTo(parts.damaged());
+        if (!(replicator instanceof ReplicaWriter replica)) {
+            values.reportTo(parts.damaged(), Optional.empty());
+            return Optional.empty();
+        }
+        WantedPieces wanted = new WantedPieces(replica.repairWaits(), values.replacements());
+        values.reportTo(parts.damaged(), Optional.of(wanted));
+        Evacuation evacuation = new Evacuation(parts, values.replacements(), wanted);
+        ReplicaDamage damage = new ReplicaDamage(
+                new StoreFiles(directory, manifest, journal, state, parts.damaged()), values, log, wanted, evacuation);
+        damage.load();
+        replica.repairWaits().attach(damage);
+        return Optional.of(evacuation);
     }
 
     private Writer writer(Committer committer, StoreHealth health, WriteBudget writeBudget) {

@@ -8,7 +8,7 @@
 /// **Layers.** This package is the API, and [StoreOpening] wires the parts behind it. They lie in
 /// the packages below `internal`, which are not exported and may change at any time. Each imports
 /// only those before it: `base`, `index` (live keys), `lsm` (memtables, tables, the applied state),
-/// `space`, `read`, `txn` (evaluation), `commit` (group commit), `compaction`, `check`, `wire`.
+/// `space`, `read`, `txn` (evaluation), `commit`, `compaction`, `check`, `repair`, `wire`.
 ///
 /// **Files.** Those of a store belong to the modules `disk`, `journal`, `table` and `manifest`.
 ///

@@ -13,4 +13,8 @@ public interface FrameVisitor {
     /// @param generation the generation of the segment that holds it
     /// @param payload little-endian, read-only, valid only during the call
     void frame(FrameHead head, Position payloadAt, int generation, ByteBuffer payload) throws IOException;
+
+    /// Is told, before anything is changed on disk, that the journal will be cut before a frame
+    /// that was written in full and is damaged. It may have been acknowledged.
+    default void beforeDamagedEndIsCut(CutTail end) throws IOException {}
 }

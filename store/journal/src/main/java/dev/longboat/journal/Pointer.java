@@ -27,6 +27,11 @@ public record Pointer(int segment, int generation, int offset, int length, int c
         return new Pointer(at.segment(), generation, at.offset(), length, Checksum.of(bytes, bytes.position(), length));
     }
 
+    /// Whether these are the bytes for which the pointer was made.
+    public boolean matches(ByteBuffer bytes) {
+        return bytes.remaining() == length && Checksum.of(bytes, bytes.position(), length) == crc32c;
+    }
+
     /// The position of the first byte.
     public Position position() {
         return new Position(segment, offset);

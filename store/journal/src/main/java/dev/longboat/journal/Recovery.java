@@ -5,6 +5,7 @@ import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 /// visitor, and finds the tail. Changes nothing on disk (J5). Confined to the thread that opens the
 /// journal.
 final class Recovery {
+    /// The smallest unit that a device writes as a whole.
+    private static final int SECTOR_BYTES = 512;
+
     private final Disk disk;
     private final UUID store;
     private final IndexOrder order;
@@ -61,6 +65,39 @@ final class Recovery {
             while (scanner.offset() < tail.end() && scanner.next() instanceof Frame frame) {
                 show(source.file(), frame, scanner);
             }
+        }
+    }
+
+    /// Whether the frame at the end of a tail was evidently never written in full: the file ends
+    /// within it, or one of its sectors still has the zeros from before.
+    boolean isTorn(Tail tail) throws IOException {
+        ChainedSegment segment = tail.segment();
+        int start = tail.end();
+        try (Source source = open(segment);
+                FileWindow window =
+                        new FileWindow(source.file(), (int) Math.min(tail.fileBytes(), Integer.MAX_VALUE))) {
+            int end = start + FrameLayout.HEAD_BYTES;
+            if (window.load(start, FrameLayout.HEAD_BYTES)
+                    && source.codec()
+                                    .decode(window.bytes(), window.at(start), segment.id(), segment.generation(), start)
+                            instanceof Frame frame) {
+                // The last sector proves nothing, because many payloads end with zeros.
+                end += frame.payloadBytes();
+                if (end > tail.fileBytes()) {
+                    return tail.fileBytes() % SECTOR_BYTES == 0;
+                }
+                end &= -SECTOR_BYTES;
+            }
+            ByteBuffer zeros = ByteBuffer.allocate(SECTOR_BYTES);
+            for (int sector = start & -SECTOR_BYTES; sector < end; sector += SECTOR_BYTES) {
+                if (!window.load(sector, SECTOR_BYTES)) {
+                    return tail.fileBytes() % SECTOR_BYTES == 0;
+                }
+                if (window.bytes().slice(window.at(sector), SECTOR_BYTES).equals(zeros)) {
+                    return true;
+                }
+            }
+            return false;
         }
     }
 

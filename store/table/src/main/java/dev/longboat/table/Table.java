@@ -104,6 +104,12 @@ public final class Table implements Closeable {
                         FooterLayout.crc32c(last)));
     }
 
+    /// Tells a listener of each failed read of a table from [#openCached], before the reader gets
+    /// the exception. The listener must not block.
+    public void onFailure(Consumer<IOException> listener) {
+        file.onFailure(listener);
+    }
+
     public TableSummary summary() {
         return summary;
     }

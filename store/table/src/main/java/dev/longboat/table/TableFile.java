@@ -7,6 +7,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the sections of one table from the cache, or otherwise from the disk. Each section is
@@ -22,6 +23,9 @@ final class TableFile {
 
     /// Where the file is opened again to read the device; null if `file` itself reads the device.
     private final @Nullable Disk device;
+
+    /// Hears of each section that cannot be read.
+    private volatile Consumer<IOException> failures = _ -> {};
 
     /// Work on the sections of a table.
     interface Reading {
@@ -64,6 +68,15 @@ final class TableFile {
     /// Opens the same file for reads through the page cache.
     TableFile openCached(Disk disk) throws IOException {
         return new TableFile(disk.openToReadCached(name()), identity, footer, cache, disk);
+    }
+
+    void onFailure(Consumer<IOException> listener) {
+        failures = listener;
+    }
+
+    private IOException reported(IOException failure) {
+        failures.accept(failure);
+        return failure;
     }
 
     /// Does some reading past the page cache.
@@ -277,7 +290,9 @@ final class TableFile {
         try {
             ahead.read(span.offset(), bytes, span.length());
         } catch (EOFException cut) {
-            throw ended(span.offset(), span.length(), cut);
+            throw reported(ended(span.offset(), span.length(), cut));
+        } catch (IOException e) {
+            throw reported(e);
         }
         verify(span, bytes, span.length());
     }
@@ -290,7 +305,11 @@ final class TableFile {
                 throw damaged(
                         span, String.format("%d bytes have CRC32C %08x instead of %08x", length, found, span.crc32c()));
             }
-            onDevice(sections -> sections.readVerified(span, bytes));
+            try {
+                onDevice(sections -> sections.readVerified(span, bytes));
+            } catch (IOException e) {
+                throw reported(e);
+            }
         }
     }
 
@@ -301,7 +320,9 @@ final class TableFile {
         try {
             file.readFully(ByteBuffer.wrap(bytes, 0, length), offset);
         } catch (EOFException cut) {
-            throw ended(offset, length, cut);
+            throw reported(ended(offset, length, cut));
+        } catch (IOException e) {
+            throw reported(e);
         }
     }
 

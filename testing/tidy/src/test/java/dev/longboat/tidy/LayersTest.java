@@ -19,7 +19,7 @@ final class LayersTest {
 
     /// The layers, lowest first. Each may import those before it.
     private static final List<String> LAYERS =
-            List.of("base", "index", "lsm", "space", "read", "txn", "commit", "compaction", "check", "wire");
+            List.of("base", "index", "lsm", "space", "read", "txn", "commit", "compaction", "check", "repair", "wire");
 
     /// The types of the API that layers may import. They are values, and hold no part of a store.
     private static final Set<String> VALUES =
@@ -93,10 +93,15 @@ final class LayersTest {
 
     private static List<String> importsOfLayers(Set<String> allowedModules) {
         return REPOSITORY.javaFiles().stream()
-                .filter(source -> source.text().contains("\nimport " + INTERNAL))
+                .filter(source -> withoutExports(source).contains("\nimport " + INTERNAL))
                 .filter(source -> !allowedModules.contains(source.module()))
                 .map(Source::path)
                 .toList();
+    }
+
+    /// Returns a file's text without the one layer that the engine exports, if its module gets it.
+    private static String withoutExports(Source source) {
+        return source.module().equals("raft") ? source.text().replace(INTERNAL + "repair.", "") : source.text();
     }
 
     /// Returns the layer of a class, or an empty string if it is in none.

@@ -11,13 +11,10 @@ import dev.longboat.journal.FrameHead;
 import dev.longboat.journal.FrameVisitor;
 import dev.longboat.journal.JournalFiles;
 import dev.longboat.journal.JournalVerifier;
-import dev.longboat.journal.Pointer;
 import dev.longboat.journal.Position;
 import dev.longboat.manifest.ManifestState;
-import dev.longboat.rows.Draft;
 import dev.longboat.rows.Effect;
 import dev.longboat.rows.EntryCodec;
-import dev.longboat.rows.Stored;
 import dev.longboat.rows.UploadMaps;
 import dev.longboat.table.RowCursor;
 import java.io.IOException;
@@ -176,7 +173,7 @@ final class JournalExamination implements FrameVisitor {
         EntryCodec.Head entry = EntryCodec.head(payload);
         boolean counts = head.index() > index && entry.baseRevision() == revision;
         List<Effect> effects = new ArrayList<>();
-        EntryCodec.decode(payload, new Places(at, generation, maps, sheets.draft(), counts), effects::add);
+        EntryCodec.decode(payload, new FoundPlaces(at, generation, maps, sheets.draft(), counts), effects::add);
         if (counts) {
             keepLast();
             last = Optional.of(new LastEntry(head.index(), revision, effects));
@@ -199,26 +196,6 @@ final class JournalExamination implements FrameVisitor {
             last = Optional.empty();
         }
         index = Math.min(index, kept);
-    }
-
-    /// Says where the values of an entry lie. Confined to the examination.
-    private record Places(Position at, int generation, UploadMaps maps, Draft draft, boolean counts)
-            implements EntryCodec.Places {
-        @Override
-        public Stored value(int offset, ByteBuffer bytes) {
-            return new Stored.Framed(Pointer.to(at.plus(offset), generation, bytes));
-        }
-
-        @Override
-        public Stored uploaded(long upload, long length) {
-            return maps.of(upload, length).value();
-        }
-
-        /// The sheets of an entry that no longer counts may be gone already.
-        @Override
-        public Draft draft(long id, long count) {
-            return counts ? draft.adopted(id, count) : Draft.NONE;
-        }
     }
 
     /// Checks the values of the rows that are in no table yet.

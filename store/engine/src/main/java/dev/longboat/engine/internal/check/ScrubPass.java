@@ -9,17 +9,14 @@ import dev.longboat.engine.internal.lsm.TableSet;
 import dev.longboat.engine.internal.lsm.ValueCheck;
 import dev.longboat.journal.ChainedSegment;
 import dev.longboat.journal.JournalFiles;
-import dev.longboat.journal.JournalVerifier;
 import dev.longboat.journal.Position;
 import dev.longboat.manifest.ManifestState;
 import dev.longboat.rows.KeyList;
-import dev.longboat.table.BlockCache;
 import dev.longboat.table.RowCursor;
 import dev.longboat.table.Table;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.Optional;
-import java.util.UUID;
 
 /// One pass over the files of a running store. It reads each file to its end, without any cache,
 /// and checks it against its checksums. It pins nothing in the store and only keeps the file open
@@ -82,16 +79,14 @@ public final class ScrubPass {
     public void run() throws IOException {
         ManifestState live = store.manifest().state();
         Position durable = store.journal().durable();
+        FileCheck check = new FileCheck(disk, store.directory().identity().store());
         for (ChainedSegment segment : live.segments()) {
-            boolean last = segment.isOpen();
-            int end = last && durable.segment() == segment.id() ? durable.offset() : segment.end();
-            if (end >= JournalFiles.FIRST_FRAME_OFFSET) {
-                ChainedSegment read = new ChainedSegment(segment.id(), segment.generation(), end);
-                scrub(JournalFiles.nameOf(segment.id()), () -> verify(read));
+            if (!segment.isOpen() || segment.id() == durable.segment()) {
+                scrub(JournalFiles.nameOf(segment.id()), () -> check.verify(segment, durable));
             }
         }
         for (ManifestState.TableEntry table : live.tables()) {
-            scrub(Table.nameOf(table.id()), () -> verify(table));
+            scrub(Table.nameOf(table.id()), () -> check.verify(table));
         }
         scrubWhatIsKnown(); // It comes last, because a full disk may end the pass here.
     }
@@ -145,23 +140,6 @@ public final class ScrubPass {
             store.manifest().renew();
             listener.sound(manifest);
         }
-    }
-
-    private void verify(ChainedSegment segment) throws IOException {
-        new JournalVerifier(disk, id(), (_, _, _, _) -> {}).verify(segment, JournalFiles.FIRST_FRAME_OFFSET);
-    }
-
-    private void verify(ManifestState.TableEntry entry) throws IOException {
-        String name = Table.nameOf(entry.id());
-        try (BlockCache cache = new BlockCache(0);
-                Table table = Table.open(disk, name, id(), entry.id(), cache)) {
-            entry.require(table.summary());
-            table.verify();
-        }
-    }
-
-    private UUID id() {
-        return store.directory().identity().store();
     }
 
     /// Describes the keys that a damaged file affects. For a table, these are the keys from its

@@ -49,6 +49,8 @@ public final class StoreExamination {
             SealedText.beingMade(DataDirectory.RUNS),
             ScrubFile.NAME,
             SealedText.beingMade(ScrubFile.NAME),
+            DamageFile.NAME,
+            SealedText.beingMade(DamageFile.NAME),
             "BALLAST");
 
     private final Disk disk;

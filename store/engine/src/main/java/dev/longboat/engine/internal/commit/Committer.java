@@ -1,6 +1,7 @@
 package dev.longboat.engine.internal.commit;
 
 import dev.longboat.api.Commit;
+import dev.longboat.api.CorruptionException;
 import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.RevisionException;
@@ -335,7 +336,7 @@ public final class Committer {
     }
 
     /// @return false when the transaction must wait for the next step
-    private static boolean evaluate(
+    private boolean evaluate(
             Proposal.Transact transact,
             TransactionBudget.Limit allowed,
             Proposer proposer,
@@ -359,10 +360,12 @@ public final class Committer {
                     answer = new Answer(() -> transact.done().complete(commit), transact, commit);
                 }
             }
-        } catch (StoreException e) {
-            answer = refusal(transact, e);
-        } catch (IOException e) {
-            answer = refusal(transact, Failures.ofRead(e));
+        } catch (StoreException | IOException e) {
+            StoreException failure = e instanceof IOException read ? Failures.ofRead(read) : (StoreException) e;
+            if (failure instanceof CorruptionException && replicator.tryHoldForRepair()) {
+                return false;
+            }
+            answer = refusal(transact, failure);
         } catch (RuntimeException e) { // It concerns one transaction, and the others go on.
             answer = refusal(transact, Failures.ofEvaluation(e));
         }

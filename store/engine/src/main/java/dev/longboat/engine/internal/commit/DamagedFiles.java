@@ -5,23 +5,31 @@ import dev.longboat.api.ScrubFinding;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.DataDirectory;
+import dev.longboat.disk.ExhaustedException;
+import dev.longboat.disk.FileErrors;
 import dev.longboat.engine.internal.lsm.LiveTable;
+import dev.longboat.engine.internal.lsm.ReadFailures;
 import dev.longboat.engine.internal.read.Salvage;
 import dev.longboat.journal.JournalFiles;
 import dev.longboat.manifest.Manifest;
 import dev.longboat.manifest.ManifestState;
 import dev.longboat.table.Table;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.channels.ClosedChannelException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
-/// Lists the damaged files that are known, whether the search for damage, a merge or a backup has
+/// Lists the damaged files that are known, whether a read, the scrub, a merge or a backup has
 /// found them. A file that the store no longer needs is not listed.
 ///
 /// A start must read the end of the journal, and refuses to go on if that is damaged. While the
@@ -29,7 +37,7 @@ import java.util.function.Predicate;
 /// flushed to a table at once, and the next start no longer needs the damaged bytes.
 ///
 /// Safe for concurrent use.
-public final class DamagedFiles implements Salvage.Listener {
+public final class DamagedFiles implements Salvage.Listener, ReadFailures {
     private static final System.Logger LOGGER = System.getLogger("dev.longboat.engine");
 
     private final Manifest manifest;
@@ -41,6 +49,11 @@ public final class DamagedFiles implements Salvage.Listener {
 
     @GuardedBy("this")
     private long healed;
+
+    /// The names of the tables and segments in a state of the manifest.
+    private volatile LiveFiles liveFiles = new LiveFiles(ManifestState.EMPTY, Set.of());
+
+    private record LiveFiles(ManifestState state, Set<String> names) {}
 
     /// How often a site has passed damage by.
     private final AtomicLong passedBy = new AtomicLong();
@@ -68,6 +81,27 @@ public final class DamagedFiles implements Salvage.Listener {
     /// @param offset the place of the first damaged byte
     /// @param keys which keys are concerned, as a text for people
     public ScrubFinding add(String file, long offset, String problem, String keys) {
+        ScrubFinding finding = enter(file, offset, problem, keys);
+        if (isReplayed(file)) {
+            writer.proposeOwn(Proposal.Seal.endingDraft(new CompletableFuture<>()));
+        }
+        return finding;
+    }
+
+    @Override
+    public void note(String file, IOException failure, String keys) {
+        boolean isOfTheProcess = failure instanceof ExhaustedException
+                || failure instanceof ClosedChannelException
+                || failure instanceof InterruptedIOException;
+        if (isOfTheProcess || !isNeeded(file) || of(file).isPresent()) {
+            return;
+        }
+        var _ = failure instanceof DamagedFileException damaged
+                ? enter(file, damaged.offset(), damaged.problem(), keys)
+                : enter(file, 0, FileErrors.describe(failure), keys);
+    }
+
+    private ScrubFinding enter(String file, long offset, String problem, String keys) {
         ScrubFinding finding = new ScrubFinding(file, offset, problem, keys, clock.wallMillis());
         boolean known;
         synchronized (this) {
@@ -78,9 +112,6 @@ public final class DamagedFiles implements Salvage.Listener {
                     System.Logger.Level.ERROR,
                     file + " is damaged at byte " + offset + ": " + problem + "; keys concerned: " + keys
                             + "; everything else goes on");
-        }
-        if (isReplayed(file)) {
-            writer.proposeOwn(Proposal.Seal.endingDraft(new CompletableFuture<>()));
         }
         return finding;
     }
@@ -116,6 +147,11 @@ public final class DamagedFiles implements Salvage.Listener {
         return known.isPresent() ? known.get() : add(file, met, keys);
     }
 
+    /// Whether no damage is listed. This is cheap.
+    public synchronized boolean isEmpty() {
+        return findings.isEmpty();
+    }
+
     /// Returns what is known of a file; empty when no damage is.
     public synchronized Optional<ScrubFinding> of(String file) {
         return Optional.ofNullable(findings.get(file));
@@ -126,10 +162,11 @@ public final class DamagedFiles implements Salvage.Listener {
         remove(file::equals);
     }
 
-    /// Removes all files but the given ones, after every file has been read.
+    /// Ends a pass that has read every file, and has found these damaged. Other tables and segments
+    /// stay listed too, because reads have found their damage after the pass had seen them.
     public synchronized void retain(Set<String> damaged) {
         findings.remove(""); // It tells of a pass that broke off, and not of a file.
-        remove(file -> !damaged.contains(file));
+        remove(file -> !damaged.contains(file) && !liveFiles().contains(file));
     }
 
     @GuardedBy("this")
@@ -152,12 +189,36 @@ public final class DamagedFiles implements Salvage.Listener {
 
     /// Returns whether the store needs a file: its identity, a manifest, or what that lists.
     public boolean isNeeded(String file) {
-        ManifestState live = manifest.state();
         return file.equals(DataDirectory.IDENTITY)
                 || file.startsWith("manifest/")
-                || live.segments().stream()
-                        .anyMatch(each -> JournalFiles.nameOf(each.id()).equals(file))
-                || live.tables().stream()
-                        .anyMatch(each -> Table.nameOf(each.id()).equals(file));
+                || liveFiles().contains(file);
+    }
+
+    /// Returns the names of all tables and segments that the store needs.
+    @SuppressWarnings("ReferenceEquality") // Comparing the contents would cost what this saves.
+    public Set<String> liveFiles() {
+        ManifestState state = manifest.state();
+        LiveFiles known = liveFiles;
+        if (known.state() != state) {
+            Set<String> names = new LinkedHashSet<>();
+            state.segments().forEach(each -> names.add(JournalFiles.nameOf(each.id())));
+            state.tables().forEach(each -> names.add(Table.nameOf(each.id())));
+            known = new LiveFiles(state, names);
+            liveFiles = known;
+        }
+        return known.names();
+    }
+
+    /// Returns the ids of the damaged segments that are still in the chain.
+    public synchronized Set<Integer> segments() {
+        if (findings.isEmpty()) {
+            return Set.of();
+        }
+        Set<Integer> ids = new TreeSet<>();
+        for (ScrubFinding finding : list()) {
+            JournalFiles.idOf(finding.file().substring(finding.file().indexOf('/') + 1))
+                    .ifPresent(ids::add);
+        }
+        return ids;
     }
 }

@@ -41,6 +41,17 @@ public interface Replicator extends ReadBarrier {
     /// of the log. Its payload is lent, as in [#commit].
     void found(EntryLog log);
 
+    /// Is told that the opening is about to cut off a damaged end of the journal.
+    default void beforeDamagedEndIsCut(String description) throws IOException {}
+
+    /// Decides about a transaction that has met damage, and so has done nothing.
+    ///
+    /// @return whether it keeps its place until a repair or another leader lets it succeed. No
+    ///     further step is then made for callers
+    default boolean tryHoldForRepair() {
+        return false;
+    }
+
     /// How many leases all nodes have room for, if this one has room for so many.
     default int leasesHeldMax(int hereMax) {
         return hereMax;

@@ -124,6 +124,7 @@ public final class Compactor implements WorkerDriver.Work {
         TableSet set = state.hold();
         try {
             ageing.step(set);
+            passed.noteReplacements(values.replacements().count());
             eager.observe(set, manifest.state().nextTable());
             if (collector.retire(set)) {
                 return true;
@@ -173,10 +174,13 @@ public final class Compactor implements WorkerDriver.Work {
             }
 
             @Override
-            public boolean move(Set<Integer> victims) throws IOException {
+            public boolean move(Set<Integer> victims, Predicate<LiveTable> wanted) throws IOException {
                 UnreadableTables unreadable = passed.among(set.runs());
-                Optional<Compaction> picked =
-                        CompactionPicker.pickToMove(set.runs(), unreadable, victims, fitting(victims));
+                Optional<Compaction> picked = CompactionPicker.pickToMove(
+                        set.runs(),
+                        unreadable,
+                        victims,
+                        fitting(victims).and(merge -> merge.inputs().stream().allMatch(wanted)));
                 return attempt(picked, unreadable, reach, victims, pace);
             }
 
@@ -352,6 +356,7 @@ public final class Compactor implements WorkerDriver.Work {
             preload.loadNew(written);
             install(compaction, entries, written);
             collector.merged(victims, compaction, written);
+            reclaimer.merged(victims, written);
             settle(compaction, entries);
             tally.compacted(compaction, entries);
         }

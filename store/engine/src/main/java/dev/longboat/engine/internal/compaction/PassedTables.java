@@ -26,6 +26,8 @@ public final class PassedTables {
     /// The time since when each table is left alone, by the table's id.
     private final Map<Long, Long> since = new HashMap<>();
 
+    private long replacementCount;
+
     public PassedTables(DamagedFiles damaged, Clock clock) {
         this.damaged = damaged;
         this.clock = clock;
@@ -38,6 +40,15 @@ public final class PassedTables {
         since.values().removeIf(passed -> clock.monotonicNanos() - passed >= RETRY_NANOS);
         return new UnreadableTables(
                 runs, table -> since.containsKey(table.entry().id()));
+    }
+
+    /// Lets all be tried again if a value has got a good copy, because a merge may have failed for
+    /// the map of that value.
+    void noteReplacements(long count) {
+        if (count != replacementCount) {
+            replacementCount = count;
+            since.clear();
+        }
     }
 
     /// Takes the tables of a merge that has failed. Those that are damaged are left alone from now

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -39,6 +40,9 @@ final class ReclaimPass {
         SPACE(80),
         /// The same for a store that is about to refuse writes, where a small gain counts too.
         LAST_SPACE(95),
+        /// Every row, but no values.
+        ROWS(0),
+
         /// Every byte. Nothing records where dead values lie, so all files are written anew.
         EVERYTHING(100);
 
@@ -46,6 +50,10 @@ final class ReclaimPass {
 
         Goal(int livePercentMax) {
             this.livePercentMax = livePercentMax;
+        }
+
+        boolean takesEveryRow() {
+            return this == ROWS || this == EVERYTHING;
         }
     }
 
@@ -64,7 +72,9 @@ final class ReclaimPass {
         boolean settle(List<LiveTable> tables) throws IOException;
 
         /// Moves the values of one table out of these segments.
-        boolean move(Set<Integer> victims) throws IOException;
+        ///
+        /// @param wanted selects the tables that may be chosen
+        boolean move(Set<Integer> victims, Predicate<LiveTable> wanted) throws IOException;
 
         /// Whether a merge at the bottom has written this table.
         boolean isSettled(LiveTable table);
@@ -95,7 +105,7 @@ final class ReclaimPass {
         this.parts = parts;
         this.goal = goal;
         this.backlogBytes = backlogBytes;
-        this.revision = goal == Goal.EVERYTHING
+        this.revision = goal.takesEveryRow()
                 ? parts.state().revision()
                 : parts.state().reach().horizon();
     }
@@ -187,7 +197,7 @@ final class ReclaimPass {
             firstNewSegment = 0;
             stage = Stage.SECOND_FLUSH;
         } else {
-            stage = Stage.VALUES;
+            stage = goal == Goal.ROWS ? Stage.ENDED : Stage.VALUES;
         }
         return true;
     }
@@ -199,7 +209,7 @@ final class ReclaimPass {
             return false;
         }
         boolean isAbove = entry.run() != set.runs().getLast().id();
-        if (goal == Goal.EVERYTHING) {
+        if (goal.takesEveryRow()) {
             return isAbove || entry.id() < firstNewTable || !merges.isSettled(table);
         }
         return entry.history().shadowing() > 0 && (isAbove || entry.horizon() < revision);
@@ -220,7 +230,7 @@ final class ReclaimPass {
                     .collect(Collectors.toSet());
         }
         report(bytesLeft, "moves values");
-        if (!victims.isEmpty() && merges.move(victims)) {
+        if (!victims.isEmpty() && merges.move(victims, _ -> true)) {
             return true;
         }
         if (old.stream().anyMatch(segment -> set.active().bytesPerSegment().containsKey(segment.id()))) {

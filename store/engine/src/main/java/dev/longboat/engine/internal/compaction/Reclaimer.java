@@ -3,6 +3,7 @@ package dev.longboat.engine.internal.compaction;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.VacuumStatus;
 import dev.longboat.disk.DiskFullException;
+import dev.longboat.engine.internal.lsm.LiveTable;
 import dev.longboat.engine.internal.lsm.TableSet;
 import dev.longboat.engine.internal.space.Shortage;
 import java.io.IOException;
@@ -16,9 +17,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
-/// Takes what no read can see out of the files on demand: for [Relief] when space is short, and for
-/// a vacuum when somebody wants the bytes gone. Safe for concurrent use; the steps belong to the
-/// store-compaction thread.
+/// Takes what no read can see out of the files on demand: for [Relief] when space is short, for an
+/// [Evacuation] of damaged segments, and for a vacuum when somebody wants the bytes gone. Safe for
+/// concurrent use; the steps belong to the store-compaction thread.
 public final class Reclaimer {
     private static final System.Logger LOGGER = System.getLogger("dev.longboat.engine");
     private static final VacuumStatus WAITING = new VacuumStatus(VacuumStatus.State.RUNNING, 0, "begins");
@@ -26,6 +27,7 @@ public final class Reclaimer {
     private final ReclaimParts parts;
     private final Shortage shortage;
     private final Relief relief;
+    private final Optional<Evacuation> evacuation;
 
     /// All futures that have been handed out and are not done.
     private final Set<CompletableFuture<?>> open = ConcurrentHashMap.newKeySet();
@@ -40,7 +42,9 @@ public final class Reclaimer {
     private volatile boolean isUnderWay;
     private volatile @Nullable StoreException ended;
 
-    public Reclaimer(ReclaimParts parts, Shortage shortage) {
+    /// @param evacuation present in a replica
+    public Reclaimer(ReclaimParts parts, Shortage shortage, Optional<Evacuation> evacuation) {
+        this.evacuation = evacuation;
         this.parts = parts;
         this.shortage = shortage;
         this.relief = new Relief(parts, shortage);
@@ -84,7 +88,15 @@ public final class Reclaimer {
 
     /// Whether something is under way or due.
     public boolean hasWork() {
-        return isUnderWay || !asking.isEmpty() || relief.isDue();
+        return isUnderWay
+                || !asking.isEmpty()
+                || relief.isDue()
+                || evacuation.filter(Evacuation::isDue).isPresent();
+    }
+
+    /// Takes note of the tables of a merge that has moved values out of these segments.
+    void merged(Set<Integer> victims, List<LiveTable> written) {
+        evacuation.ifPresent(it -> it.merged(victims, written));
     }
 
     /// Fails all requests, because no more steps will come.
@@ -96,7 +108,9 @@ public final class Reclaimer {
     /// Does the next piece of work, and returns whether there was any.
     boolean step(TableSet set, ReclaimPass.Merges merges) throws IOException {
         try {
-            return relief.step(set, merges) || stepVacuum(set, merges);
+            return relief.step(set, merges)
+                    || (evacuation.isPresent() && evacuation.get().step(set, merges))
+                    || stepVacuum(set, merges);
         } catch (DiskFullException e) {
             if (parts.space().isBallastGone()) {
                 relief.diskIsFull();

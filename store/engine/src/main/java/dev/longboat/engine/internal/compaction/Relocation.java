@@ -92,9 +92,9 @@ final class Relocation {
     void row(byte[] key, Change change, boolean shadows, HistoryFilter.Sink sink) throws IOException {
         if (change instanceof Change.Put put
                 && put.value() instanceof Stored.Scattered scattered
-                && leaves(key, scattered)) {
+                && leaves(key, put, scattered)) {
             flush(sink);
-            sink.row(key, withValue(put, movedIfReadable(key, scattered)), shadows);
+            sink.row(key, withValue(put, movedIfReadable(key, put, scattered)), shadows);
             return;
         }
         Optional<Pointer> leaving = leaving(change);
@@ -165,8 +165,7 @@ final class Relocation {
         } catch (UnreadableException _) {
             for (ListIterator<Waiting> rows = waiting.listIterator(); rows.hasNext(); ) {
                 Waiting row = rows.next();
-                if (row.leaving().isPresent()
-                        && !isReadable(row.key(), row.leaving().get())) {
+                if (row.leaving().isPresent() && !isReadable(row, row.leaving().get())) {
                     rows.set(row.staying());
                 }
             }
@@ -174,12 +173,12 @@ final class Relocation {
         }
     }
 
-    private boolean isReadable(byte[] key, Pointer pointer) throws IOException {
+    private boolean isReadable(Waiting row, Pointer pointer) throws IOException {
         try {
             byte[] _ = UnreadableException.unlessDamaged(() -> values.readOnce(pointer));
             return true;
         } catch (UnreadableException e) {
-            damaged.add(JournalFiles.nameOf(pointer.segment()), e, StoredKeys.shown(key));
+            report(row.key(), (Change.Put) row.change(), pointer, e);
             return false;
         }
     }
@@ -228,14 +227,14 @@ final class Relocation {
 
     /// Whether the map of a large value must move, or any piece of it. If no frame is long enough
     /// for the map, all of them stay, because a piece that moves needs a new map.
-    private boolean leaves(byte[] key, Stored.Scattered scattered) throws IOException {
+    private boolean leaves(byte[] key, Change.Put put, Stored.Scattered scattered) throws IOException {
         if (victims.isEmpty() || scattered.map().length() > movableBytesMax) {
             return false;
         }
         try {
             return leaves(scattered.map()) || pieces(scattered).stream().anyMatch(piece -> leaves(piece.pointer()));
         } catch (UnreadableException e) {
-            tell(key, scattered, e);
+            report(key, put, scattered.map(), e);
             return false;
         }
     }
@@ -244,15 +243,18 @@ final class Relocation {
         return UnreadableException.unlessDamaged(() -> values.pieces(scattered));
     }
 
-    private void tell(byte[] key, Stored.Scattered scattered, UnreadableException e) {
-        damaged.add(JournalFiles.nameOf(scattered.map().segment()), e, StoredKeys.shown(key));
+    private void report(byte[] key, Change.Put put, Pointer place, UnreadableException e) {
+        if (!values.orderRepair(key, put.at().revision(), put.value(), piece -> leaves(piece.pointer()))) {
+            damaged.add(JournalFiles.nameOf(place.segment()), e, StoredKeys.shown(key));
+        }
     }
 
-    private Stored.Scattered movedIfReadable(byte[] key, Stored.Scattered scattered) throws IOException {
+    private Stored.Scattered movedIfReadable(byte[] key, Change.Put put, Stored.Scattered scattered)
+            throws IOException {
         try {
             return moved(scattered);
         } catch (UnreadableException e) {
-            tell(key, scattered, e);
+            report(key, put, scattered.map(), e);
             return scattered;
         }
     }

@@ -17,11 +17,15 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /// A value that is read from where its bytes are stored. If they have been moved, its version leads
 /// to their new place. Immutable.
 public final class StoredValue implements Value {
     private static final byte[] NO_KEY = {};
+
+    /// Enough for a move, a repair, and the move that follows it.
+    private static final int ATTEMPTS_MAX = 3;
 
     private final Stored stored;
     private final ValueReader reader;
@@ -83,7 +87,7 @@ public final class StoredValue implements Value {
         if (stored instanceof Stored.Scattered scattered) {
             segments.add(scattered.map().segment());
         }
-        piecesOf(stored).forEach(piece -> segments.add(piece.pointer().segment()));
+        pieceList().forEach(piece -> segments.add(piece.pointer().segment()));
         return segments;
     }
 
@@ -139,53 +143,58 @@ public final class StoredValue implements Value {
 
     @Override
     public Iterable<byte[]> pieces(int first) {
-        return isLoaded()
-                ? () -> List.of(bytes()).subList(first, 1).iterator()
-                : () -> new Pieces(piecesOf(stored), first);
+        return isLoaded() ? () -> List.of(bytes()).subList(first, 1).iterator() : () -> new Pieces(pieceList(), first);
     }
 
-    /// Returns the pieces that are in the journal, in order. There are none if the bytes are in the
-    /// row.
+    /// Returns the pieces that are in the journal, in order.
+    private List<Piece> pieceList() {
+        try {
+            return piecesOf(stored);
+        } catch (CorruptionException e) {
+            return readAgain(e, DamagedPiece.MAP, this::piecesOf);
+        }
+    }
+
     private List<Piece> piecesOf(Stored where) {
-        return switch (where) {
-            case Stored.Inline _ -> List.of();
-            case Stored.Framed framed -> List.of(Piece.of(framed.pointer()));
-            case Stored.Compressed(int compression, long length, Stored.Framed(Pointer pointer)) ->
-                List.of(new Piece(pointer, compression, (int) length));
-            case Stored.Compressed _ -> List.of();
-            case Stored.Scattered scattered -> {
-                try {
-                    yield reader.pieces(scattered);
-                } catch (CorruptionException e) {
-                    yield piecesOf(movedFrom(where, e));
-                }
-            }
-            case Stored.Uploaded uploaded -> uploaded.pieces();
-        };
+        return ValueReader.piecesOf(where, reader::pieces);
     }
 
-    /// Reads the bytes at `pointer`, which are piece `number` of the value. If they have been
-    /// moved, reads them from their new place.
+    /// Reads the bytes at `pointer`, which are piece `number` of the value.
     private byte[] read(Pointer pointer, int number) {
         try {
             return reader.read(pointer);
         } catch (CorruptionException e) {
-            return reader.read(piecesOf(movedFrom(stored, e)).get(number).pointer());
+            return readAgain(
+                    e, number, now -> reader.read(piecesOf(now).get(number).pointer()));
         }
     }
 
-    /// Returns where the value is now, after a read at its old place has failed.
+    /// Repeats a read that has failed: at the new place if the value has been moved, and otherwise
+    /// after its repair. A merge may move it at any time in between.
     ///
-    /// @throws CorruptionException the given exception, when the value has not been moved
-    private Stored movedFrom(Stored before, CorruptionException e) {
-        if (storedKey.length == 0) {
-            throw e;
+    /// @param number the piece that is needed, or [DamagedPiece#MAP]
+    private <T> T readAgain(CorruptionException first, int number, Function<Stored, T> reading) {
+        CorruptionException failure = first;
+        Stored tried = stored;
+        for (int attempt = 0; attempt < ATTEMPTS_MAX && storedKey.length > 0; attempt++) {
+            Stored now = whereNow();
+            if (now.equals(tried)
+                    && !reader.awaitRepair(storedKey, revision, now, piece -> piece.number() == number)
+                    && whereNow().equals(tried)) {
+                break;
+            }
+            tried = now;
+            try {
+                return reading.apply(now);
+            } catch (CorruptionException e) {
+                failure = e;
+            }
         }
-        Stored now = reader.whereNow(storedKey, revision).orElseThrow(() -> RevisionException.removed(revision));
-        if (now.equals(before)) {
-            throw e;
-        }
-        return now;
+        throw failure;
+    }
+
+    private Stored whereNow() {
+        return reader.whereNow(storedKey, revision).orElseThrow(() -> RevisionException.removed(revision));
     }
 
     @Override

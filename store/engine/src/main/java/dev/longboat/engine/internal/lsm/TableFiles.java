@@ -28,6 +28,7 @@ public final class TableFiles {
     private final TableOptions options;
     private final ReleasedTables released;
     private final AtomicLong nextId;
+    private volatile ReadFailures failures = ReadFailures.NONE;
 
     /// @param nextId an id above that of every table that was ever listed
     public TableFiles(
@@ -58,7 +59,14 @@ public final class TableFiles {
             table.close();
             throw e;
         }
-        return new LiveTable(entry, table, disk, pins, released);
+        LiveTable live = new LiveTable(entry, table, disk, pins, released);
+        table.onFailure(failure -> failures.note(Table.nameOf(entry.id()), failure, live.keys()));
+        return live;
+    }
+
+    /// Sets who hears of the failed reads of all tables.
+    public void reportTo(ReadFailures listener) {
+        failures = listener;
     }
 
     private Table openFile(String name, long id) throws IOException {

@@ -6,8 +6,10 @@ import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.StoreException;
+import dev.longboat.disk.ExhaustedException;
 import dev.longboat.engine.internal.base.Failures;
 import dev.longboat.journal.Journal;
+import dev.longboat.journal.JournalFiles;
 import dev.longboat.journal.Pointer;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.Compressions;
@@ -15,12 +17,16 @@ import dev.longboat.rows.ExtentMap;
 import dev.longboat.rows.Moment;
 import dev.longboat.rows.Piece;
 import dev.longboat.rows.Stored;
+import dev.longboat.rows.StoredKeys;
 import dev.longboat.table.SlabCache;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the bytes to which pointers refer, from the cache of recently used values or else from the
@@ -37,6 +43,12 @@ public final class ValueReader {
     /// Null until recovery is done.
     private volatile @Nullable AppliedState state;
 
+    private final Replacements replacements = new Replacements();
+    private volatile ReadFailures failures = ReadFailures.NONE;
+
+    /// Empty in a store that has no other nodes.
+    private volatile Optional<GoodCopies> copies = Optional.empty();
+
     private volatile boolean closed;
 
     /// @param cachedBytesMax the length of the longest value that is cached
@@ -51,6 +63,83 @@ public final class ValueReader {
     public void attach(Journal readable, AppliedState rows) {
         journal = readable;
         state = rows;
+    }
+
+    /// Sets who hears of damaged segments, and who repairs their values.
+    public void reportTo(ReadFailures listener, Optional<GoodCopies> source) {
+        failures = listener;
+        copies = source;
+    }
+
+    public Replacements replacements() {
+        return replacements;
+    }
+
+    /// Has the damaged pieces of a value repaired, if there are other nodes, and does not wait.
+    ///
+    /// @param suspected selects the pieces that are looked at
+    /// @return whether there are other nodes; the damage has then been reported too
+    public boolean orderRepair(byte[] storedKey, long revision, Stored value, Predicate<DamagedPiece> suspected) {
+        copies.ifPresent(
+                source -> damageOf(storedKey, revision, value, suspected).forEach(source::order));
+        return copies.isPresent();
+    }
+
+    /// Reports the damaged pieces of a value, and waits for their repair.
+    ///
+    /// @return whether another read may succeed
+    public boolean awaitRepair(byte[] storedKey, long revision, Stored value, Predicate<DamagedPiece> suspected) {
+        List<DamagedPiece> damaged = damageOf(storedKey, revision, value, suspected);
+        return copies.filter(source -> damaged.stream().allMatch(source::await)).isPresent();
+    }
+
+    private List<DamagedPiece> damageOf(
+            byte[] storedKey, long revision, Stored value, Predicate<DamagedPiece> suspected) {
+        ByteBuffer key = ByteBuffer.wrap(storedKey.clone());
+        if (value instanceof Stored.Scattered scattered && isDamaged(storedKey, revision, scattered.map())) {
+            return List.of(new DamagedPiece(key, revision, value, DamagedPiece.MAP, scattered.map()));
+        }
+        List<Piece> pieces = piecesOf(value, this::pieces);
+        return IntStream.range(0, pieces.size())
+                .mapToObj(number -> new DamagedPiece(
+                        key, revision, value, number, pieces.get(number).pointer()))
+                .filter(piece -> suspected.test(piece) && isDamaged(storedKey, revision, piece.pointer()))
+                .toList();
+    }
+
+    /// Asks the device once more, and reports the segment if that fails.
+    private boolean isDamaged(byte[] storedKey, long revision, Pointer pointer) {
+        Pointer place = replacements.placeOf(pointer);
+        try {
+            journal().read(place, ByteBuffer.allocate(place.length()));
+            return false;
+        } catch (ExhaustedException _) {
+            return false;
+        } catch (IOException e) {
+            if (!closed) {
+                failures.note(
+                        JournalFiles.nameOf(place.segment()),
+                        e,
+                        StoredKeys.shown(storedKey) + " at revision " + revision);
+            }
+            return true;
+        }
+    }
+
+    /// Returns the pieces of a value that are in the journal, in order. There are none if the bytes
+    /// are in the row.
+    ///
+    /// @param maps reads the map of a large value
+    public static List<Piece> piecesOf(Stored value, Function<Stored.Scattered, List<Piece>> maps) {
+        return switch (value) {
+            case Stored.Inline _ -> List.of();
+            case Stored.Framed framed -> List.of(Piece.of(framed.pointer()));
+            case Stored.Compressed(int compression, long length, Stored.Framed(Pointer pointer)) ->
+                List.of(new Piece(pointer, compression, (int) length));
+            case Stored.Compressed _ -> List.of();
+            case Stored.Scattered scattered -> maps.apply(scattered);
+            case Stored.Uploaded uploaded -> uploaded.pieces();
+        };
     }
 
     /// Returns where the value of a version is now; empty when the version no longer exists.
@@ -124,7 +213,7 @@ public final class ValueReader {
             return hot.get();
         }
         try {
-            byte[] bytes = journal().readCached(pointer);
+            byte[] bytes = journal().readCached(replacements.placeOf(pointer));
             if (bytes.length <= cachedBytesMax) {
                 cache.offer(owner(pointer), pointer.offset(), bytes);
             }
@@ -137,7 +226,7 @@ public final class ValueReader {
     /// Reads and verifies the bytes on the device, whatever is in any cache.
     public void readFromDisk(Pointer pointer, ByteBuffer target) {
         try {
-            journal().read(pointer, target);
+            journal().read(replacements.placeOf(pointer), target);
         } catch (IOException e) {
             throw failure(e);
         }
@@ -150,7 +239,7 @@ public final class ValueReader {
         if (hot.isPresent()) {
             return hot.get();
         }
-        return journal().readCached(pointer);
+        return journal().readCached(replacements.placeOf(pointer));
     }
 
     /// Reads the bytes of many pointers at once. Bytes that are close together are read together.
@@ -181,7 +270,11 @@ public final class ValueReader {
                 cold.add(i);
             }
         }
-        List<byte[]> read = journal().readAll(cold.stream().map(pointers::get).toList());
+        List<byte[]> read = journal()
+                .readAll(cold.stream()
+                        .map(pointers::get)
+                        .map(replacements::placeOf)
+                        .toList());
         for (int i = 0; i < cold.size(); i++) {
             found[cold.get(i)] = read.get(i);
             if (caches) {
@@ -228,7 +321,7 @@ public final class ValueReader {
 
     /// Returns the pieces of a large value, in order.
     public List<Piece> pieces(Stored.Scattered scattered) {
-        ByteBuffer map = ByteBuffer.wrap(read(scattered.map()));
+        ByteBuffer map = ByteBuffer.wrap(read(replacements.placeOf(scattered.map())));
         try {
             return ExtentMap.decode(map, scattered.length(), scattered.compressed());
         } catch (IllegalArgumentException e) {

@@ -246,7 +246,7 @@ public final class Reversal {
         return old.isPresent()
                 && live.lease() == old.get().lease()
                 && (live.value().equals(old.get().value())
-                        || (isReadable(old.get().value()) && isSame(storedKey, live.at(), live, old.get())));
+                        || (isReadable(storedKey, old.get()) && isSame(storedKey, live.at(), live, old.get())));
     }
 
     /// Returns the revision to which an undo brings a key back. It is empty if a change since then
@@ -305,7 +305,7 @@ public final class Reversal {
                         : live.get().lease() == lease);
         if (mayStay && live.get().value().equals(old.value())) {
             unchanged++;
-        } else if (!isReadable(old.value())) {
+        } else if (!isReadable(storedKey, old)) {
             leave(storedKey);
         } else if (mayStay && isSame(storedKey, last, live.get(), old)) {
             unchanged++;
@@ -331,6 +331,12 @@ public final class Reversal {
                         && row.createRevision() <= live.at().revision())
                 .isPresent();
         return hasOwnTime ? live.lease() : 0;
+    }
+
+    private boolean isReadable(byte[] storedKey, Change.Put version) throws IOException {
+        Stored value = version.value();
+        return isReadable(value)
+                || (values.awaitRepair(storedKey, version.at().revision(), value, _ -> true) && isReadable(value));
     }
 
     private boolean isReadable(Stored value) throws IOException {
