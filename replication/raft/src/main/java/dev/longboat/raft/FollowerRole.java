@@ -37,6 +37,7 @@ final class FollowerRole implements Closeable {
     private final NodeDirectory directory;
     private final SnapshotBackoff delay;
     private final Forwarding forwarding;
+    private final Repairs repairs;
     private @Nullable Arrival arrival;
     private @Nullable SnapshotFetch snapshotFetch;
 
@@ -83,7 +84,9 @@ final class FollowerRole implements Closeable {
             Raft raft,
             NodeDirectory directory,
             SnapshotBackoff delay,
-            Forwarding forwarding) {
+            Forwarding forwarding,
+            Repairs repairs) {
+        this.repairs = repairs;
         this.sender = sender;
         this.replica = replica;
         this.log = log;
@@ -119,7 +122,10 @@ final class FollowerRole implements Closeable {
     /// Checks that this node has what it has confirmed. Without room to record a loss, it cannot
     /// vote either, and the leader asks again.
     void check(NodeId leader, Message.RollbackProbe confirmed) throws IOException {
-        if (confirmed.term() != raft.term() || log.holds(confirmed.entry()) || !raft.mayPromise()) {
+        if (directory.isMarked()
+                || confirmed.term() != raft.term()
+                || log.holds(confirmed.entry())
+                || !raft.mayPromise()) {
             return;
         }
         Message.RolledBack loss =
@@ -153,7 +159,7 @@ final class FollowerRole implements Closeable {
             if (hasShortage()) {
                 return WriteCapacity.NOTES;
             }
-            return replica.isPressed() ? WriteCapacity.ENTRIES : WriteCapacity.PUTS;
+            return replica.isPressed() || repairs.isUnsound() ? WriteCapacity.ENTRIES : WriteCapacity.PUTS;
         }
         // Room for two elections is needed, because the first may have no winner.
         return raft.mayPromiseTwice() ? WriteCapacity.VOTES : WriteCapacity.NOTHING;
@@ -215,14 +221,14 @@ final class FollowerRole implements Closeable {
     }
 
     private void fetchSnapshotFrom(NodeId leader) throws IOException {
-        if (snapshotFetch != null || !delay.isOver()) {
+        if (snapshotFetch != null || !delay.isOver() || !repairs.tryAllowFetchFrom(leader)) {
             return;
         }
         delay.noteTry();
         try {
             replica.makeRoomFor(Disk.BLOCK_BYTES);
             Disk next = directory.beginNext(sender.cluster(), sender.ports().clock());
-            snapshotFetch = SnapshotFetch.begin(sender, leader, next);
+            snapshotFetch = SnapshotFetch.begin(sender, leader, next, repairs.apart());
         } catch (DiskFullException _) {
             directory.discardNext();
             delay.putOff();
@@ -320,9 +326,23 @@ final class FollowerRole implements Closeable {
         if (arrival != null && arrival.append.term() < raft.term()) {
             endArrival();
         }
-        if (snapshotFetch != null && !snapshotFetch.persist()) {
+        if (snapshotFetch != null && (!snapshotFetch.persist() || isUnwanted(snapshotFetch))) {
             giveUpSnapshot();
         }
+    }
+
+    /// A damaged table is taken only if its sender stays the leader, because no sound node can lead.
+    private boolean isUnwanted(SnapshotFetch fetch) {
+        return repairs.wouldSpreadDamage(fetch.source())
+                || (fetch.hasDamagedTable()
+                        && raft.leader()
+                                .filter(leader -> !leader.equals(fetch.source()))
+                                .isPresent());
+    }
+
+    /// The snapshot that is ready to take the place of the store.
+    Optional<SnapshotFetch> wholeCopy() {
+        return copy().filter(fetch -> fetch.isWhole() && (!fetch.hasDamagedTable() || fetch.isDamageOld()));
     }
 
     /// The snapshot that is being fetched, or is whole.

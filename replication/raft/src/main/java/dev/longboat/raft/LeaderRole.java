@@ -75,7 +75,8 @@ final class LeaderRole {
         return handOverToOneOf(raft.followers().successors());
     }
 
-    private boolean handOverToOneOf(Stream<NodeId> voters) {
+    /// Like [#handOver()], for the first of these voters that could take over.
+    boolean handOverToOneOf(Stream<NodeId> voters) {
         Optional<Reform.HandOver> reform =
                 voters.map(Reform.HandOver::new).filter(this::mayPass).findFirst();
         if (reform.isPresent() && reconfigurations.isEmpty()) {
@@ -261,6 +262,12 @@ final class LeaderRole {
             LOGGER.log(
                     System.Logger.Level.WARNING,
                     "the leader steps down, because it has no free file descriptor: " + e.getMessage());
+            raft.fallSilent();
+        } catch (IOException e) {
+            LOGGER.log(
+                    System.Logger.Level.WARNING,
+                    "the leader steps down, because it cannot read its newest entry: " + e.getMessage());
+            replica.damage().suspectLog();
             raft.fallSilent();
         }
     }

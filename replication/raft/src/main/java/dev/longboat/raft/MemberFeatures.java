@@ -20,6 +20,11 @@ final class MemberFeatures {
         announced.keySet().retainAll(members.all());
     }
 
+    /// Whether a member has announced features.
+    boolean has(NodeId member, Features wanted) {
+        return announced.getOrDefault(member, Features.NONE).containsAll(wanted);
+    }
+
     /// Returns the features that all members have. One that has not been heard has none.
     Features byAll(Members members) {
         return members.all().stream()

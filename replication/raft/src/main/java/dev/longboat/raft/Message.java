@@ -85,6 +85,9 @@ sealed interface Message {
     /// @param lastIndex where the sender's log ends
     record RolledBack(long confirmedIndex, long lastIndex) implements Message {}
 
+    /// Concerns damage.
+    record Repair(RepairMessage content) implements Message {}
+
     /// Asks the leader of a term for a part of an entry.
     record PartRequest(int term, long index, int number) implements Message {}
 

@@ -41,6 +41,8 @@ final class MessageCodec {
     private static final byte ROLLBACK_PROBE = 17;
     private static final byte ROLLED_BACK = 18;
 
+    private static final byte REPAIR = 23;
+
     private MessageCodec() {}
 
     static byte[] encode(Envelope envelope) {
@@ -88,6 +90,7 @@ final class MessageCodec {
                 pack(last, target.put(TIMEOUT_NOW).put(term));
             case Message.AppendEntries append -> packAppend(append, target.put(APPEND_ENTRIES));
             case Message.AppendReply answer -> packAppendReply(answer, target.put(APPEND_REPLY));
+            case Message.Repair(var content) -> RepairCodec.pack(content, target.put(REPAIR));
             case Message.StaleTerm(var term) -> target.put(STALE_TERM).put(term);
             case Message.PartRequest wanted -> packWanted(wanted, target.put(PART_REQUEST));
             case Message.PartReply(var wanted, var bytes) ->
@@ -119,6 +122,7 @@ final class MessageCodec {
             case TIMEOUT_NOW -> new Message.TimeoutNow(source.u32(), id(source));
             case APPEND_ENTRIES -> append(source);
             case APPEND_REPLY -> appended(source);
+            case REPAIR -> new Message.Repair(RepairCodec.unpack(source));
             case STALE_TERM -> new Message.StaleTerm(source.u32());
             case PART_REQUEST -> partRequest(source);
             case PART_REPLY -> new Message.PartReply(partRequest(source), source.view());

@@ -1,5 +1,7 @@
 package dev.longboat.raft;
 
+import java.util.Collection;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /// Sends messages in a node's name, and has the clock and the timeouts by which answers are
@@ -17,6 +19,15 @@ record MessageSender(Cluster cluster, NodeId self, NodePorts ports) {
 
     void send(NodeId to, Message message) {
         ports.network().send(to, MessageCodec.encode(new Envelope(cluster.id(), self, to, message)));
+    }
+
+    void send(NodeId to, RepairMessage message) {
+        send(to, new Message.Repair(message));
+    }
+
+    /// Returns these nodes without this one.
+    List<NodeId> others(Collection<NodeId> nodes) {
+        return nodes.stream().filter(node -> !node.equals(self)).toList();
     }
 
     /// Returns what the log calls another node.

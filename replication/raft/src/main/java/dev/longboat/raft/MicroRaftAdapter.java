@@ -86,7 +86,7 @@ final class MicroRaftAdapter {
 
     /// Returns the state in which MicroRaft begins. What is applied is its snapshot.
     static RestoredRaftState state(NodeFile file, RaftLog log) {
-        MembershipEntry membership = log.appliedNote();
+        MembershipEntry membership = startingMembership(file, log);
         EntryId applied = log.applied();
         return new RestoredRaftState(
                 MODELS.createRaftEndpointPersistentStateBuilder()
@@ -107,6 +107,19 @@ final class MicroRaftAdapter {
                 log.after(applied.index()).stream()
                         .map(entry -> entry(EntryId.of(entry), entry.note()))
                         .toList());
+    }
+
+    /// An empty log has the founders for its members, and MicroRaft elects an only voter at once. So
+    /// a sole founder that has lost its log is shown as the learner of a node that does not exist.
+    private static MembershipEntry startingMembership(NodeFile file, RaftLog log) {
+        MembershipEntry applied = log.appliedNote();
+        if (!file.isMarked()
+                || log.last().index() > 0
+                || !applied.members().voters().equals(List.of(file.node()))) {
+            return applied;
+        }
+        NodeId nobody = new NodeId(file.node().number() ^ 2);
+        return new MembershipEntry(applied.term(), applied.since(), new Members(List.of(nobody), List.of(file.node())));
     }
 
     private static RaftGroupMembersView view(long since, Members members) {

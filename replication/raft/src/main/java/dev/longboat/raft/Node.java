@@ -2,16 +2,22 @@ package dev.longboat.raft;
 
 import dev.longboat.api.CorruptionException;
 import dev.longboat.api.ResourceExhaustedException;
+import dev.longboat.api.StoreException;
 import dev.longboat.api.StoreFormatException;
+import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFullException;
 import dev.longboat.disk.Randomness;
+import dev.longboat.disk.SealedText;
 import dev.longboat.disk.TooManyFilesException;
 import dev.longboat.engine.Features;
 import dev.longboat.engine.Replica;
 import dev.longboat.engine.Store;
+import dev.longboat.engine.StoreOptions;
 import dev.longboat.engine.StorePorts;
 import dev.longboat.engine.StoreSeed;
+import dev.longboat.engine.internal.repair.StoppedStore;
+import dev.longboat.raft.internal.DamageReport;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -47,6 +53,11 @@ public final class Node implements AutoCloseable {
     private final NodeRunner runner;
     private final SnapshotBackoff snapshotBackoff;
     private final MemberFeatures memberFeatures;
+    private final RepairContext repairContext;
+
+    /// Whether it runs on a stand-in if damage keeps its store from opening.
+    private final boolean outlivesItsStore;
+
     private final Inbox inbox = new Inbox();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private volatile RaftReplica raftReplica;
@@ -62,14 +73,26 @@ public final class Node implements AutoCloseable {
     /// The whole snapshot that has been neither taken nor discarded. Only store-journal uses it.
     private Optional<Disk> copy = Optional.empty();
 
-    private Node(MessageSender sender, NodeOptions options, NodeDirectory directory, NodeRunner runner) {
+    private Node(
+            MessageSender sender,
+            NodeOptions options,
+            NodeDirectory directory,
+            NodeRunner runner,
+            boolean outlivesItsStore)
+            throws IOException {
         this.sender = sender;
         this.options = options;
         this.directory = directory;
         this.runner = runner;
         this.snapshotBackoff = new SnapshotBackoff(sender);
         this.memberFeatures = new MemberFeatures(sender.self());
-        this.raftReplica = openRaftReplica(directory.store());
+        this.outlivesItsStore = outlivesItsStore;
+        this.repairContext = new RepairContext(
+                new RepairHistory(sender.ports().disk(), sender.ports().clock()),
+                memberFeatures,
+                runner::runApart,
+                disk -> openReplica(disk, withoutBallast()));
+        this.raftReplica = openOwnStore();
         this.status = raftReplica.status();
         this.isSetBack = directory.isSetBack();
     }
@@ -96,35 +119,120 @@ public final class Node implements AutoCloseable {
         return disk.exists(NodeFile.NAME);
     }
 
+    /// Returns the cluster of the node in a directory; empty if it has none. This changes nothing.
+    public static Optional<Cluster> clusterAt(Disk disk) throws IOException {
+        return isAt(disk)
+                ? NodeFile.decode(SealedText.read(disk, NodeFile.NAME, NodeFile.BYTES_MAX))
+                        .cluster()
+                : Optional.empty();
+    }
+
+    /// Gives a new id to the node in a directory, whose vote is unreadable or missing. It keeps its
+    /// store, and is no member until a leader has added it.
+    public static void renew(Disk disk, Cluster cluster, NodeId newId) throws IOException {
+        NodeDirectory.renew(disk, cluster, newId);
+    }
+
     /// Opens a node. One that is no founder waits until the leader adds it.
     ///
     /// @throws IOException when the directory is in use, damaged, or not that of a node of this
     ///     cluster
     /// @throws dev.longboat.api.StoreException when its store cannot be opened
     public static Node open(Cluster cluster, NodePorts ports, NodeOptions options) throws IOException {
+        return start(cluster, ports, options, false);
+    }
+
+    /// Like [#open], but a store that is too damaged to open does not stop the node. It has an empty
+    /// one and [is set back][#isSetBack] until it has fetched that of a leader. So this is of no use
+    /// to the only voter.
+    public static Node openOrRepair(Cluster cluster, NodePorts ports, NodeOptions options) throws IOException {
+        return start(cluster, ports, options, true);
+    }
+
+    private static Node start(Cluster cluster, NodePorts ports, NodeOptions options, boolean outlivesItsStore)
+            throws IOException {
         NodeDriver driver = new NodeDriver();
-        Node node = open(cluster, ports, options, driver);
+        Node node = open(cluster, ports, options, driver, outlivesItsStore);
         driver.start(node);
         return node;
     }
 
     static Node open(Cluster cluster, NodePorts ports, NodeOptions options, NodeRunner runner) throws IOException {
+        return open(cluster, ports, options, runner, true);
+    }
+
+    private static Node open(
+            Cluster cluster, NodePorts ports, NodeOptions options, NodeRunner runner, boolean outlivesItsStore)
+            throws IOException {
         NodeDirectory directory = NodeDirectory.open(ports.disk(), () -> NodeId.draw(ports.randomness()));
         try {
             directory.join(cluster, ports.clock());
-            return new Node(new MessageSender(cluster, directory.file().node(), ports), options, directory, runner);
+            return new Node(
+                    new MessageSender(cluster, directory.file().node(), ports),
+                    options,
+                    directory,
+                    runner,
+                    outlivesItsStore);
         } catch (IOException | RuntimeException e) {
             directory.close();
             throw e;
         }
     }
 
-    private RaftReplica openRaftReplica(Disk disk) {
+    private RaftReplica openOwnStore() throws IOException {
+        RaftReplica own;
+        try {
+            directory.checkStoreIsThere();
+            own = openRaftReplica(directory.store());
+        } catch (DamagedFileException | StoreException e) {
+            if (!outlivesItsStore
+                    || (e instanceof StoreException failure
+                            && !new StoppedStore(directory.store()).hasFailedForDamage(failure))) {
+                throw e;
+            }
+            return openStandIn(String.valueOf(e.getMessage()));
+        }
+        if (own.last().term() <= directory.file().term()) {
+            return own;
+        }
+        own.close(); // Under a new id, the node has not heard of the terms in its log.
+        directory.promise(own.last().term(), Optional.empty());
+        return openOwnStore();
+    }
+
+    private RaftReplica openStandIn(String failure) throws IOException {
+        mark("the store cannot be opened: " + failure);
+        Disk empty = directory.beginStandIn(sender.cluster(), sender.ports().clock());
+        String cause = failure.split(";|: bring ", 2)[0]; // The advice is for a single server.
+        return openRaftReplica(openReplica(empty, withoutBallast()), Optional.of(cause));
+    }
+
+    private void mark(String reason) throws IOException {
+        directory.mark();
+        LOGGER.log(
+                System.Logger.Level.ERROR,
+                reason
+                        + ". This node may lack entries that it has confirmed, and does not vote until it has fetched a sound store");
+    }
+
+    /// Returns the options for a store that is only open beside the node's own, which has the ballast.
+    private StoreOptions withoutBallast() {
+        return options.store().toBuilder().ballastBytes(0).build();
+    }
+
+    private Replica openReplica(Disk disk, StoreOptions storeOptions) {
         StorePorts ports =
                 new StorePorts(disk, sender.ports().clock(), sender.ports().randomness(), runner.hasThreads());
-        Replica replica = Replica.open(ports, options.store(), new Hosting());
+        return Replica.open(ports, storeOptions, new Hosting());
+    }
+
+    private RaftReplica openRaftReplica(Disk disk) {
+        return openRaftReplica(openReplica(disk, options.store()), Optional.empty());
+    }
+
+    private RaftReplica openRaftReplica(Replica replica, Optional<String> openFailure) {
         try {
-            return new RaftReplica(sender, replica, directory, snapshotBackoff, options);
+            return new RaftReplica(sender, replica, directory, snapshotBackoff, options, repairContext, openFailure);
         } catch (RuntimeException e) {
             replica.close();
             throw e;
@@ -152,9 +260,22 @@ public final class Node implements AutoCloseable {
     }
 
     /// Whether a leader has shown that this node lacks entries which it had confirmed, as when its
-    /// directory is an old copy. It then does not vote until it has copied the store anew.
+    /// directory is an old copy, or damage may have cost it some. It then does not vote until it has
+    /// copied the store anew.
     public boolean isSetBack() {
         return isSetBack;
+    }
+
+    /// What is damaged at this node, and what is being done. The type is internal, and may change.
+    @SuppressWarnings("exports")
+    public DamageReport damage() {
+        return raftReplica.repairs().report();
+    }
+
+    /// Counts the repair of a file that the node's owner keeps in its directory. This waits for the
+    /// disk.
+    public void noteFileRepaired() {
+        repairContext.history().addRepair(1, 0);
     }
 
     /// Takes a message that the [Network] has brought. One that is damaged, or meant for another
@@ -199,6 +320,7 @@ public final class Node implements AutoCloseable {
     /// because what is said of a node that is no member yet is forgotten.
     public void noteFeatures(NodeId other, Features features) {
         memberFeatures.note(other, features, status.members());
+        raftReplica.repairs().hear(other);
     }
 
     /// The features that the store uses. A node without one of them cannot hold it.
@@ -278,7 +400,9 @@ public final class Node implements AutoCloseable {
         long pause = raftReplica.step(inbox);
         status = raftReplica.status();
         copy = raftReplica.wholeCopy();
-        return copy.isPresent() ? tryExchange(System.Logger.Level.WARNING) : pause;
+        return copy.isPresent() || raftReplica.repairs().wantsReopening()
+                ? tryExchange(System.Logger.Level.WARNING)
+                : pause;
     }
 
     /// Without free file handles no store can be opened. The node then refuses all calls, and tries
@@ -309,20 +433,26 @@ public final class Node implements AutoCloseable {
         RaftReplica old = raftReplica;
         EntryId own = old.last();
         old.close();
+        directory.discardStandIn();
         Optional<RaftReplica> next = copy.isPresent() ? openSnapshot(copy.get(), own) : Optional.empty();
         copy = Optional.empty();
         if (next.isPresent()) {
             raftReplica = next.get();
             boolean wasSetBack = directory.isSetBack();
+            boolean wasDamaged = directory.isMarked() || old.repairs().isUnsound();
             directory.switchToNext();
-            if (wasSetBack) {
+            raftReplica.repairs().keepBooks();
+            if (wasDamaged) {
+                repairContext.history().addRepair(0, 1);
+                LOGGER.log(System.Logger.Level.INFO, "a snapshot has replaced the damaged store");
+            } else if (wasSetBack) {
                 LOGGER.log(
                         System.Logger.Level.INFO,
                         "this node has fetched a snapshot, and has recovered from its rollback");
             }
         } else {
             directory.discardNext();
-            raftReplica = openRaftReplica(directory.store());
+            raftReplica = openOwnStore();
         }
         old.exchanged().complete(null);
     }
@@ -336,8 +466,9 @@ public final class Node implements AutoCloseable {
         } catch (DiskFullException _) {
             snapshotBackoff.putOff();
             return Optional.empty();
-        } catch (CorruptionException | StoreFormatException e) {
+        } catch (CorruptionException | StoreFormatException | DamagedFileException e) {
             LOGGER.log(System.Logger.Level.WARNING, "a snapshot is damaged, and is fetched again: " + e.getMessage());
+            repairContext.history().addRepair(0, 0);
             return Optional.empty();
         } catch (ResourceExhaustedException e) {
             if (e.reason() != ResourceExhaustedException.Reason.DISK_FULL) {
@@ -348,6 +479,7 @@ public final class Node implements AutoCloseable {
         }
         if (next.last().isBefore(own)
                 || !directory.isRepaidBy(next.last())
+                || !raftReplica.repairs().isSatisfiedBy(next.last())
                 || next.last().term() > directory.file().term()) {
             next.close();
             return Optional.empty();
@@ -392,6 +524,11 @@ public final class Node implements AutoCloseable {
         @Override
         public Features announcedByAll() {
             return memberFeatures.byAll(status.members());
+        }
+
+        @Override
+        public void beforeDamagedEndIsCut(String description) throws IOException {
+            mark(description);
         }
 
         @Override

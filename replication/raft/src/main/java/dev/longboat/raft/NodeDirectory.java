@@ -6,6 +6,7 @@ import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.DataDirectory;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFullException;
+import dev.longboat.disk.ExhaustedException;
 import dev.longboat.disk.ForeignFormatException;
 import dev.longboat.disk.Identity;
 import dev.longboat.disk.NodeLayout;
@@ -13,10 +14,14 @@ import dev.longboat.disk.SealedText;
 import dev.longboat.disk.Subtree;
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// The directory of a node. Its [NodeFile] names the directory below it that holds the store. So
 /// one rename exchanges the store for a snapshot, and the vote stays. Confined to the store-journal
@@ -32,6 +37,14 @@ final class NodeDirectory implements Closeable {
 
     private static final String SEED_BEING_MADE = ".seed.making";
 
+    /// The empty store on which a node runs while its own does not open.
+    private static final String STAND_IN = "stand-in";
+
+    /// Begins the names of the stores that snapshots have replaced.
+    private static final String FORMER = "former-";
+
+    private static final Pattern STORE = Pattern.compile("store-(\\d{1,9})");
+
     /// Where a seed of an older format is upgraded.
     private static final String UPGRADING = ".upgrading";
 
@@ -42,7 +55,10 @@ final class NodeDirectory implements Closeable {
 
     private final Disk disk;
     private final Closeable lock;
-    private NodeFile file;
+    private final Set<String> formerStores = new TreeSet<>();
+
+    /// Any thread may read it.
+    private volatile NodeFile file;
 
     private NodeDirectory(Disk disk, Closeable lock, NodeFile file) {
         this.disk = disk;
@@ -66,11 +82,30 @@ final class NodeDirectory implements Closeable {
             NodeDirectory directory = new NodeDirectory(disk, lock, file);
             directory.discardNext();
             directory.writeAgain();
-            directory.remove(nameOf(file.store() - 1));
+            disk.list("").stream().filter(name -> name.startsWith(FORMER)).forEach(directory.formerStores::add);
+            directory.setAside(file.store() - 1);
+            directory.discardStandIn();
             return directory;
         } catch (IOException | RuntimeException e) {
             lock.close();
             throw e;
+        }
+    }
+
+    /// Does what [Node#renew] says. Of two stores the older one is taken, because the other may be
+    /// half a snapshot.
+    static void renew(Disk disk, Cluster cluster, NodeId id) throws IOException {
+        List<Integer> stores = disk.list("").stream()
+                .map(STORE::matcher)
+                .filter(Matcher::matches)
+                .map(name -> Integer.valueOf(name.group(1)))
+                .sorted()
+                .toList();
+        NodeFile file =
+                new NodeFile(id, Optional.of(cluster), stores.isEmpty() ? 1 : stores.getFirst(), 1, Optional.empty());
+        try (NodeDirectory directory = new NodeDirectory(disk, disk.lock(DataDirectory.LOCK), file)) {
+            directory.setAside(file.store() + 1);
+            directory.writeAgain();
         }
     }
 
@@ -79,7 +114,7 @@ final class NodeDirectory implements Closeable {
     }
 
     /// Gives a new node its cluster and a store: its seed if it is the only founder and has one,
-    /// and otherwise an empty store. An older node must still have both.
+    /// and otherwise an empty store. An older node must have the same cluster.
     void join(Cluster cluster, Clock clock) throws IOException {
         boolean isSeeded = disk.exists(SEED) && cluster.founders().equals(List.of(file.node()));
         if (isSeeded && file.cluster().orElse(cluster).equals(cluster)) {
@@ -91,9 +126,16 @@ final class NodeDirectory implements Closeable {
         } else if (!file.cluster().get().equals(cluster)) {
             throw new ForeignFormatException(
                     disk + " belongs to " + file.cluster().get() + ", not to " + cluster);
-        } else if (!store().exists(DataDirectory.IDENTITY) || (file.term() > 0 && !store().exists("manifest"))) {
-            throw new DamagedFileException(
-                    nameOf(file.store()), 0, "the store is gone: empty the directory, and add it as a new node");
+        }
+    }
+
+    /// Makes sure that the opening will not take what is left of the store for a new one.
+    void checkStoreIsThere() throws IOException {
+        Disk store = store();
+        if (!store.exists(DataDirectory.IDENTITY)
+                || (file.term() > 0
+                        && (!store.exists("manifest") || store.list("manifest").isEmpty()))) {
+            throw new DamagedFileException(storeName(), 0, "the store is gone, or its IDENTITY or manifest");
         }
     }
 
@@ -116,7 +158,16 @@ final class NodeDirectory implements Closeable {
 
     /// The disk whose root is the directory of the store.
     Disk store() {
-        return new Subtree(disk, nameOf(file.store()));
+        return below(storeName());
+    }
+
+    String storeName() {
+        return nameOf(file.store());
+    }
+
+    /// The disk whose root is a directory of the node.
+    Disk below(String name) {
+        return new Subtree(disk, name);
     }
 
     /// Whether there is room for a promise, and for the membership entry with which a leader begins
@@ -133,15 +184,60 @@ final class NodeDirectory implements Closeable {
 
     /// Records a term and the vote in it. They are durable when this returns.
     void promise(int term, Optional<NodeId> vote) throws IOException {
-        NodeFile next = new NodeFile(file.node(), file.cluster(), file.store(), term, vote, file.owed());
+        NodeFile next =
+                new NodeFile(file.node(), file.cluster(), file.store(), term, vote, file.owed(), file.isMarked());
         if (!next.equals(file)) {
             write(next);
         }
     }
 
-    /// Whether the node has lost entries that it had confirmed, and has not copied the store since.
+    /// Whether the node has or may have lost entries that it had confirmed, and has not copied the
+    /// store since.
     boolean isSetBack() {
-        return file.owed().isPresent();
+        return file.owed().isPresent() || file.isMarked();
+    }
+
+    /// Whether it is set back by damage, and does not know how far. Safe for concurrent use.
+    boolean isMarked() {
+        return file.isMarked();
+    }
+
+    /// Records that damage may have cost the node entries. This is durable on return.
+    void mark() throws IOException {
+        if (!file.isMarked()) {
+            file = file.owing(file.owed(), true);
+            writeAgain();
+        }
+    }
+
+    /// Records how far a marked node is set back.
+    ///
+    /// @param owed the entry that a snapshot must reach; empty if the damage has cost nothing
+    void unmark(Optional<EntryId> owed) throws IOException {
+        write(file.owing(owed.filter(this::isRepaidBy).or(file::owed), false));
+    }
+
+    /// Writes the file anew if it is damaged, and returns whether it was.
+    boolean tryMendFile() throws IOException {
+        try {
+            if (isFileWhole()) {
+                return false;
+            }
+            write(file);
+            return true;
+        } catch (ExhaustedException _) {
+            return false;
+        }
+    }
+
+    private boolean isFileWhole() throws ExhaustedException {
+        try {
+            return Arrays.equals(SealedText.read(disk, NodeFile.NAME, NodeFile.BYTES_MAX), file.encode());
+        } catch (ExhaustedException e) {
+            throw e;
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     /// Records that the node is set back. It may also have forgotten its vote in this term, so the
@@ -150,7 +246,7 @@ final class NodeDirectory implements Closeable {
     /// @param owed the entry that a snapshot must reach
     void noteSetBack(EntryId owed, NodeId leader) throws IOException {
         Optional<NodeId> vote = file.vote().or(() -> Optional.of(leader));
-        write(new NodeFile(file.node(), file.cluster(), file.store(), file.term(), vote, Optional.of(owed)));
+        write(new NodeFile(file.node(), file.cluster(), file.store(), file.term(), vote, Optional.of(owed), false));
     }
 
     /// Whether a log with this last entry has all that the node owes.
@@ -160,7 +256,19 @@ final class NodeDirectory implements Closeable {
 
     /// Makes the directory for the next store, with nothing in it but its identity.
     Disk beginNext(Cluster cluster, Clock clock) throws IOException {
-        String name = nameOf(file.store() + 1);
+        return begin(nameOf(file.store() + 1), cluster, clock);
+    }
+
+    /// Does the same for a stand-in.
+    Disk beginStandIn(Cluster cluster, Clock clock) throws IOException {
+        return begin(STAND_IN, cluster, clock);
+    }
+
+    void discardStandIn() throws IOException {
+        remove(STAND_IN);
+    }
+
+    private Disk begin(String name, Cluster cluster, Clock clock) throws IOException {
         disk.createDirectory(name);
         disk.syncDirectory("");
         Disk next = new Subtree(disk, name);
@@ -174,11 +282,33 @@ final class NodeDirectory implements Closeable {
         remove(nameOf(file.store() + 1));
     }
 
-    /// Goes on with the next store, which must be durable, and deletes the last one. A node that
+    /// Goes on with the next store, which must be durable, and sets the last one aside. A node that
     /// was set back may then vote again.
     void switchToNext() throws IOException {
         write(new NodeFile(file.node(), file.cluster(), file.store() + 1, file.term(), file.vote()));
-        remove(nameOf(file.store() - 1));
+        setAside(file.store() - 1);
+    }
+
+    private void setAside(int store) throws IOException {
+        if (disk.exists(nameOf(store))) {
+            int number = store;
+            while (disk.exists(FORMER + number)) {
+                number++;
+            }
+            disk.rename(nameOf(store), FORMER + number);
+            disk.syncDirectory("");
+            formerStores.add(FORMER + number);
+        }
+    }
+
+    /// The names of the [FormerStores].
+    List<String> formerStores() {
+        return List.copyOf(formerStores);
+    }
+
+    void deleteFormer(String name) throws IOException {
+        formerStores.remove(name);
+        remove(name);
     }
 
     private static String nameOf(int store) {

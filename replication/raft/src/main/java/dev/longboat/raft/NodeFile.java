@@ -24,40 +24,53 @@ import java.util.regex.Pattern;
 /// ```
 ///
 /// While the node is set back, the format is 2, and a line such as `owes 3 17` follows the vote. A
-/// build that would not keep the node from voting then refuses the directory.
+/// build that would not keep the node from voting then refuses the directory. For the same reason,
+/// the format is 3 while the node is marked, and the last line before the checksum is `damaged`.
 ///
 /// @param cluster empty until the node is first opened
 /// @param store the number of the directory with its store; 0 until then
 /// @param vote for whom it has voted in this term
 /// @param owed present while the node is set back: the entry that a snapshot must reach
+/// @param isMarked whether damage may have cost it entries that it had confirmed
 record NodeFile(
-        NodeId node, Optional<Cluster> cluster, int store, int term, Optional<NodeId> vote, Optional<EntryId> owed) {
+        NodeId node,
+        Optional<Cluster> cluster,
+        int store,
+        int term,
+        Optional<NodeId> vote,
+        Optional<EntryId> owed,
+        boolean isMarked) {
     static final String NAME = NodeLayout.NODE;
     static final int BYTES_MAX = NodeLayout.NODE_BYTES_MAX;
 
     private static final String TITLE = "Longboat node\nformat ";
     private static final Pattern FIELDS = Pattern.compile(
-            TITLE + "[12]\nnode (\\w+)\ncluster (?:-|(\\S+) (\\S+))\nstore (\\d+)\nterm (\\d+)\nvote (\\S+)\n"
-                    + "(?:owes (\\d+) (\\d+)\n)?");
+            TITLE + "[123]\nnode (\\w+)\ncluster (?:-|(\\S+) (\\S+))\nstore (\\d+)\nterm (\\d+)\nvote (\\S+)\n"
+                    + "(?:owes (\\d+) (\\d+)\n)?(damaged\n)?");
 
     /// The file of a node that is not set back.
     NodeFile(NodeId node, Optional<Cluster> cluster, int store, int term, Optional<NodeId> vote) {
-        this(node, cluster, store, term, vote, Optional.empty());
+        this(node, cluster, store, term, vote, Optional.empty(), false);
+    }
+
+    NodeFile owing(Optional<EntryId> entry, boolean marked) {
+        return new NodeFile(node, cluster, store, term, vote, entry, marked);
     }
 
     byte[] encode() {
-        String body = TITLE + (owed.isEmpty() ? 1 : 2) + "\nnode " + node + "\ncluster "
+        String body = TITLE + (isMarked ? 3 : owed.isEmpty() ? 1 : 2) + "\nnode " + node + "\ncluster "
                 + cluster.map(known -> known.id() + " " + NodeId.listed(known.founders()))
                         .orElse("-") + "\nstore " + store + "\nterm " + term + "\nvote "
                 + NodeId.listed(vote.stream().toList()) + "\n"
-                + owed.map(id -> "owes " + id.term() + " " + id.index() + "\n").orElse("");
+                + owed.map(id -> "owes " + id.term() + " " + id.index() + "\n").orElse("")
+                + (isMarked ? "damaged\n" : "");
         return SealedText.of(body);
     }
 
     static NodeFile decode(byte[] bytes) throws IOException {
         String body = SealedText.bodyOf(bytes)
-                .orElseThrow(() -> new DamagedFileException(
-                        NAME, 0, "its checksum is wrong: empty the directory, and add it as a new node"));
+                .orElseThrow(() ->
+                        new DamagedFileException(NAME, 0, "its checksum is wrong, so the node's vote is unknown"));
         Matcher fields = FIELDS.matcher(body);
         if (!fields.matches()) {
             throw new ForeignFormatException(NAME + " has a format that this build does not read");
@@ -70,6 +83,7 @@ record NodeFile(
                 Integer.parseInt(fields.group(5)),
                 NodeId.parseList(fields.group(6)).stream().findFirst(),
                 Optional.ofNullable(fields.group(7))
-                        .map(term -> new EntryId(Integer.parseInt(term), Long.parseLong(fields.group(8)))));
+                        .map(term -> new EntryId(Integer.parseInt(term), Long.parseLong(fields.group(8)))),
+                fields.group(9) != null);
     }
 }

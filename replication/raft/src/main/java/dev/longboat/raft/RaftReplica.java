@@ -31,6 +31,7 @@ final class RaftReplica implements Closeable {
     private final Raft raft;
     private final LeaderRole leaderRole;
     private final FollowerRole followerRole;
+    private final Repairs repairs;
     private final RollbackDetector rollbackDetector;
     private final SnapshotBackoff delay;
     private final SnapshotSources snapshotSources;
@@ -43,12 +44,16 @@ final class RaftReplica implements Closeable {
     private boolean closed;
 
     /// Puts the parts together. It does nothing before its first step.
+    ///
+    /// @param openFailure why the node's store does not open, if the replica is its stand-in
     RaftReplica(
             MessageSender sender,
             Replica replica,
             NodeDirectory directory,
             SnapshotBackoff delay,
-            NodeOptions options) {
+            NodeOptions options,
+            RepairContext context,
+            Optional<String> openFailure) {
         this.sender = sender;
         this.replica = replica;
         this.backlogBytes = options.backlogBytes();
@@ -56,11 +61,13 @@ final class RaftReplica implements Closeable {
         this.log = new RaftLog(replica, sender.cluster(), options.loadedBytes());
         this.raft = new Raft(sender, log, directory, options.messageBytes());
         this.leaderRole = new LeaderRole(sender, replica, log, raft);
-        this.snapshotSources = new SnapshotSources(sender, replica, options.messageBytes());
+        this.repairs = new Repairs(
+                sender, new Repairs.Parts(replica, log, raft, leaderRole, directory), context, options, openFailure);
+        this.snapshotSources = new SnapshotSources(sender, replica, options.messageBytes(), context.features());
         this.readIndexQueue = new ReadIndexQueue(sender);
         this.forwarding = new Forwarding(sender, replica, log, options.windowBytes());
         this.delay = delay;
-        this.followerRole = new FollowerRole(sender, replica, log, raft, directory, delay, forwarding);
+        this.followerRole = new FollowerRole(sender, replica, log, raft, directory, delay, forwarding, repairs);
         this.rollbackDetector = new RollbackDetector(sender, log);
         this.forwardServer = new ForwardServer(sender, replica, leaderRole, options.windowBytes());
         this.shutdown = new GracefulShutdown(sender, raft, leaderRole, forwardServer);
@@ -71,6 +78,10 @@ final class RaftReplica implements Closeable {
 
     Features featuresInUse() {
         return replica.featuresInUse();
+    }
+
+    Repairs repairs() {
+        return repairs;
     }
 
     Store store() {
@@ -98,7 +109,12 @@ final class RaftReplica implements Closeable {
 
     /// The snapshot that is ready to take the place of the store.
     Optional<Disk> wholeCopy() {
-        return followerRole.copy().filter(SnapshotFetch::isWhole).map(SnapshotFetch::disk);
+        return followerRole
+                .wholeCopy()
+                .or(() -> repairs.storeRepair()
+                        .fetch()
+                        .filter(_ -> repairs.storeRepair().isReady()))
+                .map(SnapshotFetch::disk);
     }
 
     /// Takes the calls that wait, and does what is due.
@@ -129,11 +145,15 @@ final class RaftReplica implements Closeable {
         raft.dispatch();
         followerRole.step();
         snapshotSources.step();
+        if (log.hasUnreadable()) {
+            repairs.suspectLog();
+        }
         if (log.hasUnreadable() && !leaderRole.giveWay()) {
             log.dropUnreadable(); // Whoever lacks these entries must make a copy.
         }
         shortenBacklog();
         more |= replica.tend();
+        repairs.step(followerRole.copy().isPresent());
         return more ? 0 : raft.millisToNext();
     }
 
@@ -141,7 +161,9 @@ final class RaftReplica implements Closeable {
     /// node that is away, which would otherwise have to fetch a snapshot for want of a few entries.
     /// A follower does not, because it needs as much room as its leader.
     private void shortenBacklog() {
-        long neededAfter = raft.followers().slowestIndex(snapshotSources::isBorrower);
+        long neededAfter = Math.min(
+                raft.followers().slowestIndex(snapshotSources::isBorrower),
+                repairs.storeRepair().neededAfter());
         log.dropUnwanted(neededAfter);
         if (replica.isPressed()) {
             long keptBytes = backlogBytes / PRESSED_SHARE;
@@ -160,7 +182,9 @@ final class RaftReplica implements Closeable {
     }
 
     private void read(NodeId from, Message message) throws IOException {
+        repairs.read(from, message);
         switch (message) {
+            case Message.Repair _ -> {}
             case Message.AppendEntries append -> {
                 followerRole.take(from, append);
                 rollbackDetector.note(from, append);
@@ -196,9 +220,12 @@ final class RaftReplica implements Closeable {
     /// turns to whoever leads by then.
     private void lend(NodeId borrower, Message.SnapshotRequest wanted) throws IOException {
         try {
-            snapshotSources.send(borrower, wanted);
+            if (!repairs.isStandIn()) {
+                snapshotSources.send(borrower, wanted);
+            }
         } catch (CorruptionException | ResourceExhaustedException e) {
             LOGGER.log(System.Logger.Level.WARNING, "the store cannot be read for a snapshot: " + e.getMessage());
+            repairs.suspectLog();
             leaderRole.giveWay();
         }
     }
@@ -226,7 +253,11 @@ final class RaftReplica implements Closeable {
                 raft.leader().filter(_ -> !closed),
                 log.appliedNote().members(),
                 replica.appliedIndex(),
-                followerRole.copy().map(SnapshotFetch::bytes).orElse(0L),
+                followerRole
+                        .copy()
+                        .or(repairs.storeRepair()::fetch)
+                        .map(SnapshotFetch::bytes)
+                        .orElse(0L),
                 followerRole.awaitsRoomForSnapshot() ? delay.lackingBytes() : 0,
                 room());
     }
@@ -258,6 +289,7 @@ final class RaftReplica implements Closeable {
         }
         closed = true;
         try (Replica _ = replica;
+                Repairs _ = repairs;
                 SnapshotSources _ = snapshotSources;
                 FollowerRole _ = followerRole) {
             leaderRole.end();

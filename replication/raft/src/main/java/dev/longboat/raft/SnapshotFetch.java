@@ -2,16 +2,25 @@ package dev.longboat.raft;
 
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;
+import dev.longboat.disk.ExhaustedException;
 import dev.longboat.disk.SyncKind;
 import dev.longboat.disk.WriteMode;
+import dev.longboat.engine.internal.repair.ReplicaDamage;
+import dev.longboat.engine.internal.repair.StoppedStore;
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /// The follower's side of snapshot transfer, in place of Raft's InstallSnapshot: it fetches the
-/// files of another node's store into a directory, one range at a time. Confined to the
-/// store-journal thread. Lifetime: owns the file that it writes.
+/// files of another node's store into a directory, one range at a time. It has them checked, and
+/// tells both their sender and the new store which are damaged. Confined to the store-journal
+/// thread. Lifetime: owns the file that it writes.
 final class SnapshotFetch implements Closeable {
+    private static final System.Logger LOGGER = System.getLogger("dev.longboat.raft");
+
     /// The most bytes that wait for a sync, so that no sync holds up the node for long.
     private static final long UNSYNCED_BYTES_MAX = 16 << 20;
 
@@ -19,27 +28,36 @@ final class SnapshotFetch implements Closeable {
     private final NodeId source;
     private final Disk disk;
     private final RetransmissionTimer timer;
+    private final SnapshotCheck check;
+    private final Interval reminder;
 
     private Message.SnapshotRequest next = new Message.SnapshotRequest(0, 0, 0);
     private @Nullable DiskFile file;
 
     private long heardMillis;
     private long bytes;
-    private boolean isWhole;
+    private boolean hasArrived;
 
-    private SnapshotFetch(MessageSender sender, NodeId source, Disk disk) {
+    /// The damaged files; empty until all have arrived and are checked.
+    private Optional<List<String>> damaged = Optional.empty();
+
+    private long checkedMillis;
+
+    private SnapshotFetch(MessageSender sender, NodeId source, Disk disk, Executor apart) {
         this.sender = sender;
         this.source = source;
         this.disk = disk;
+        this.check = new SnapshotCheck(disk, apart);
+        this.reminder = new Interval(sender, MessageSender.SILENCE_MILLIS);
         this.timer = new RetransmissionTimer(sender.millis());
         this.heardMillis = sender.millis();
     }
 
-    static SnapshotFetch begin(MessageSender sender, NodeId source, Disk disk) throws IOException {
+    static SnapshotFetch begin(MessageSender sender, NodeId source, Disk disk, Executor apart) throws IOException {
         for (String folder : NodeDirectory.FOLDERS) {
             disk.createDirectory(folder);
         }
-        SnapshotFetch snapshotFetch = new SnapshotFetch(sender, source, disk);
+        SnapshotFetch snapshotFetch = new SnapshotFetch(sender, source, disk, apart);
         snapshotFetch.ask();
         return snapshotFetch;
     }
@@ -54,9 +72,23 @@ final class SnapshotFetch implements Closeable {
         return bytes;
     }
 
-    /// Whether all files are there, and durable.
+    NodeId source() {
+        return source;
+    }
+
+    /// Whether all files are there, durable and checked.
     boolean isWhole() {
-        return isWhole;
+        return damaged.isPresent();
+    }
+
+    /// Whether it is whole, but has damage that the new store could not repair by itself.
+    boolean hasDamagedTable() {
+        return damaged.stream().flatMap(List::stream).anyMatch(ReplicaDamage::isTable);
+    }
+
+    /// Whether the sender has had the time to find that damage too, and to hand over.
+    boolean isDamageOld() {
+        return sender.millis() - checkedMillis >= MessageSender.PATIENCE_MILLIS;
     }
 
     /// Notes any reply. On a slow link, the awaited one comes behind copies of the last.
@@ -71,29 +103,31 @@ final class SnapshotFetch implements Closeable {
     boolean awaits(NodeId from, Message.SnapshotReply reply) {
         Message.SnapshotRequest awaited =
                 next.image() == 0 ? new Message.SnapshotRequest(reply.wanted().image(), 0, 0) : next;
-        return from.equals(source) && reply.wanted().equals(awaited);
+        return !hasArrived && from.equals(source) && reply.wanted().equals(awaited);
     }
 
-    /// Writes the range that it [#awaits], and asks for the next one.
+    /// Asks for the next range, and meanwhile writes the one that it [#awaits].
     void take(Message.SnapshotReply reply) throws IOException {
         long image = reply.wanted().image();
-        boolean isLast = write(reply);
-        bytes += reply.bytes().remaining();
-        next = isLast
+        long end = next.offset() + reply.bytes().remaining();
+        boolean endsFile = end == reply.fileBytes();
+        boolean endsAll = endsFile && next.file() + 1 == reply.fileCount();
+        next = endsFile && !endsAll
                 ? new Message.SnapshotRequest(image, next.file() + 1, 0)
-                : new Message.SnapshotRequest(
-                        image, next.file(), next.offset() + reply.bytes().remaining());
+                : new Message.SnapshotRequest(image, next.file(), end);
+        if (!endsAll) {
+            ask();
+        }
+        write(reply);
+        bytes += reply.bytes().remaining();
         heardMillis = sender.millis();
         timer.advance(heardMillis);
-        if (next.file() < reply.fileCount()) {
-            ask();
-        } else {
+        if (endsAll) {
             finish();
         }
     }
 
-    /// @return whether the file ends with this range
-    private boolean write(Message.SnapshotReply reply) throws IOException {
+    private void write(Message.SnapshotReply reply) throws IOException {
         DiskFile target = file == null ? disk.create(reply.name(), WriteMode.BUFFERED) : file;
         file = target;
         long offset = reply.wanted().offset();
@@ -104,9 +138,9 @@ final class SnapshotFetch implements Closeable {
             target.sync(SyncKind.FULL);
         }
         if (isLast) {
-            close();
+            closeFile();
+            check.add(reply.name());
         }
-        return isLast;
     }
 
     private void finish() throws IOException {
@@ -114,17 +148,51 @@ final class SnapshotFetch implements Closeable {
             disk.syncDirectory(folder);
         }
         disk.syncDirectory("");
-        isWhole = true;
+        hasArrived = true;
+        reminder.restart();
     }
 
-    /// Asks again for a range that is overdue.
+    /// Goes on with the check, and asks again for a range that is overdue.
     ///
-    /// @return false when the source has been silent for too long
-    boolean persist() {
-        if (!isWhole && timer.tryRepeat(sender.millis())) {
-            ask();
+    /// @return false when the source has been silent for too long, or the disk is full
+    boolean persist() throws IOException {
+        Optional<List<String>> found = check.poll();
+        if (!hasArrived) {
+            if (timer.tryRepeat(sender.millis())) {
+                ask();
+            }
+            return sender.millis() - heardMillis < MessageSender.PATIENCE_MILLIS;
         }
-        return isWhole || sender.millis() - heardMillis < MessageSender.PATIENCE_MILLIS;
+        if (damaged.isEmpty() && found.isPresent()) {
+            return tryConclude(found.get());
+        }
+        if (reminder.tryRestart()) {
+            ask(); // This empty range lets the source keep the entries that follow the snapshot.
+            report();
+        }
+        return true;
+    }
+
+    private boolean tryConclude(List<String> files) throws IOException {
+        if (!files.isEmpty()) {
+            LOGGER.log(
+                    System.Logger.Level.WARNING,
+                    "the snapshot from " + sender.name(source) + " has damage in " + String.join(", ", files));
+            try {
+                new StoppedStore(disk).noteDamage(files);
+            } catch (ExhaustedException _) {
+                return false;
+            }
+        }
+        damaged = Optional.of(files);
+        checkedMillis = sender.millis();
+        report();
+        return true;
+    }
+
+    private void report() {
+        damaged.filter(files -> !files.isEmpty())
+                .ifPresent(files -> sender.send(source, new RepairMessage.DamageFound(files)));
     }
 
     private void ask() {
@@ -134,6 +202,11 @@ final class SnapshotFetch implements Closeable {
 
     @Override
     public void close() throws IOException {
+        check.close();
+        closeFile();
+    }
+
+    private void closeFile() throws IOException {
         if (file != null) {
             file.close();
             file = null;

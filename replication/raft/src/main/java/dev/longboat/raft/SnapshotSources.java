@@ -5,9 +5,11 @@ import dev.longboat.backup.Image;
 import dev.longboat.backup.ImageFile;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.DataDirectory;
+import dev.longboat.engine.Features;
 import dev.longboat.engine.Replica;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +22,7 @@ final class SnapshotSources implements AutoCloseable {
     private final MessageSender sender;
     private final Replica replica;
     private final int rangeBytes;
+    private final MemberFeatures features;
     private final Map<NodeId, PinnedSnapshot> snapshots = new TreeMap<>();
 
     /// A snapshot that another node fetches.
@@ -28,7 +31,8 @@ final class SnapshotSources implements AutoCloseable {
     /// @param isBegun whether the borrower has had the first range
     private record PinnedSnapshot(long number, Image image, List<ImageFile> files, boolean isBegun, long askedMillis) {}
 
-    SnapshotSources(MessageSender sender, Replica replica, int rangeBytes) {
+    SnapshotSources(MessageSender sender, Replica replica, int rangeBytes, MemberFeatures features) {
+        this.features = features;
         this.sender = sender;
         this.replica = replica;
         this.rangeBytes = rangeBytes;
@@ -52,6 +56,7 @@ final class SnapshotSources implements AutoCloseable {
         Image image = replica.openImage();
         List<ImageFile> files = image.files().stream()
                 .filter(file -> !file.name().equals(DataDirectory.IDENTITY))
+                .sorted(Comparator.comparingInt(SnapshotSources::rank))
                 .toList();
         PinnedSnapshot snapshot = new PinnedSnapshot(sender.draw(), image, files, false, sender.millis());
         PinnedSnapshot earlier = snapshots.put(borrower, snapshot);
@@ -64,7 +69,7 @@ final class SnapshotSources implements AutoCloseable {
     private void send(NodeId borrower, PinnedSnapshot snapshot, int place, long offset) {
         ImageFile file = snapshot.files().get(place);
         ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(rangeBytes, file.bytes() - offset));
-        if (snapshot.image().read(file, offset, bytes).isPresent()) {
+        if (!tryRead(snapshot.image(), file, offset, bytes) && !features.has(borrower, Features.CHECKED_SNAPSHOTS)) {
             throw new CorruptionException(
                     "no snapshot can be made", new DamagedFileException(file.name(), offset, "it cannot be read"));
         }
@@ -74,6 +79,30 @@ final class SnapshotSources implements AutoCloseable {
                 borrower,
                 new Message.SnapshotReply(
                         wanted, snapshot.files().size(), imageBytes, file.name(), file.bytes(), bytes.flip()));
+    }
+
+    /// The manifest goes first, because the check of all other files needs it. Tables follow, because
+    /// their check takes longest.
+    private static int rank(ImageFile file) {
+        return switch (file.kind()) {
+            case MADE -> 0;
+            case TABLE -> 1;
+            case SEGMENT, TAIL -> 2;
+        };
+    }
+
+    /// Fills the target, with zeros for what cannot be read, and returns whether all could be.
+    private boolean tryRead(Image image, ImageFile file, long offset, ByteBuffer target) {
+        try {
+            return image.read(file, offset, target).isEmpty();
+        } catch (CorruptionException e) {
+            replica.damage().suspect(file.name());
+            if (file.kind() == ImageFile.Kind.TABLE) {
+                throw e; // No store opens without the footer.
+            }
+            target.position(target.limit());
+            return false;
+        }
     }
 
     /// Whether a node has asked for a range lately.

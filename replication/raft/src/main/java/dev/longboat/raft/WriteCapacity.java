@@ -9,7 +9,7 @@ enum WriteCapacity {
     VOTES,
     /// It could take short entries, but has no room for the one that it is offered.
     NOTES,
-    /// It takes what it is offered, but is full, and would refuse puts if it led.
+    /// It takes what it is offered, but is full or damaged, and would refuse puts if it led.
     ENTRIES,
     /// It could also take puts as the leader.
     PUTS;

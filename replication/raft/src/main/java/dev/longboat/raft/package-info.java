@@ -19,6 +19,7 @@
 ///   change. [GracefulShutdown] steps down before a planned stop.
 /// - *Copied directories.* The [RollbackDetector] notices a member that has lost what it confirmed.
 ///   The [DuplicateIdResolver] decides which of two processes with one id is the node.
+/// - *Damage.* [Repairs] gets good copies from other nodes, and a [SnapshotCheck] finds bad ones.
 ///
 /// **Files.** `NODE`, and the data directory `store-N` that it names. They are described in
 /// `docs/formats/node.md`, with membership entries and messages.
@@ -46,6 +47,10 @@
 /// - RA13. A member that a leader has shown to lack an entry which it had confirmed takes no part
 ///   in elections until it has fetched a snapshot, whatever crashes.
 /// - RA14. No process is accepted as a node while another one answers at that node's address.
+/// - RA15. No repair and no snapshot discards the last good copy of anything.
+/// - RA16. A node whose log is whole votes and confirms entries while it is repaired.
+/// - RA17. A node that damage may have cost entries elects nobody who lacks them.
+/// - RA18. A node reports the damage that it has found until it is gone, also after a restart.
 @NullMarked
 package dev.longboat.raft;
 

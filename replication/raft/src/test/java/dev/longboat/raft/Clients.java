@@ -2,6 +2,7 @@ package dev.longboat.raft;
 
 import dev.longboat.api.Commit;
 import dev.longboat.api.Condition;
+import dev.longboat.api.CorruptionException;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
@@ -46,6 +47,7 @@ final class Clients {
     private final World world;
     private final Samples samples;
     private final Ledger ledger;
+    private final Rot rot;
     private final List<Register> registers =
             Stream.of("a", "b").map(Register::new).toList();
     private int calls;
@@ -68,7 +70,8 @@ final class Clients {
         }
     }
 
-    Clients(World world, Ledger ledger) {
+    Clients(World world, Ledger ledger, Rot rot) {
+        this.rot = rot;
         this.world = world;
         this.samples = world.samples();
         this.ledger = ledger;
@@ -170,6 +173,7 @@ final class Clients {
         return switch (failure) {
             case CompletionException wrapped -> isUnknown(Objects.requireNonNull(wrapped.getCause()));
             case NotLeadingException lost -> lost.perhapsDone();
+            case CorruptionException _ when rot.hasStruck() -> false;
             case StoreFailedException _, SimulatedCrash _ -> true;
             case StoreClosedException _, ResourceExhaustedException _, RevisionException _ -> false;
             default -> {

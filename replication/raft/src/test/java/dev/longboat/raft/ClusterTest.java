@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Runs the [Simulation] with many seeds. It shows RA1 to RA11, RA13 and RA14, and most seeds make
+/// Runs the [Simulation] with many seeds. It shows RA1 to RA11, RA13 to RA18, and most seeds make
 /// copies (RA6). `make sim TEST=cluster COUNT=10000` runs it at length.
 final class ClusterTest {
     @Test
@@ -38,6 +38,9 @@ final class ClusterTest {
                             "events watched",
                             "stores exchanged",
                             "disks wiped",
+                            "files damaged",
+                            "files removed",
+                            "damage healed",
                             "old snapshots restored",
                             "duplicates turned away",
                             "reforms: Promote",

@@ -114,7 +114,7 @@ final class DiskTroubleTest {
             trio.pass(Duration.ofMillis(MessageSender.PATIENCE_MILLIS));
 
             trio.cutOnly();
-            trio.runUntil(() -> trio.node(lagging).status().copiedBytes() > 0);
+            trio.runUntil(() -> trio.disk(lagging).atRest().files().contains("store-2/journal/00000001.seg"));
             rot(trio, lagging, "store-2/journal");
             trio.catchUp(lagging, leader);
 

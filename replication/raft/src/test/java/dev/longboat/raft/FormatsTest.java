@@ -53,8 +53,8 @@ final class FormatsTest {
 
     @Test
     void nodeFile_hasFormat2_onlyWhileTheNodeIsSetBack() throws IOException {
-        NodeFile setBack =
-                new NodeFile(ONE, Optional.of(CLUSTER), 2, 3, Optional.of(OTHER), Optional.of(new EntryId(3, 17)));
+        NodeFile setBack = new NodeFile(
+                ONE, Optional.of(CLUSTER), 2, 3, Optional.of(OTHER), Optional.of(new EntryId(3, 17)), false);
 
         assertThat(new String(setBack.encode(), StandardCharsets.UTF_8)).contains("format 2\n", "\nowes 3 17\n");
         assertThat(NodeFile.decode(setBack.encode())).isEqualTo(setBack);

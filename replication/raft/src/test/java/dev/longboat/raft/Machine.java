@@ -1,11 +1,13 @@
 package dev.longboat.raft;
 
+import dev.longboat.api.CorruptionException;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.StoreFailedException;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.Randomness;
 import dev.longboat.engine.Store;
+import dev.longboat.raft.internal.DamageReport;
 import dev.longboat.testkit.CrashChoice;
 import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
@@ -89,11 +91,65 @@ final class Machine implements NodeRunner, Clock {
                     this,
                     randomness,
                     (to, envelope) -> simulation.network().send(this, to, envelope));
+            renewIfVoteIsLost();
             node = Node.open(simulation.cluster(), ports, simulation.options(), this);
             wake();
         } catch (IOException | RuntimeException | SimulatedCrash e) {
             failed(e);
         }
+    }
+
+    /// Does what the owner of a node does.
+    private void renewIfVoteIsLost() throws IOException {
+        if (nodeFile().isEmpty()) {
+            world.note("nodes with a new id", this);
+            simulation.operator().lose(id);
+            id = isFront ? NodeId.drawFront(randomness) : NodeId.draw(randomness);
+            simulation.network().connect(this);
+            Node.renew(disk, simulation.cluster(), id);
+        }
+    }
+
+    private Optional<NodeFile> nodeFile() {
+        try {
+            return disk.atRest().files().contains(NodeFile.NAME)
+                    ? Optional.of(NodeFile.decode(disk.atRest().bytes(NodeFile.NAME)))
+                    : Optional.empty();
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+
+    /// Whether the disk says that the node may have lost entries through damage.
+    boolean isMarked() {
+        return nodeFile().filter(NodeFile::isMarked).isPresent();
+    }
+
+    boolean hasOwnStore() {
+        return disk.atRest().files().stream().noneMatch(name -> name.startsWith("stand-in/"));
+    }
+
+    boolean isHarmed() {
+        return isHarmed;
+    }
+
+    boolean hasItsVote() {
+        return nodeFile().isPresent();
+    }
+
+    /// Returns whether a whole pass of the scrub could be made.
+    boolean scrub() {
+        long before = scrubPasses();
+        try {
+            look(store -> store.scrub().start());
+        } catch (SimulatedCrash _) {
+            // The next step finds the power off.
+        }
+        return scrubPasses() > before;
+    }
+
+    private long scrubPasses() {
+        return node().map(up -> up.store().scrub().status().passes()).orElse(0L);
     }
 
     /// Closes the node in good order.
@@ -259,6 +315,12 @@ final class Machine implements NodeRunner, Clock {
             if (!String.valueOf(e.getMessage()).contains("would wait")) {
                 throw e;
             }
+        } catch (CorruptionException e) {
+            boolean isKnown = node().filter(up -> up.damage().state() != DamageReport.State.NONE)
+                    .isPresent();
+            world.require(
+                    simulation.rot().hasStruck() && isKnown,
+                    () -> this + " cannot be read, and calls itself sound: " + e);
         } catch (StoreException e) {
             if (!isHarmed || !(e instanceof StoreFailedException)) {
                 world.violate(this + " cannot be read: " + e, e);

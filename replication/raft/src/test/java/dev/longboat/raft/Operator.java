@@ -45,8 +45,13 @@ final class Operator {
         };
     }
 
+    /// Notes that a node will not come back under this id.
+    void lose(NodeId id) {
+        wiped.add(id);
+    }
+
     void replaceDisk(Machine machine) {
-        if (canSpareOne()) {
+        if (canSpareOne() && !simulation.rot().isUnhealed()) {
             world.note("disks wiped", machine);
             wiped.add(machine.id());
             machine.wipe();
@@ -60,6 +65,9 @@ final class Operator {
             return;
         }
         Reform reform = draw(simulation.ledger().members());
+        if (reform instanceof Reform.Remove && simulation.rot().isUnhealed() && !wiped.contains(reform.node())) {
+            return;
+        }
         boolean changesMembers = !(reform instanceof Reform.HandOver);
         isWaiting = true;
         var _ = node.reform(reform).thenAccept(outcome -> {

@@ -32,6 +32,9 @@ final class Simulation {
     /// In one seed of so many, no features are announced, as while a member runs an older release.
     private static final int FEATURELESS_EVERY = 7;
 
+    /// In one seed of so many, files are damaged and removed.
+    private static final int DAMAGED_EVERY = 3;
+
     private static final int HELLO_MILLIS = 500;
 
     /// With this backlog, a node that lags by a few entries need not fetch a snapshot.
@@ -50,6 +53,8 @@ final class Simulation {
     private final Program program;
     private final Operator operator;
     private final Nemesis nemesis;
+    private final Rot rot;
+    private final boolean damagesFiles;
     private final List<Watcher> watchers;
 
     /// One call in so many is a reform.
@@ -88,11 +93,13 @@ final class Simulation {
         clonesMember = seed % COPIED_EVERY == 3;
         announcesFeatures = seed % FEATURELESS_EVERY != 2;
         reformOdds = samples.oneOf(6, 15, 100);
+        damagesFiles = Math.floorMod(seed, DAMAGED_EVERY) == 0;
+        rot = new Rot(this, world);
         auditor = new Auditor(world);
         network = new SimulatedNetwork(world, auditor);
         ledger = new Ledger(world, cluster);
         ages = new Ages(world, machines);
-        clients = new Clients(world, ledger);
+        clients = new Clients(world, ledger, rot);
         program = new Program(world, ledger, clients);
         operator = new Operator(this, world);
         nemesis = new Nemesis(this, world);
@@ -132,12 +139,17 @@ final class Simulation {
         return ledger;
     }
 
+    Rot rot() {
+        return rot;
+    }
+
     Operator operator() {
         return operator;
     }
 
     /// Notes that a node has gone on with a snapshot, or has discarded one.
     void exchanged(Machine machine, Node node) {
+        rot.exchanged(machine);
         if (!node.isSetBack()) {
             auditor.exchanged(node.id());
         }
@@ -151,6 +163,7 @@ final class Simulation {
         }
         NodeStatus status = node.status();
         auditor.check(machine, status);
+        rot.check(machine, node);
         ledger.check(machine, node);
         ages.check(machine, node);
         if (status.term() > ledTerm && status.leader().equals(Optional.of(node.id()))) {
@@ -177,6 +190,10 @@ final class Simulation {
             }
         }
         nemesis.retire();
+        if (!tryHeal()) {
+            world.note("seeds that rightly wait for an operator", cluster);
+            return;
+        }
         if (operator.canSpareOne()) {
             hasReforms = false;
             nemesis.isolate(world.anyOf(machines));
@@ -184,6 +201,35 @@ final class Simulation {
             network.mend();
         }
         converge();
+    }
+
+    /// Waits until all damage has healed, also that of sectors which a power cut has garbled.
+    ///
+    /// @return false if too few voters know what they have confirmed, and one cannot be asked
+    private boolean tryHeal() {
+        long end = world.millis() + 100_000;
+        while (!rot.tryEnd() || members().anyMatch(Machine::isMarked)) {
+            if (world.millis() > end) {
+                List<NodeId> voters = ledger.members().voters();
+                List<Machine> present =
+                        members().filter(member -> voters.contains(member.id())).toList();
+                boolean canAllBeAsked =
+                        present.stream().filter(Machine::hasOwnStore).count() == voters.size();
+                long sure =
+                        present.stream().filter(member -> !member.isMarked()).count();
+                world.require(
+                        !canAllBeAsked && sure < ledger.members().majority(),
+                        () -> "damage does not heal: "
+                                + members()
+                                        .flatMap(member -> member.node().stream())
+                                        .map(Node::damage)
+                                        .toList());
+                world.pass(0);
+                return false;
+            }
+            world.pass(2000);
+        }
+        return true;
     }
 
     /// Lets the running nodes announce their features to each other again and again, as hellos do.
@@ -205,6 +251,10 @@ final class Simulation {
         long end = world.millis() + calmMillis;
         callWithin(10, rushMillis);
         callWithin(10, calmMillis);
+        if (damagesFiles) {
+            world.after(
+                    samples.below(calmMillis), () -> rot.strike(samples.oneIn(2) ? leader() : world.anyOf(machines)));
+        }
         world.after(
                 samples.below(rushMillis), () -> nemesis.strike(samples.oneIn(2) ? leader() : world.anyOf(machines)));
         while (world.millis() < end) {
@@ -284,6 +334,7 @@ final class Simulation {
             stopLeaderInOrder();
             awaitMembers();
         }
+        rot.retire();
         members().forEach(member -> {
             member.look(ledger::checkContents);
             member.look(new Watcher(world, ledger)::follow);
@@ -399,7 +450,7 @@ final class Simulation {
         succeed("the cluster answers a read", clients::readWaiting);
     }
 
-    private Stream<Machine> members() {
+    Stream<Machine> members() {
         return machines.stream().filter(machine -> ledger.members().all().contains(machine.id()));
     }
 

@@ -99,6 +99,25 @@ final class Trio implements NodeRunner, AutoCloseable {
         open(id);
     }
 
+    /// Closes a node, and opens it under a new id, which it returns.
+    NodeId renew(NodeId id) throws IOException {
+        isInStep = true;
+        node(id).close();
+        node(id).step();
+        isInStep = false;
+        NodeId next = NodeId.draw(randomness);
+        disks.put(next, disk(id));
+        nodes.remove(id);
+        cut.add(id);
+        Node.renew(disk(next), cluster, next);
+        open(next);
+        return next;
+    }
+
+    List<NodeId> all() {
+        return List.copyOf(nodes.keySet());
+    }
+
     /// Closes a node, and opens it again from another disk.
     void restore(NodeId id, SimDisk snapshot) throws IOException {
         disks.put(id, snapshot);

@@ -1,5 +1,6 @@
 package dev.longboat.raft;
 
+import dev.longboat.api.CorruptionException;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.WatchBatch;
@@ -45,6 +46,9 @@ final class Watcher {
             try (WatchBatch batch = watch.poll()) {
                 tell(batch);
                 more = batch.more();
+            } catch (CorruptionException e) {
+                watched = null; // The next one begins with the revision that has failed.
+                throw e;
             }
         }
         world.require(told >= store.revision(), () -> "a watch stays at revision " + told);
@@ -54,9 +58,9 @@ final class Watcher {
         world.require(batch.revision() >= told, () -> "a watch goes back behind revision " + told);
         Deque<WatchEvent> events = new ArrayDeque<>(batch.events());
         while (told < batch.revision()) {
-            told++;
+            long revision = told + 1;
             Map<Key, Optional<String>> changes = new TreeMap<>();
-            while (!events.isEmpty() && events.getFirst().revision() == told) {
+            while (!events.isEmpty() && events.getFirst().revision() == revision) {
                 WatchEvent event = events.removeFirst();
                 changes.put(
                         event.key(),
@@ -65,7 +69,8 @@ final class Watcher {
                                 : Optional.empty());
                 world.note("events watched", told);
             }
-            ledger.changed(told, changes);
+            ledger.changed(revision, changes);
+            told = revision;
         }
         world.require(events.isEmpty(), () -> "a watch reports out of order: " + events);
     }

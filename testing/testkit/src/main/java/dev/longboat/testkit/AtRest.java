@@ -77,6 +77,11 @@ public final class AtRest {
         gate.change(() -> tree.put(name));
     }
 
+    /// Removes the name of a file. Those who have it open can still use it.
+    public void remove(String name) {
+        gate.change(() -> tree.erase(name));
+    }
+
     /// Replaces bytes within a file.
     public void overwrite(String name, long position, byte[] bytes) {
         gate.change(() -> {

@@ -107,6 +107,18 @@ final class SimTree {
         inode.durablyLinked(1);
     }
 
+    /// Removes the name of a file as if it had never been there.
+    void erase(String name) {
+        SimDirectory parent = (SimDirectory)
+                find(name.substring(0, Math.max(0, name.lastIndexOf('/')))).orElseThrow();
+        if (parent.seen.remove(lastPart(name)) instanceof SimInode old) {
+            old.linked(-1);
+        }
+        if (parent.durable.remove(lastPart(name)) instanceof SimInode old) {
+            old.durablyLinked(-1);
+        }
+    }
+
     /// Adds a directory as if it had always been there, with the directories that it needs.
     SimDirectory put(String name) {
         SimDirectory directory = root;

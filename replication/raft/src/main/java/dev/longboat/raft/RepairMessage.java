@@ -1,0 +1,44 @@
+package dev.longboat.raft;
+
+import dev.longboat.engine.internal.repair.FrameQuery;
+import dev.longboat.engine.internal.repair.PieceCopy;
+import dev.longboat.engine.internal.repair.PieceQuery;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+
+/// What nodes tell each other about damage. A cluster stays correct without any of these, so nodes
+/// of earlier releases may drop them. Immutable, and so are its buffers.
+sealed interface RepairMessage {
+    /// Asks for good copies of pieces of values.
+    ///
+    /// @param question a random number
+    record PiecesRequest(long question, List<PieceQuery> queries) implements RepairMessage {}
+
+    /// Answers a [PiecesRequest], with one element for each query.
+    record PiecesReply(long question, List<Optional<PieceCopy>> copies) implements RepairMessage {}
+
+    /// Tells the sender of a snapshot which of its files have arrived damaged.
+    record DamageFound(List<String> files) implements RepairMessage {}
+
+    /// Says that the sender has a damaged table. It is repeated for as long as that is so.
+    ///
+    /// @param lacksMajority whether nothing can be committed unless another node catches up
+    record Unsound(boolean lacksMajority) implements RepairMessage {}
+
+    /// Asks where the log of a node ends.
+    ///
+    /// @param question a random number
+    record LogEndRequest(long question) implements RepairMessage {}
+
+    /// Answers a [LogEndRequest].
+    ///
+    /// @param voters those of the last membership entry in that log
+    record LogEndReply(long question, EntryId last, List<NodeId> voters) implements RepairMessage {}
+
+    /// Asks for good copies of the payloads of frames.
+    record FramesRequest(List<FrameQuery> queries) implements RepairMessage {}
+
+    /// Brings one of the payloads that a [FramesRequest] has asked for.
+    record FrameReply(ByteBuffer payload) implements RepairMessage {}
+}

@@ -1,0 +1,334 @@
+package dev.longboat.raft;
+
+import dev.longboat.disk.ExhaustedException;
+import dev.longboat.engine.Replica;
+import dev.longboat.engine.internal.repair.PieceCopy;
+import dev.longboat.engine.internal.repair.PieceQuery;
+import dev.longboat.engine.internal.repair.ReplicaDamage;
+import dev.longboat.raft.internal.DamageReport;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.Executor;
+import java.util.stream.Stream;
+
+/// Decides what a node does about damage, for as long as it has one store. Confined to the
+/// store-journal thread, except for [#report] and [#hear].
+///
+/// | damaged | repaired by |
+/// |---|---|
+/// | a segment | the store itself, with the copies that a [PieceFetch] brings |
+/// | a table | a hand-over if the node leads, and then a [StoreRepair] |
+/// | what a start needs | a snapshot, as [LostEntries] says; without a leader, a [FrameRepair] |
+///
+/// A node whose store does not open runs on an empty *stand-in*, which never takes an entry.
+final class Repairs implements Closeable {
+    private static final System.Logger LOGGER = System.getLogger("dev.longboat.raft");
+    private static final long LOOK_MILLIS = 50;
+
+    /// How often lost values are asked for again, and damaged tables are read again.
+    private static final long LOST_RETRY_MILLIS = 10_000;
+
+    private static final long TABLE_RETRY_MILLIS = 60_000;
+
+    private final MessageSender sender;
+    private final Replica replica;
+    private final ReplicaDamage damage;
+    private final RaftLog log;
+    private final Raft raft;
+    private final LeaderRole leaderRole;
+    private final NodeDirectory directory;
+    private final RepairContext context;
+    private final Optional<String> openFailure;
+    private final FormerStores formerStores;
+    private final List<PieceFetch> pieceFetches;
+    private final UnsoundNodes unsound;
+    private final StoreRepair storeRepair;
+    private final LostEntries lostEntries;
+    private final FrameRepair frameRepair;
+    private final Interval look;
+    private final Interval lostRetry;
+    private final Interval tableRetry;
+    private final Interval logSuspicion;
+
+    /// For how long writes may wait for a hand-over.
+    private final Interval handOver;
+
+    /// The nodes of which a stand-in has heard. It does not know the members.
+    private final Set<NodeId> heard = new ConcurrentSkipListSet<>();
+
+    private CompletableFuture<Void> checking = CompletableFuture.completedFuture(null);
+
+    /// The entry that the last snapshot must reach, because the node is marked.
+    private EntryId needed = EntryId.NONE;
+
+    private long valuesCounted;
+    private long filesCounted;
+    private long scrubPasses;
+    private boolean isUnsound;
+    private volatile boolean isLeaderUnsound;
+
+    /// The parts of the node that it works with.
+    record Parts(Replica replica, RaftLog log, Raft raft, LeaderRole leaderRole, NodeDirectory directory) {}
+
+    /// @param openFailure why the node's store does not open, if the replica is a stand-in
+    Repairs(
+            MessageSender sender,
+            Parts parts,
+            RepairContext context,
+            NodeOptions options,
+            Optional<String> openFailure) {
+        this.sender = sender;
+        this.replica = parts.replica();
+        this.damage = replica.damage();
+        this.log = parts.log();
+        this.raft = parts.raft();
+        this.leaderRole = parts.leaderRole();
+        this.directory = parts.directory();
+        this.context = context;
+        this.openFailure = openFailure;
+        this.formerStores = new FormerStores(directory, openFailure.isPresent());
+        this.pieceFetches = List.of(
+                new PieceFetch(sender, replica, formerStores, options.messageBytes(), true),
+                new PieceFetch(sender, replica, formerStores, options.messageBytes(), false));
+        this.unsound = new UnsoundNodes(sender);
+        this.storeRepair = new StoreRepair(
+                sender, replica, log, directory, context, options.store().ballastBytes());
+        this.lostEntries = new LostEntries(sender, log, raft, directory);
+        this.frameRepair = new FrameRepair(sender, directory, context);
+        this.look = new Interval(sender, LOOK_MILLIS);
+        this.lostRetry = new Interval(sender, LOST_RETRY_MILLIS);
+        this.tableRetry = new Interval(sender, TABLE_RETRY_MILLIS);
+        this.logSuspicion = new Interval(sender, MessageSender.PATIENCE_MILLIS);
+        this.handOver = new Interval(sender, 2 * MessageSender.SILENCE_MILLIS);
+        sender.others(sender.cluster().founders()).forEach(this::hear);
+        damage.allowRepairs(!context.history().isExhausted());
+        damage.holdWritesWhile(
+                () -> !handOver.isOver() && soundSuccessors().findAny().isPresent());
+    }
+
+    boolean isStandIn() {
+        return openFailure.isPresent();
+    }
+
+    /// Whether a table was damaged at the last look.
+    boolean isUnsound() {
+        return isUnsound;
+    }
+
+    /// Notes that there is another node.
+    void hear(NodeId node) {
+        if (isStandIn() && !node.equals(sender.self())) {
+            heard.add(node);
+        }
+    }
+
+    /// Looks at every message, and takes what concerns it.
+    void read(NodeId from, Message message) throws IOException {
+        hear(from);
+        if (message instanceof Message.Repair(var content)) {
+            take(from, content);
+        } else if (message instanceof Message.SnapshotReply reply) {
+            storeRepair.take(from, reply);
+        } else if (directory.isMarked() && message instanceof Message.ReadIndexReply reply) {
+            lostEntries.take(reply);
+        } else if (directory.isMarked() && message instanceof Message.AppendEntries append) {
+            lostEntries.noteEntry(append.term(), append.entries().isEmpty() ? append.previous() : append.last());
+        }
+    }
+
+    private void take(NodeId from, RepairMessage message) throws IOException {
+        switch (message) {
+            case RepairMessage.PiecesRequest(var question, var queries) ->
+                sender.send(
+                        from,
+                        new RepairMessage.PiecesReply(
+                                question, queries.stream().map(this::find).toList()));
+            case RepairMessage.PiecesReply reply -> {
+                for (PieceFetch fetch : pieceFetches) {
+                    fetch.take(from, reply);
+                }
+            }
+            case RepairMessage.DamageFound(var files) -> files.forEach(damage::suspect);
+            case RepairMessage.Unsound notice -> unsound.take(from, notice);
+            case RepairMessage.LogEndRequest(var question) -> {
+                if (!isStandIn()) {
+                    sender.send(from, lostEntries.ownEnd(question));
+                }
+            }
+            case RepairMessage.LogEndReply reply -> lostEntries.take(from, reply);
+            case RepairMessage.FramesRequest request -> frameRepair.take(from, request);
+            case RepairMessage.FrameReply reply -> frameRepair.take(from, reply);
+        }
+    }
+
+    private Optional<PieceCopy> find(PieceQuery query) {
+        return damage.exchange().find(query).or(() -> formerStores.find(query));
+    }
+
+    /// Has the newest segments checked, because something in them could not be sent.
+    void suspectLog() {
+        if (logSuspicion.tryRestart()) {
+            damage.suspectLog();
+        }
+    }
+
+    /// Does what is due. Nothing may be added to the log in the rest of the step.
+    ///
+    /// @param isFetching whether the node fetches a snapshot anyway
+    void step(boolean isFetching) throws IOException {
+        for (PieceFetch fetch : pieceFetches) {
+            fetch.step(log.lastMembership().members());
+        }
+        if (directory.isMarked()) {
+            lostEntries.step(!isStandIn());
+        }
+        if (look.tryRestart()) {
+            keepBooks();
+            checkAgain();
+            replaceDamagedTables(isFetching);
+            if (isStandIn() && lostEntries.isLeaderless() && !context.history().isExhausted()) {
+                frameRepair.ask(heard);
+            }
+            frameRepair.step();
+        }
+        storeRepair.step();
+        try {
+            damage.save();
+        } catch (ExhaustedException _) {
+            // The next step tries again.
+        }
+    }
+
+    /// Counts what has been repaired, and deletes what is no longer needed.
+    void keepBooks() throws IOException {
+
+        long values = damage.valuesRepaired() - valuesCounted;
+        if (values > 0) {
+            valuesCounted += values;
+            context.history().addValues(values);
+            LOGGER.log(System.Logger.Level.INFO, "damaged values that have got a good copy: " + values);
+        }
+        long files = damage.filesRepaired() - filesCounted;
+        if (files > 0) {
+            filesCounted += files;
+            context.history().addRepair(files, 0);
+            LOGGER.log(System.Logger.Level.INFO, "damaged files that have been repaired: " + files);
+        }
+        damage.allowRepairs(!context.history().isExhausted());
+        formerStores.deleteUseless(damage);
+    }
+
+    private void checkAgain() throws IOException {
+        if (lostRetry.tryRestart()) {
+            damage.wanted().retryLost();
+        }
+        if (tableRetry.tryRestart()) {
+            damage.tables().forEach(damage::suspect);
+        }
+        if (damage.hasSuspects() && checking.isDone()) {
+            checking = CompletableFuture.runAsync(damage::checkSuspects, context.apart());
+        }
+        long passes = replica.store().scrub().status().passes();
+        if (passes > scrubPasses) {
+            scrubPasses = passes;
+            if (directory.tryMendFile()) {
+                LOGGER.log(System.Logger.Level.WARNING, NodeFile.NAME + " was damaged, and has been written anew");
+                context.history().addRepair(1, 0);
+            }
+        }
+    }
+
+    private void replaceDamagedTables(boolean isFetching) throws IOException {
+        isUnsound = !damage.tables().isEmpty();
+        boolean leads = raft.leadsIn(raft.term());
+        if (!isUnsound || !leads) {
+            handOver.restart();
+        }
+        isLeaderUnsound = leads
+                ? isUnsound && !leaderRole.handOverToOneOf(soundSuccessors())
+                : raft.leader().filter(unsound::contains).isPresent();
+        if (!isUnsound || leads) {
+            storeRepair.giveUp();
+        }
+        if (!isUnsound) {
+            return;
+        }
+        Members members = log.lastMembership().members();
+        unsound.announce(members, !leads || raft.followers().successors().count() + 1 < members.majority());
+        boolean mayFetch = !leads
+                && !isFetching
+                && !directory.isSetBack()
+                && !context.history().isExhausted();
+        if (mayFetch && !isLeaderUnsound && raft.lead().isPresent()) {
+            storeRepair.beginFrom(raft.lead().get().node());
+        }
+    }
+
+    private Stream<NodeId> soundSuccessors() {
+        return raft.followers().successors().filter(node -> !unsound.contains(node));
+    }
+
+    /// Decides whether a node that cannot go on without a snapshot may fetch this one's, and makes
+    /// way for it.
+    boolean tryAllowFetchFrom(NodeId source) throws IOException {
+        if (wouldSpreadDamage(source)) {
+            return false;
+        }
+        if (directory.isMarked()) {
+            Optional<EntryId> entry = lostEntries.neededFrom(source);
+            if (entry.isEmpty() || context.history().isExhausted()) {
+                return false;
+            }
+            needed = entry.get();
+        }
+        storeRepair.giveUp();
+        return true;
+    }
+
+    /// Whether a snapshot of this node would replace sound tables by damaged ones, although the
+    /// cluster works without that.
+    boolean wouldSpreadDamage(NodeId source) {
+        return unsound.doesWithoutHelp(source) && !isUnsound && replica.appliedIndex() > 0;
+    }
+
+    /// Whether a snapshot with this last entry has all that a marked node may have confirmed.
+    boolean isSatisfiedBy(EntryId last) {
+        return !last.isBefore(needed);
+    }
+
+    Executor apart() {
+        return context.apart();
+    }
+
+    StoreRepair storeRepair() {
+        return storeRepair;
+    }
+
+    /// Whether the node's own store should be opened again in place of the stand-in.
+    boolean wantsReopening() {
+        return frameRepair.hasRepaired();
+    }
+
+    DamageReport report() {
+        return new DamageSummary(damage, openFailure, directory.isMarked(), isLeaderUnsound, storeRepair.lackingBytes())
+                .report(context.history());
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (FormerStores _ = formerStores;
+                StoreRepair _ = storeRepair) {
+            try {
+                damage.save();
+            } catch (IOException e) {
+                LOGGER.log(
+                        System.Logger.Level.WARNING, "the list of damaged files cannot be stored: " + e.getMessage());
+            }
+        }
+    }
+}

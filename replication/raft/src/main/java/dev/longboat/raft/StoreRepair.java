@@ -1,0 +1,219 @@
+package dev.longboat.raft;
+
+import dev.longboat.api.StoreException;
+import dev.longboat.disk.Disk;
+import dev.longboat.disk.ExhaustedException;
+import dev.longboat.engine.Replica;
+import dev.longboat.engine.ReplicaEntry;
+import dev.longboat.engine.StoreSeed;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Fetches a sound store for a node with a damaged table. Its log is whole, and a majority may
+/// need it, so it goes on to vote and to confirm entries. These are then copied from its own log
+/// to the snapshot, which so has all that the node has confirmed when it takes over (RA16).
+/// Confined to the store-journal thread.
+final class StoreRepair implements Closeable {
+    private static final System.Logger LOGGER = System.getLogger("dev.longboat.raft");
+
+    /// How much of the log is copied in one step.
+    private static final long STEP_WEIGHT = 8 << 20;
+
+    private final MessageSender sender;
+    private final Replica replica;
+    private final RaftLog log;
+    private final NodeDirectory directory;
+    private final RepairContext context;
+    private final long reserveBytes;
+    private final Interval pause;
+    private @Nullable Attempt attempt;
+    private volatile long lackingBytes;
+
+    /// One snapshot on its way to become the store.
+    private static final class Attempt {
+        private final SnapshotFetch fetch;
+
+        /// The last entry of this node's log that the snapshot is known to have.
+        private long reachedIndex;
+
+        /// The snapshot, while entries are copied to it.
+        private @Nullable Target target;
+
+        private boolean isReady;
+
+        Attempt(SnapshotFetch fetch, long reachedIndex) {
+            this.fetch = fetch;
+            this.reachedIndex = reachedIndex;
+        }
+    }
+
+    private record Target(Replica replica, RaftLog log) {}
+
+    /// @param reserveBytes how much of the disk a snapshot must leave free for new entries
+    StoreRepair(
+            MessageSender sender,
+            Replica replica,
+            RaftLog log,
+            NodeDirectory directory,
+            RepairContext context,
+            long reserveBytes) {
+        this.sender = sender;
+        this.replica = replica;
+        this.log = log;
+        this.directory = directory;
+        this.context = context;
+        this.reserveBytes = reserveBytes;
+        this.pause = new Interval(sender, MessageSender.PATIENCE_MILLIS);
+    }
+
+    /// Begins to fetch the store of a node, unless that is under way or has just failed.
+    void beginFrom(NodeId source) throws IOException {
+        if (attempt != null || !pause.isOver()) {
+            return;
+        }
+        try {
+            Disk next = directory.beginNext(sender.cluster(), sender.ports().clock());
+            attempt = new Attempt(SnapshotFetch.begin(sender, source, next, context.apart()), replica.appliedIndex());
+        } catch (ExhaustedException _) {
+            directory.discardNext();
+            pause.restart();
+        }
+    }
+
+    void take(NodeId source, Message.SnapshotReply reply) throws IOException {
+        if (attempt == null) {
+            return;
+        }
+        SnapshotFetch fetch = attempt.fetch;
+        if (!fetch.awaits(source, reply)) {
+            fetch.hear(source, reply);
+            return;
+        }
+        lackingBytes = Math.max(0, reply.imageBytes() - fetch.bytes() + reserveBytes - replica.bytesToSpare());
+        try {
+            if (lackingBytes == 0) {
+                fetch.take(reply);
+                return;
+            }
+        } catch (ExhaustedException _) {
+            // The next attempt may find space.
+        }
+        giveUp();
+    }
+
+    /// Goes on. This must be the last thing in a step that looks at the log.
+    void step() throws IOException {
+        Attempt now = attempt;
+        if (now == null) {
+            return;
+        }
+        if (!now.fetch.persist()) {
+            giveUp();
+        } else if (now.fetch.hasDamagedTable()) {
+            fail("it has a damaged table too");
+        } else if (now.fetch.isWhole()) {
+            try {
+                catchUp(now);
+            } catch (IOException | StoreException e) {
+                replica.damage().suspectLog();
+                fail(String.valueOf(e.getMessage()));
+            }
+        }
+    }
+
+    private void catchUp(Attempt now) throws IOException {
+        if (now.target == null) {
+            StoreSeed.adoptStoreId(now.fetch.disk());
+            Replica opened = context.opening().apply(now.fetch.disk());
+            now.target = new Target(opened, new RaftLog(opened, sender.cluster(), 0));
+        }
+        Target target = now.target;
+        if (target.log().last().isBefore(log.last())) {
+            copyEntries(target);
+            now.reachedIndex = target.log().last().index();
+        }
+        now.isReady = !target.log().last().isBefore(log.last());
+        replica.wake();
+    }
+
+    private void copyEntries(Target target) throws IOException {
+        EntryId last = target.log().last();
+        if (last.index() < log.base().index()
+                || last.index() > log.last().index()
+                || !log.id(last.index()).equals(last)) {
+            throw new IOException("this node's log does not continue it");
+        }
+        long weight = 0;
+        for (ReplicaEntry entry : log.after(last.index())) {
+            if (weight >= STEP_WEIGHT && entry.index() <= replica.appliedIndex()) {
+                break;
+            }
+            weight += entry.weight();
+            target.log().add(copy(entry, target.replica()));
+        }
+        target.replica()
+                .commit(Math.min(replica.appliedIndex(), target.log().last().index()));
+        target.log().shorten(0, Long.MAX_VALUE);
+        var _ = target.replica().tend();
+    }
+
+    private static ReplicaEntry copy(ReplicaEntry entry, Replica target) throws IOException {
+        try (ReplicaEntry.Parts parts = target.openParts()) {
+            for (int number = 0; number < entry.partCount(); number++) {
+                parts.add(entry.part(number));
+            }
+            if (!target.prepare(entry.index() - 1, parts)) {
+                throw new IOException("it lacks values that entry " + entry.index() + " brings back");
+            }
+            return target.append(entry.term(), entry.payload(), parts);
+        }
+    }
+
+    private void fail(String reason) throws IOException {
+        LOGGER.log(System.Logger.Level.WARNING, "a snapshot cannot replace the damaged store: " + reason);
+        context.history().addRepair(0, 0);
+        giveUp();
+    }
+
+    /// The entries above this index must stay in the backlog.
+    long neededAfter() {
+        return attempt == null ? Long.MAX_VALUE : attempt.reachedIndex;
+    }
+
+    Optional<SnapshotFetch> fetch() {
+        return Optional.ofNullable(attempt).map(it -> it.fetch);
+    }
+
+    /// Whether the snapshot has the whole log, and can take over once this has been closed.
+    boolean isReady() {
+        return attempt != null && attempt.isReady;
+    }
+
+    /// How much more free space the last attempt would have needed. Safe for concurrent use.
+    long lackingBytes() {
+        return lackingBytes;
+    }
+
+    /// Deletes what has been fetched.
+    void giveUp() throws IOException {
+        if (attempt != null) {
+            close();
+            directory.discardNext();
+            pause.restart();
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        Attempt last = attempt;
+        attempt = null;
+        if (last != null) {
+            last.fetch.close();
+            if (last.target != null) {
+                last.target.replica().close();
+            }
+        }
+    }
+}

@@ -1,0 +1,164 @@
+package dev.longboat.raft;
+
+import dev.longboat.disk.NodeLayout;
+import dev.longboat.disk.Subtree;
+import dev.longboat.engine.internal.repair.StoppedStore;
+import dev.longboat.raft.internal.DamageReport;
+import dev.longboat.testkit.AtRest;
+import dev.longboat.testkit.CrashChoice;
+import dev.longboat.testkit.Samples;
+import dev.longboat.testkit.SimDisk;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/// Damages and removes the files of one machine at a time, until that has healed. It checks against
+/// the disk that a node calls itself sound only when the damage that it knew of is gone (RA18).
+/// Confined to the test's thread.
+final class Rot {
+    private final Simulation simulation;
+    private final World world;
+    private final Samples samples;
+
+    /// The damaged files that each machine has reported.
+    private final Map<Machine, Set<String>> reported = new HashMap<>();
+
+    private Optional<Machine> victim = Optional.empty();
+    private boolean hasStruck;
+
+    Rot(Simulation simulation, World world) {
+        this.simulation = simulation;
+        this.world = world;
+        this.samples = world.samples();
+    }
+
+    /// Whether calls may meet damage.
+    boolean hasStruck() {
+        return hasStruck;
+    }
+
+    /// Lets no read meet damage any more: every version must be there at every member (RA15).
+    void retire() {
+        hasStruck = false;
+    }
+
+    /// Whether a copy may be missing, so that no other one must be given up.
+    boolean isUnhealed() {
+        return victim.isPresent();
+    }
+
+    /// Damages a file of this machine, or of the last one if that has not healed.
+    void strike(Machine wanted) {
+        if (victim.isPresent() && samples.oneIn(2)) {
+            var _ = tryEnd();
+        }
+        Machine machine = victim.orElse(wanted);
+        if (!simulation.operator().canSpareOne()
+                || machine.disk().crashed()
+                || !simulation.ledger().members().all().contains(machine.id())) {
+            return;
+        }
+        AtRest disk = machine.disk().atRest();
+        String kind = samples.oneOf(
+                ".seg", ".seg", ".seg", ".seg", ".tbl", ".tbl", ".tbl", ".man", "/IDENTITY", "NODE", "DAMAGE");
+        List<String> files =
+                disk.files().stream().filter(name -> name.endsWith(kind)).toList();
+        if (files.isEmpty()) {
+            return;
+        }
+        String file = world.anyOf(files);
+        victim = Optional.of(machine);
+        hasStruck = true;
+        if (samples.oneIn(5)) {
+            world.note("files removed", machine + " " + file);
+            disk.remove(file);
+        } else {
+            world.note("files damaged", machine + " " + file);
+            flipContent(disk, file);
+        }
+        if (samples.oneIn(3)) {
+            machine.kill();
+            world.after(samples.below(1000), machine::start);
+        } else if (samples.oneIn(2)) {
+            machine.scrub();
+        }
+    }
+
+    /// Flips a bit that is no padding.
+    private void flipContent(AtRest disk, String file) {
+        byte[] bytes = disk.bytes(file);
+        int[] places =
+                IntStream.range(0, bytes.length).filter(at -> bytes[at] != 0).toArray();
+        if (places.length > 0) {
+            disk.flipBit(file, (long) Byte.SIZE * places[samples.below(places.length)] + samples.below(Byte.SIZE));
+        }
+    }
+
+    /// Lets the victim search for damage, and returns whether it is rid of all.
+    boolean tryEnd() {
+        if (victim.isPresent()
+                && victim.get().scrub()
+                && simulation.members().allMatch(Rot::saysSound)
+                && victim.get().hasItsVote()
+                && !victim.get().disk().crashed()) {
+            world.note("damage healed", victim.get());
+            victim = Optional.empty();
+        }
+        return victim.isEmpty();
+    }
+
+    private static boolean saysSound(Machine machine) {
+        return machine.node()
+                .filter(node -> node.damage().state() == DamageReport.State.NONE && !node.isSetBack())
+                .isPresent();
+    }
+
+    /// Checks a node after a step. One whose disk is full may be unable to store what it knows.
+    void check(Machine machine, Node node) {
+        if (!hasStruck()) {
+            return;
+        }
+        Set<String> known = reported.computeIfAbsent(machine, _ -> new HashSet<>());
+        DamageReport report = node.damage();
+        if (machine.isHarmed()) {
+            known.clear();
+        } else if (report.state() != DamageReport.State.NONE) {
+            known.addAll(report.files());
+        } else if (!known.isEmpty()) {
+            List<String> left = damagedAmong(known, machine);
+            world.require(left.isEmpty(), () -> machine + " calls itself sound with " + left);
+            known.clear();
+        }
+    }
+
+    /// Forgets what a machine has reported of a store that it no longer has.
+    void exchanged(Machine machine) {
+        reported.remove(machine);
+    }
+
+    /// Reads these files of a machine's store from a copy of its disk.
+    private static List<String> damagedAmong(Set<String> files, Machine machine) {
+        SimDisk disk = machine.disk().crash(CrashChoice.keepAll());
+        List<String> damaged = new ArrayList<>();
+        try {
+            StoppedStore store = new StoppedStore(new Subtree(disk, NodeLayout.storeOn(disk)));
+            if (store.isDamaged("manifest")) {
+                return damaged; // Without it, no file can be judged.
+            }
+            for (String file : files) {
+                if (store.isDamaged(file)) {
+                    damaged.add(file);
+                }
+            }
+        } catch (IOException _) {
+            // Nor can any without NODE.
+        }
+        return damaged;
+    }
+}

@@ -1,0 +1,243 @@
+package dev.longboat.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longboat.api.KeyRange;
+import dev.longboat.raft.internal.DamageReport;
+import dev.longboat.testkit.CallKind;
+import dev.longboat.testkit.CrashChoice;
+import dev.longboat.testkit.Fault;
+import dev.longboat.testkit.FaultEffect;
+import dev.longboat.testkit.SimDisk;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// A node with other damage than in values fetches a sound store (RA16, RA17).
+final class StoreRepairTest {
+    private final Damage damage = Damage.withOldValues();
+    private final Trio trio = damage.trio();
+    private final NodeId leader = trio.leader();
+    private final NodeId one = trio.followers().getFirst();
+    private final NodeId other = trio.followers().getLast();
+
+    StoreRepairTest() throws IOException {}
+
+    @AfterEach
+    void close() {
+        damage.close();
+    }
+
+    @Test
+    void write_thatMeetsTheLeadersDamagedTable_isMadeByTheNextLeader() {
+        damage.ofTable(leader);
+
+        trio.store(one).put(Damage.IN_A_TABLE, "new");
+
+        assertThat(trio.leader()).isNotEqualTo(leader);
+        damage.assertHeals(Damage.KEYS);
+        assertThat(damage.report(leader).storesRepaired()).isEqualTo(1);
+    }
+
+    @Test
+    void follower_thatTheMajorityNeeds_confirmsWritesWhileItFetches() {
+        trio.cutOnly(other);
+        damage.ofTable(one);
+        trio.store(one).scrub().start();
+        CompletableFuture<Void> exchanged = trio.node(one).exchanged();
+        trio.runUntil(() -> trio.node(one).status().copiedBytes() > 0);
+
+        trio.lose(envelope -> envelope.message() instanceof Message.SnapshotReply);
+        for (int i = 0; i < 6; i++) {
+            damage.put(Damage.KEYS + i);
+        }
+        long before = trio.store(leader).put(Damage.key(Damage.KEYS), "undone").revision() - 1;
+        trio.store(leader).revert(KeyRange.prefix(Damage.key(Damage.KEYS)), before);
+        assertThat(exchanged).isNotDone();
+        trio.lose(envelope -> envelope.message() instanceof Message.AppendEntries append
+                && !append.entries().isEmpty());
+        trio.await(exchanged);
+
+        trio.lose(_ -> false);
+        trio.cutOnly(leader); // Only the repaired node has these writes now.
+        trio.runUntil(() -> trio.leads(one));
+        trio.cutOnly();
+        damage.assertHeals(Damage.KEYS + 6);
+    }
+
+    @Test
+    void snapshot_withADamagedTable_isLeftForThatOfASoundNode() throws IOException {
+        damage.ofTable(leader);
+
+        NodeId learner = trio.addLearner(false);
+
+        assertThat(damage.report(learner).state()).isEqualTo(DamageReport.State.NONE);
+        damage.assertHeals(Damage.KEYS);
+    }
+
+    @Test
+    void damagedTables_atAllNodes_areKept_andStopNeitherWritesNorAJoin() throws IOException {
+        for (NodeId node : trio.all()) {
+            damage.ofTable(node);
+            trio.store(node).scrub().start();
+        }
+        trio.pass(Duration.ofSeconds(10));
+        long term = trio.node(one).status().term();
+
+        damage.put(Damage.KEYS);
+        NodeId learner = trio.addLearner(false);
+        trio.pass(Duration.ofSeconds(10));
+
+        assertThat(damage.get(learner, Damage.KEYS)).isEqualTo(Damage.value(Damage.KEYS));
+        assertThat(trio.node(one).status().term()).isEqualTo(term);
+        assertThat(trio.all())
+                .map(damage::report)
+                .allMatch(report -> report.state() == DamageReport.State.NO_SOUND_STORE
+                        && report.storesRepaired() == 0
+                        && report.description().contains("key/1"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "IDENTITY,flipped",
+        "IDENTITY,removed",
+        ".man,flipped",
+        ".man,removed",
+        ".man,unreadable",
+        ".tbl,flipped",
+        ".tbl,removed",
+        ".tbl,unreadable",
+        ".seg,flipped",
+        ".seg,removed",
+        ".seg,unreadable"
+    })
+    void store_thatDoesNotOpen_isReplaced(String kind, String fault) throws IOException {
+        SimDisk disk = trio.disk(one).crash(CrashChoice.keepAll());
+        String file = damage.files(one, kind).getLast();
+        switch (fault) {
+            case "flipped" -> disk.atRest().flipBit(file, 3);
+            case "removed" -> disk.atRest().remove(file);
+            default ->
+                disk.plan(Fault.nth(CallKind.READ, 1, new FaultEffect.InputOutput(false))
+                        .under(file)
+                        .forGood());
+        }
+
+        trio.restore(one, disk);
+
+        assertThat(trio.node(one).isSetBack()).isTrue();
+        assertThat(damage.report(one).description()).contains("cannot open");
+        damage.assertHeals(Damage.KEYS);
+        assertThat(trio.node(one).isSetBack()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void damage_inAConfirmedEntry_electsNobodyWhoLacksIt_evenAfterARestart(boolean isLast) throws IOException {
+        damage.put(Damage.KEYS);
+        trio.pass(Duration.ofSeconds(1));
+        trio.cutOnly(other);
+        damage.put(Damage.KEYS + 1);
+        trio.pass(Duration.ofSeconds(isLast ? 0 : 1)); // A mark follows it soon.
+        SimDisk disk = trio.disk(one).crash(CrashChoice.dropAll());
+        Damage.ofValue(disk.atRest(), Damage.KEYS + 1);
+
+        trio.cutOnly(leader);
+        trio.restore(one, disk);
+        trio.restart(one);
+        trio.pass(Duration.ofSeconds(20));
+
+        assertThat(damage.report(one).description()).contains(isLast ? "may have lost entries" : "cannot open");
+        assertThat(List.of(one, other)).noneMatch(trio::leads);
+        trio.cutOnly();
+        damage.assertHeals(Damage.KEYS + 2);
+    }
+
+    @Test
+    void damagedEnds_atTwoNodes_healWithoutALeader() throws IOException {
+        damage.put(Damage.KEYS);
+        trio.pass(Duration.ofSeconds(1));
+        damage.put(Damage.KEYS + 1);
+        for (NodeId node : List.of(leader, one)) {
+            SimDisk disk = trio.disk(node).crash(CrashChoice.dropAll());
+            Damage.ofValue(disk.atRest(), Damage.KEYS + 1);
+            trio.restore(node, disk);
+            assertThat(trio.node(node).isSetBack()).isTrue();
+        }
+
+        damage.assertHeals(Damage.KEYS + 2);
+    }
+
+    @Test
+    void tornWrite_costsNoVote() throws IOException {
+        damage.put(Damage.KEYS + 1);
+        SimDisk disk = trio.disk(one).crash(CrashChoice.dropAll());
+        String segment = damage.files(one, ".seg").getLast();
+        int sector = disk.atRest().bytes(segment).length - 4 * SimDisk.SECTOR_BYTES;
+        disk.atRest().overwrite(segment, sector, new byte[SimDisk.SECTOR_BYTES]);
+
+        trio.restore(one, disk);
+
+        assertThat(trio.store(one).leftOut()).isPresent();
+        assertThat(trio.node(one).isSetBack()).isFalse();
+    }
+
+    @Test
+    void stores_ofWhichNoneOpens_repairEachOthersEntries() throws IOException {
+        try (Damage small = new Damage(new Trio(Damage.OPTIONS))) {
+            IntStream.range(0, 3).forEach(small::put);
+            small.trio().pass(Duration.ofSeconds(1));
+            int number = 0;
+            for (NodeId node : small.trio().all()) {
+                small.ofValue(node, number++);
+                small.trio().restart(node);
+                assertThat(small.report(node).description()).contains("cannot open");
+            }
+
+            small.assertHeals(3);
+        }
+    }
+
+    @Test
+    void soleFounder_whoseStoreDoesNotOpen_neverLeadsAnEmptyOne() throws IOException {
+        try (Trio alone = new Trio(Damage.OPTIONS, new SimDisk())) {
+            NodeId founder = alone.leader();
+            alone.disk(founder).atRest().remove("store-1/IDENTITY");
+
+            alone.restart(founder);
+            alone.pass(Duration.ofSeconds(10));
+
+            assertThat(alone.leads(founder)).isFalse();
+            assertThat(alone.node(founder).isSetBack()).isTrue();
+        }
+    }
+
+    @Test
+    void node_withoutItsVote_rejoinsUnderANewId() throws IOException {
+        trio.disk(one).atRest().remove(NodeFile.NAME);
+
+        NodeId renewed = trio.renew(one);
+        trio.await(trio.node(leader).reform(new Reform.Remove(one)));
+        trio.await(trio.node(leader).reform(new Reform.Add(renewed)));
+
+        damage.assertHeals(Damage.KEYS);
+    }
+
+    @Test
+    void vote_thatTheScrubFindsDamaged_isWrittenAnew() {
+        byte[] whole = trio.disk(one).atRest().bytes(NodeFile.NAME);
+        trio.disk(one).atRest().flipBit(NodeFile.NAME, 200);
+
+        trio.store(one).scrub().start();
+        trio.pass(Duration.ofSeconds(1));
+
+        assertThat(trio.disk(one).atRest().bytes(NodeFile.NAME)).isEqualTo(whole);
+    }
+}
