@@ -149,13 +149,16 @@ final class CallDriver {
         return Failures.of(thrown, effect, sent, channel);
     }
 
-    /// Waits before the next attempt. If the client is closed meanwhile, the wait ends early, and
-    /// the next attempt reports it.
     private boolean pause(int attempt, Deadline deadline) {
         long delayMs = delayMs(attempt);
-        if (deadline.timeRemaining(TimeUnit.MILLISECONDS) <= delayMs) {
-            return false;
-        }
+        return deadline.timeRemaining(TimeUnit.MILLISECONDS) > delayMs && pause(delayMs);
+    }
+
+    /// Waits before the next attempt. If the client is closed meanwhile, the wait ends early, and
+    /// the next attempt reports it.
+    ///
+    /// @return false if the thread is interrupted
+    boolean pause(long delayMs) {
         channel.resetConnectBackoff();
         try {
             boolean unused = channel.awaitTermination(delayMs, TimeUnit.MILLISECONDS);

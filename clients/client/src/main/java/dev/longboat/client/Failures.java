@@ -21,6 +21,10 @@ import org.jspecify.annotations.Nullable;
 final class Failures {
     private static final Pattern TRANSPORT_DEADLINE = Pattern.compile("(CallOptions|ClientCall|Context) deadline");
 
+    /// How gRPC describes a stream that has ended without a status, as when a proxy cuts it.
+    private static final Pattern CUT_STREAM =
+            Pattern.compile("RST_STREAM|GOAWAY|unexpected EOS|end-of-stream mid-frame|missing GRPC status in response");
+
     /// The trailer in which a [RoutedCall] says at which node it has failed.
     static final Metadata.Key<String> NODE = Metadata.Key.of("longboat-node", Metadata.ASCII_STRING_MARSHALLER);
 
@@ -52,8 +56,7 @@ final class Failures {
         if (unsafe.isPresent()) { // No call begins before the connection is safe.
             return of(Code.UNAVAILABLE, server + ": " + unsafe.get(), rich, effect, false, thrown);
         }
-        // gRPC calls it unknown when a connection closes just as a call begins.
-        Code code = status.getCause() instanceof ClosedChannelException ? Code.UNAVAILABLE : status.getCode();
+        Code code = !serverSpoke && isLostConnection(status) ? Code.UNAVAILABLE : status.getCode();
         String message = message(code, rich, thrown);
         if (!serverSpoke && message.startsWith("HTTP status code ")) { // The headers and the page follow.
             message = "a web server answered, with "
@@ -63,6 +66,17 @@ final class Failures {
             }
         }
         return of(code, serverSpoke ? message : server + ": " + message, rich, effect, sent, thrown);
+    }
+
+    /// Returns whether gRPC has another code for what is a lost connection: one that closes just as
+    /// a call begins, or a stream that a proxy cuts because it has lost the server.
+    private static boolean isLostConnection(Status status) {
+        Code code = status.getCode();
+        return status.getCause() instanceof ClosedChannelException
+                || ((code == Code.INTERNAL || code == Code.CANCELLED || code == Code.UNKNOWN)
+                        && CUT_STREAM
+                                .matcher(String.valueOf(status.getDescription()))
+                                .find());
     }
 
     /// Returns the exception for an operation that the server refused within a session.

@@ -90,7 +90,7 @@ public final class KeptLease implements AutoCloseable {
     }
 
     /// Stops the renewals and revokes the lease, so that its keys end now. Does nothing if the
-    /// lease is already lost.
+    /// lease is already lost. An interrupt does not keep it from that, and stays set.
     @Override
     public void close() {
         if (!renewals.stop()) {
@@ -107,11 +107,18 @@ public final class KeptLease implements AutoCloseable {
     }
 
     private void revoke() {
+        boolean interrupted = Thread.interrupted();
         try {
             client.revoke(lease.id());
         } catch (LongboatException e) {
-            if (!RenewalDriver.isGone(e)) {
+            if (Thread.currentThread().isInterrupted()) {
+                revoke(); // A new interrupt has cancelled the call.
+            } else if (!RenewalDriver.isGone(e)) {
                 throw e;
+            }
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
             }
         }
     }

@@ -1,7 +1,6 @@
 package dev.longboat.client;
 
 import dev.longboat.optimistic.Transactor;
-import io.grpc.Deadline;
 import io.grpc.ManagedChannel;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -14,6 +13,7 @@ import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -207,17 +207,7 @@ public final class LongboatClient implements AtomicOperations, AutoCloseable {
     /// @throws IOException if the source fails; nothing is stored then
     public KeyVersion putStream(Key key, Lifetime lifetime, InputStream source, long bytesTotal, Progress progress)
             throws IOException {
-        Deadline patience = calls.deadline();
-        for (int attempt = 1; ; attempt++) {
-            ValueUpload upload = new ValueUpload(calls, progress);
-            try {
-                return upload.send(key, lifetime, source, bytesTotal).written();
-            } catch (LongboatException failure) {
-                if (upload.hasRead() || !calls.pauseBeforeRetry(failure, attempt, patience)) {
-                    throw failure;
-                }
-            }
-        }
+        return ValueUpload.store(calls, key, lifetime, source, bytesTotal, progress);
     }
 
     /// Reads the newest version of a key with its value. Returns empty if the key does not exist.
@@ -330,10 +320,22 @@ public final class LongboatClient implements AtomicOperations, AutoCloseable {
         return calls.runLong(UnaryCall.transactInBulk(Transaction.of(puts.toArray(Operation[]::new))));
     }
 
-    /// Watches keys for changes. The caller must close the watch. If the server refuses the query,
-    /// the first call of [Watch#hasNext()] throws the reason.
+    /// Watches keys, and reports every change that is made after this method has returned. For that
+    /// it waits for the server, unless the query names a revision. The caller must close the watch.
+    /// If it cannot begin, the first call of [Watch#hasNext()] throws the reason.
     public Watch watch(WatchQuery query) {
-        return new Watch(calls, query);
+        return Watch.begin(calls, query, null);
+    }
+
+    /// Like [#watch], but waits for a server through any outage, also at its beginning. It still
+    /// fails if history or rights are lost, its thread is interrupted, or the client is closed.
+    public Watch watchForever(WatchQuery query) {
+        return watchForever(query, unused -> {});
+    }
+
+    /// Like [#watchForever(WatchQuery)], and tells `outages` the first failure of each outage.
+    public Watch watchForever(WatchQuery query, Consumer<LongboatException> outages) {
+        return Watch.begin(calls, query, outages);
     }
 
     /// Reads one page of a key's history, newest event first. [HistoryQuery] shows how to read all

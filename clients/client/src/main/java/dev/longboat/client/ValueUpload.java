@@ -6,6 +6,7 @@ import dev.longboat.proto.v1.LongboatGrpc;
 import dev.longboat.proto.v1.SetResponse;
 import dev.longboat.proto.v1.SetStreamHead;
 import dev.longboat.proto.v1.SetStreamRequest;
+import io.grpc.Deadline;
 import io.grpc.Status.Code;
 import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
@@ -34,6 +35,23 @@ final class ValueUpload {
         this.progress = progress;
         this.call = ClientCalls.blockingClientStreamingCall(
                 calls.channel(), LongboatGrpc.getSetStreamMethod(), CallDriver.streamOptions(tracer));
+    }
+
+    /// Stores a value, with further attempts for as long as the source has not been touched.
+    static KeyVersion store(
+            CallDriver calls, Key key, Lifetime lifetime, InputStream source, long bytesTotal, Progress progress)
+            throws IOException {
+        Deadline patience = calls.deadline();
+        for (int attempt = 1; ; attempt++) {
+            ValueUpload upload = new ValueUpload(calls, progress);
+            try {
+                return upload.send(key, lifetime, source, bytesTotal).written();
+            } catch (LongboatException failure) {
+                if (upload.hasRead || !calls.pauseBeforeRetry(failure, attempt, patience)) {
+                    throw failure;
+                }
+            }
+        }
     }
 
     /// Sends everything that `source` returns. If this fails, the call is cancelled, because an
@@ -68,11 +86,6 @@ final class ValueUpload {
                 new StreamDriver<>(call).abandon("given up", null);
             }
         }
-    }
-
-    /// Returns whether the source has been touched. Until then, another upload can take over.
-    boolean hasRead() {
-        return hasRead;
     }
 
     private void sendChunks(InputStream source, long bytesTotal)

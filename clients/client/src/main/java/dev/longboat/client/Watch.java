@@ -11,13 +11,14 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Reports every visible change of some keys once, in the order of revisions. All changes of one
 /// revision come in the same batch. The server sends ahead of the reader only as much as the
 /// flow-control window allows. If the connection breaks, the watch connects again, in a cluster to
 /// another node, and continues after the last revision that it received. It gives up after the time
-/// that [ClientOptions#idleDeadline] allows.
+/// that [ClientOptions#idleDeadline] allows, unless it is from [LongboatClient#watchForever].
 ///
 /// ```java
 /// try (Watch watch = client.watch(WatchQuery.prefix("user/").from(lastSeen + 1))) {
@@ -37,6 +38,10 @@ public final class Watch implements Iterator<WatchBatch>, AutoCloseable {
     private final CallDriver calls;
     private final WatchQuery query;
     private final long progressMs;
+
+    /// Is told of each outage if the watch waits without end; null if it gives up.
+    private final @Nullable Consumer<LongboatException> outages;
+
     private volatile StreamDriver<WatchResponse> answers;
     private volatile boolean closed;
 
@@ -53,13 +58,31 @@ public final class Watch implements Iterator<WatchBatch>, AutoCloseable {
     private int attempt = 1;
     private Deadline patience;
 
-    Watch(CallDriver calls, WatchQuery query) {
+    /// Why the watch could not begin, until [#hasNext] has thrown it.
+    private volatile @Nullable LongboatException refusal;
+
+    Watch(CallDriver calls, WatchQuery query, @Nullable Consumer<LongboatException> outages) {
+        this.outages = outages;
         this.calls = calls;
         this.query = query;
         this.progressMs = Math.clamp(calls.idleMs() / 3, PROGRESS_MS_MIN, PROGRESS_MS_MAX);
         this.revision = query.fromRevision() - 1;
         this.answers = open();
         this.patience = calls.deadline();
+    }
+
+    /// Opens a watch. One from now on waits for its first batch, by which the server says which
+    /// revision is "now" (K7).
+    static Watch begin(CallDriver calls, WatchQuery query, @Nullable Consumer<LongboatException> outages) {
+        Watch watch = new Watch(calls, query, outages);
+        try {
+            while (query.fromRevision() == 0 && !watch.begun) {
+                watch.advance();
+            }
+        } catch (LongboatException failure) {
+            watch.refusal = failure;
+        }
+        return watch;
     }
 
     private StreamDriver<WatchResponse> open() {
@@ -86,6 +109,11 @@ public final class Watch implements Iterator<WatchBatch>, AutoCloseable {
     @Override
     public boolean hasNext() {
         Delivery.refuseToWait();
+        LongboatException refused = refusal;
+        if (refused != null) {
+            refusal = null;
+            throw refused;
+        }
         while (next == null && !closed) {
             advance();
         }
@@ -174,21 +202,15 @@ public final class Watch implements Iterator<WatchBatch>, AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             answers.abandon("interrupted", null);
-            throw Failures.local(Code.CANCELLED, "interrupted while watching", Effect.READ, true);
+            throw interrupted();
         }
     }
 
     /// Asks again for everything after the last whole revision.
     private void resume(LongboatException failure) {
-        if (attempt == 1) {
-            patience = begun ? calls.idleDeadline() : calls.deadline();
-        }
-        boolean goesOn = begun
-                ? calls.pauseBeforeResuming(failure, attempt, patience)
-                : calls.pauseBeforeRetry(failure, attempt, patience);
-        if (!goesOn) {
+        if (!(outages == null ? pauseWithinDeadline(failure) : pauseInOutage(failure, outages))) {
             closed = true;
-            throw failure;
+            throw outages != null && Thread.currentThread().isInterrupted() ? interrupted() : failure;
         }
         attempt++;
         partial.clear();
@@ -199,11 +221,36 @@ public final class Watch implements Iterator<WatchBatch>, AutoCloseable {
         }
     }
 
+    private boolean pauseWithinDeadline(LongboatException failure) {
+        if (attempt == 1) {
+            patience = begun ? calls.idleDeadline() : calls.deadline();
+        }
+        return begun
+                ? calls.pauseBeforeResuming(failure, attempt, patience)
+                : calls.pauseBeforeRetry(failure, attempt, patience);
+    }
+
+    /// Waits for any failure that a restart of the server may cure.
+    private boolean pauseInOutage(LongboatException failure, Consumer<LongboatException> listener) {
+        if (!Failures.mayRepeat(failure)) {
+            return false;
+        }
+        if (attempt == 1) {
+            listener.accept(failure);
+        }
+        return calls.pause(calls.delayMs(attempt));
+    }
+
+    private static LongboatException interrupted() {
+        return Failures.local(Code.CANCELLED, "interrupted while watching", Effect.READ, true);
+    }
+
     /// Ends the watch. May be called from any thread; a thread that waits in [#hasNext] then
     /// returns false.
     @Override
     public void close() {
         closed = true;
+        refusal = null;
         answers.abandon("closed by its reader", null);
     }
 }

@@ -32,8 +32,8 @@
 /// - K5. A session has no more in flight than its options allow. The exceptions are a single
 ///   operation that is larger than the limit, and operations that K9 lets in.
 /// - K6. No public signature names a type of gRPC or protobuf.
-/// - K7. A watch that is resumed after a broken connection continues after the last whole revision
-///   that it received.
+/// - K7. A watch from now on has its revision when it is returned. After a broken connection it
+///   continues after the last whole revision that it received.
 /// - K8. A kept lease ends for its holder before it ends for the server, whatever happens to its
 ///   renewals.
 /// - K9. The client never waits on the thread that delivers answers.

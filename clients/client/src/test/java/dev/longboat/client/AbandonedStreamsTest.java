@@ -81,7 +81,7 @@ final class AbandonedStreamsTest {
             assertThat(streams.isEmpty()).isTrue();
 
             server.hangAfter();
-            new Watch(calls, WatchQuery.key("k")).close();
+            new Watch(calls, WatchQuery.key("k"), null).close();
             await().until(streams::isEmpty);
         } finally {
             channel.shutdownNow();
@@ -123,8 +123,8 @@ final class AbandonedStreamsTest {
                 .build();
         server.breakAfter("revision: 7");
         server.hangAfter();
-        try (Watch watch =
-                new Watch(new CallDriver(channel, Faults.quick(), false, new OpenStreams()), WatchQuery.key("k"))) {
+        try (Watch watch = new Watch(
+                new CallDriver(channel, Faults.quick(), false, new OpenStreams()), WatchQuery.key("k"), null)) {
             watch.next();
             begun.set(watch);
             assertThat(watch.hasNext()).isFalse();

@@ -228,4 +228,15 @@ class LeaseTest {
     private CallDriver calls() {
         return new CallDriver(channel, ClientOptions.DEFAULTS, false, new OpenStreams());
     }
+
+    @Test
+    void keptLease_isRevokedByAnInterruptedThread_whichStaysInterrupted() {
+        try (KeptLease lease = client.keepLease(Duration.ofHours(1))) {
+            client.put(Operation.put("lock", "mine").living(lease.lifetime()));
+            Thread.currentThread().interrupt();
+        } finally {
+            assertThat(Thread.interrupted()).isTrue();
+        }
+        assertThat(client.get("lock")).isEmpty();
+    }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.proto.v1.ErrorReason;
+import io.grpc.Status;
 import io.grpc.Status.Code;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -188,5 +189,69 @@ class WatchTest {
         closer.start();
         assertThat(watch.hasNext()).isFalse();
         closer.join();
+    }
+
+    /// The first attempts to begin fail, so a watch that began in the background would miss the put.
+    @Test
+    void watchFromNow_hasBegunWhenItIsReturned() {
+        client.put("a", "old");
+        server.order(new Fault.Refuse(Faults.lost()), new Fault.Refuse(Faults.lost()));
+        try (Watch watch = client.watch(WatchQuery.key("a"))) {
+            assertThat(watch.revision()).isEqualTo(1);
+            client.put("a", "new");
+            assertThat(told(watch, 1)).containsExactly("2 a=new");
+        }
+    }
+
+    @Test
+    void watchThatIsRefused_throwsWhenItIsRead_alsoIfItWouldWaitForever() {
+        server.order(new Fault.Refuse(Faults.denied()), new Fault.Refuse(Faults.denied()));
+        for (Watch watch : List.of(client.watch(WatchQuery.key("a")), client.watchForever(WatchQuery.key("a")))) {
+            assertThatThrownBy(watch::hasNext).isInstanceOf(LongboatException.NotPermitted.class);
+            assertThat(watch.hasNext()).isFalse();
+        }
+    }
+
+    @Test
+    void streamThatAProxyCuts_isResumed() {
+        client.put("a", "1");
+        client.put("a", "2");
+        for (Status cut : List.of(
+                Status.INTERNAL.withDescription("RST_STREAM closed stream. HTTP/2 error code: INTERNAL_ERROR"),
+                Status.CANCELLED.withDescription("RST_STREAM closed stream. HTTP/2 error code: CANCEL"),
+                Status.INTERNAL.withDescription("Received unexpected EOS on empty DATA frame from server"))) {
+            server.order(new Fault.BreakAfter(2, cut.asRuntimeException()));
+            try (Watch watch = client.watch(WatchQuery.key("a").from(1))) {
+                assertThat(told(watch, 2)).containsExactly("1 a=1", "2 a=2");
+            }
+        }
+    }
+
+    @Test
+    void watchForever_outlastsWhatEndsAnotherWatch_andTellsOfEachOutageOnce() {
+        client.put("a", "1");
+        client.put("a", "2");
+        Fault[] away = new Fault[20];
+        Arrays.fill(away, new Fault.Refuse(Faults.lost()));
+        server.order(away);
+        server.order(new Fault.BreakAfter(2, Faults.storeFailed()));
+        server.order(away);
+        List<LongboatException> outages = new ArrayList<>();
+        try (Watch watch = client.watchForever(WatchQuery.key("a").from(1), outages::add)) {
+            assertThat(told(watch, 2)).containsExactly("1 a=1", "2 a=2");
+        }
+        assertThat(outages).extracting(LongboatException::reason).containsExactly("", "STORE_FAILED");
+    }
+
+    @Test
+    void watchForever_endsByAnInterrupt_andWithItsClient() {
+        server.stop();
+        Watch interrupted = client.watchForever(
+                WatchQuery.key("a"), unused -> Thread.currentThread().interrupt());
+        assertThat(Thread.interrupted()).isTrue();
+        assertThatThrownBy(interrupted::hasNext).isInstanceOf(LongboatException.Cancelled.class);
+
+        Watch orphan = client.watchForever(WatchQuery.key("a"), unused -> client.close());
+        assertThatThrownBy(orphan::hasNext).isInstanceOf(LongboatException.Cancelled.class);
     }
 }

@@ -75,6 +75,9 @@ public final class WatchVerb implements Verb {
     @Option(names = "--count", paramLabel = "N", description = "End after this many changes; default: never.")
     private long count;
 
+    @Option(names = "--forever", description = "Wait for the server through any outage, instead of giving up.")
+    private boolean forever;
+
     @Override
     public ExitStatus run(Call call) throws IOException {
         if (fromRevision < 0) {
@@ -88,7 +91,7 @@ public final class WatchVerb implements Verb {
         query = previous ? query.withPrevious() : query;
         query = keysOnly ? query.withoutValues() : query;
         long left = count == 0 ? Long.MAX_VALUE : count;
-        try (Watch watch = call.client().watch(query)) {
+        try (Watch watch = open(call, query)) {
             while (left > 0 && watch.hasNext()) {
                 WatchBatch batch = watch.next();
                 for (WatchEvent event : batch.events()
@@ -112,6 +115,15 @@ public final class WatchVerb implements Verb {
             // The user pressed Ctrl-C in a shell, which is the normal way to end a watch.
         }
         return ExitCode.OK;
+    }
+
+    private Watch open(Call call, WatchQuery query) {
+        return forever
+                ? call.client()
+                        .watchForever(
+                                query,
+                                lost -> call.say("waiting for the server: %s", String.valueOf(lost.getMessage())))
+                : call.client().watch(query);
     }
 
     @Override
