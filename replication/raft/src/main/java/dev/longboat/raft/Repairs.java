@@ -105,6 +105,9 @@ final class Repairs implements Closeable {
         this.tableRetry = new Interval(sender, TABLE_RETRY_MILLIS);
         this.logSuspicion = new Interval(sender, MessageSender.PATIENCE_MILLIS);
         this.handOver = new Interval(sender, 2 * MessageSender.SILENCE_MILLIS);
+        if (damage.hasGapsInMemory()) {
+            raft.standBack();
+        }
         sender.others(sender.cluster().founders()).forEach(this::hear);
         damage.allowRepairs(!context.history().isExhausted());
         damage.holdWritesWhile(
@@ -257,6 +260,9 @@ final class Repairs implements Closeable {
         }
         if (!isUnsound) {
             return;
+        }
+        if (damage.hasGapsInMemory() && raft.leader().isPresent() && !leads) {
+            raft.standBack();
         }
         Members members = log.lastMembership().members();
         unsound.announce(members, !leads || raft.followers().successors().count() + 1 < members.majority());

@@ -164,7 +164,9 @@ final class Simulation {
         NodeStatus status = node.status();
         auditor.check(machine, status);
         rot.check(machine, node);
-        ledger.check(machine, node);
+        if (!node.damage().failsCalls()) { // Otherwise it is not ready, and may lack leases.
+            ledger.check(machine, node);
+        }
         ages.check(machine, node);
         if (status.term() > ledTerm && status.leader().equals(Optional.of(node.id()))) {
             ledTerm = status.term();

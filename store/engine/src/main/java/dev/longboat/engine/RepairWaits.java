@@ -58,8 +58,8 @@ final class RepairWaits implements WantedPieces.Waiting {
         return isHolding;
     }
 
-    /// Whether transactions are still held back.
+    /// Whether transactions are held back now.
     boolean isHolding() {
-        return isHolding && tryHold();
+        return isHolding ? tryHold() : damage().holdsWrites();
     }
 }

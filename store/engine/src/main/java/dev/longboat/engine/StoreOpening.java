@@ -83,7 +83,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -116,6 +118,10 @@ final class StoreOpening implements FrameVisitor {
     private final TableFiles files;
     private final SlabCache valueCache;
     private final BlockCache blockCache;
+
+    /// The tables in which the opening has passed over damaged leases or authors.
+    private final Map<String, IOException> passedOver = new TreeMap<>();
+
     private long replayedBytes;
 
     private StoreOpening(
@@ -149,6 +155,7 @@ final class StoreOpening implements FrameVisitor {
                     options.tables(),
                     released,
                     manifest.state().nextTable());
+            files.reportTo((file, failure, _) -> passedOver.put(file, failure));
             List<LiveTable> tables = new ArrayList<>();
             for (ManifestState.TableEntry entry : manifest.state().tables()) {
                 LiveTable table = files.open(entry);
@@ -451,6 +458,7 @@ final class StoreOpening implements FrameVisitor {
     /// Lets reads report damage, and a replica repair it.
     private Optional<Evacuation> wireRepair(ReclaimParts parts, Journal journal) throws IOException {
         files.reportTo(parts.damaged());
+        passedOver.forEach((file, failure) -> parts.damaged().note(file, failure, "leases or the names of authors"));
         if (!(replicator instanceof ReplicaWriter replica)) {
             values.reportTo(parts.damaged(), Optional.empty());
             return Optional.empty();
@@ -460,7 +468,7 @@ final class StoreOpening implements FrameVisitor {
         Evacuation evacuation = new Evacuation(parts, values.replacements(), wanted);
         ReplicaDamage damage = new ReplicaDamage(
                 new StoreFiles(directory, manifest, journal, state, parts.damaged()), values, log, wanted, evacuation);
-        damage.load();
+        damage.load(passedOver.keySet());
         replica.repairWaits().attach(damage);
         return Optional.of(evacuation);
     }

@@ -112,6 +112,8 @@ public final class ValueReader {
         Pointer place = replacements.placeOf(pointer);
         try {
             journal().read(place, ByteBuffer.allocate(place.length()));
+            var _ = journal().readCached(place); // A deleted file may be open for only one of the two.
+
             return false;
         } catch (ExhaustedException _) {
             return false;

@@ -21,9 +21,11 @@ import java.io.IOException;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// What a replica knows of its damage. A damaged segment is repaired within the store: its values
 /// are moved by an [Evacuation], with the copies that come for the [WantedPieces]. For a damaged
@@ -45,6 +47,9 @@ public final class ReplicaDamage {
     /// The files that are to be checked, because there is a reason to doubt them.
     private final NavigableSet<String> suspects = new ConcurrentSkipListSet<>();
 
+    /// These tables count as damaged until the store is closed, even if they can be read again.
+    private volatile List<String> missedAtOpening = List.of();
+
     private volatile BooleanSupplier isHandingOver = () -> false;
     private volatile boolean closed;
 
@@ -63,7 +68,10 @@ public final class ReplicaDamage {
 
     /// Lists the damage that an earlier run or the check of a snapshot has found, and the segments
     /// that are missing.
-    public void load() throws IOException {
+    ///
+    /// @param passedOver the tables from which the opening could not read all leases and authors
+    public void load(Set<String> passedOver) throws IOException {
+        missedAtOpening = List.copyOf(passedOver);
         try {
             saved = Optional.of(DamageFile.read(disk()));
             saved.get().forEach(file -> note(file, "this was found before the store was opened"));
@@ -105,10 +113,18 @@ public final class ReplicaDamage {
 
     /// The names of the damaged files that the store still needs.
     public List<String> files() {
-        return store.damaged().list().stream()
-                .map(ScrubFinding::file)
+        if (store.damaged().isEmpty()) {
+            return missedAtOpening;
+        }
+        return Stream.concat(store.damaged().list().stream().map(ScrubFinding::file), missedAtOpening.stream())
                 .filter(file -> !file.isEmpty())
+                .distinct()
                 .toList();
+    }
+
+    /// Whether leases or authors may be missing in memory, so that the node should not lead.
+    public boolean hasGapsInMemory() {
+        return !missedAtOpening.isEmpty();
     }
 
     /// The names of the tables among them.
@@ -149,14 +165,14 @@ public final class ReplicaDamage {
         evacuation.allow(isSo);
     }
 
-    /// Lets transactions that meet a damaged table wait while another node is about to lead.
+    /// Sets the test of whether a sound node is about to take over the lead.
     public void holdWritesWhile(BooleanSupplier condition) {
         isHandingOver = condition;
     }
 
-    /// Whether a transaction that has met damage should wait for the next leader.
+    /// Whether transactions should wait for the next leader, because a table is damaged.
     public boolean holdsWrites() {
-        return !tables().isEmpty() && isHandingOver.getAsBoolean();
+        return !files().isEmpty() && !tables().isEmpty() && isHandingOver.getAsBoolean();
     }
 
     /// Has a file checked by the next [#checkSuspects].
