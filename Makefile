@@ -46,7 +46,7 @@ test-long: ## run the tests of test and test-ci with all seeds, and those that t
 test-etcd: build ## test the etcd API with Kubernetes and other real programs, which it installs; SUITE=Kubernetes runs one, AGAINST=etcd
 	@SUITE='$(SUITE)' AGAINST='$(AGAINST)' scripts/test-etcd $(ARGS)
 
-console-test: ## test the console in Debian's Chromium, minutes; PICTURES=docs/pictures renews the pictures, TEST=ScreensTest runs one
+console-test: ## test the console in Debian's Chromium, minutes; PICTURES=target/pictures keeps pictures to copy into docs/pictures, TEST=ScreensTest runs one
 	@PICTURES='$(PICTURES)' TEST='$(TEST)' scripts/console-test
 
 golden: ## rewrite what the golden scripts expect, for you to read as a diff
@@ -101,7 +101,7 @@ mutants: ## plant bugs in the engine, its disk and the access checks, and print 
 museum: ## plant the published bugs of other systems, and print which simulation finds each, and how fast; minutes
 	@COUNT='$(COUNT)' BASE='$(BASE)' scripts/museum
 
-fuzz: ## coverage-guided fuzzing of every decoder, SECONDS=60 each; make fuzz TARGET=engine/ENTRY
+fuzz: ## coverage-guided fuzzing of the decoders, SECONDS=60 each; make fuzz TARGET=engine/ENTRY
 	@SECONDS_EACH='$(or $(SECONDS),60)' TARGET='$(TARGET)' scripts/fuzz
 
 fmt: ## format all sources
