@@ -57,6 +57,7 @@ import dev.longboat.cli.verbs.admin.TopVerb;
 import dev.longboat.cli.verbs.admin.VacuumVerb;
 import dev.longboat.cli.verbs.admin.VerifyVerb;
 import dev.longboat.cli.verbs.history.DiffVerb;
+import dev.longboat.cli.verbs.history.EraseVerb;
 import dev.longboat.cli.verbs.history.HistoryVerb;
 import dev.longboat.cli.verbs.history.HorizonVerb;
 import dev.longboat.cli.verbs.history.PurgeVerb;
@@ -160,6 +161,7 @@ public final class LbClient {
             TtlVerb.class,
             LeaseVerb.class,
             LockVerb.class,
+            EraseVerb.class,
             TrimVerb.class,
             PurgeVerb.class,
             HorizonVerb.class,

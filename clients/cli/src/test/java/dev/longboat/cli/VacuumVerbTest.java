@@ -36,6 +36,26 @@ final class VacuumVerbTest {
         assertThat(leaks(directory)).isFalse();
     }
 
+    @Test
+    void erasedValue_isInNoFileAfterAVacuum_andTheOtherVersionsStay(@TempDir Path directory) throws Exception {
+        ServedStore served = new ServedStore(directory.resolve("data"), StoreOptions.tiny());
+        try {
+            served.store().put("config", "good");
+            served.store().put("config", SECRET);
+            assertThat(served.lbclient("undo", "3")).isZero();
+            assertThat(leaks(directory.resolve("data/journal"))).isTrue();
+
+            assertThat(served.lbclient("erase", "config", "--rev", "3")).isZero();
+            assertThat(served.lbclient("vacuum")).isZero();
+
+            assertThat(served.lbclient("history", "config")).isZero();
+            assertThat(served.out()).isEqualTo("config\tgood\n".repeat(2));
+        } finally {
+            served.close();
+        }
+        assertThat(leaks(directory)).isFalse();
+    }
+
     private static boolean leaks(Path directory) throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {

@@ -1,0 +1,73 @@
+package dev.longboat.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longboat.engine.StoreOptions;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// `lbclient erase` removes exactly the version that it is given.
+final class EraseVerbTest {
+    private final ServedStore served;
+
+    EraseVerbTest(@TempDir Path directory) throws Exception {
+        served = new ServedStore(directory.resolve("data"), StoreOptions.tiny());
+        served.store().put("config", "first");
+        served.store().put("config", "second");
+        served.store().put("other", "x");
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        served.close();
+    }
+
+    @Test
+    void newestVersion_uncoversTheOneBefore_andTheUserIsTold() {
+        assertThat(served.lbclient("erase", "config", "--rev", "3")).isZero();
+
+        assertThat(served.out()).contains("erased_revision=3");
+        assertThat(served.err()).contains("this is the newest version");
+        assertThat(history()).isEqualTo("config\tfirst\n");
+    }
+
+    @Test
+    void dryRun_changesNothing() {
+        assertThat(served.lbclient("erase", "config", "--rev", "2", "--dry-run"))
+                .isZero();
+
+        assertThat(served.out()).contains("would_erase_revision=2");
+        assertThat(served.err()).isEmpty();
+        assertThat(history()).contains("first", "second");
+    }
+
+    @Test
+    void versionOlderThanTheHorizon_isErased() {
+        served.store().put("config", "third");
+        assertThat(served.lbclient("horizon", "4")).isZero();
+
+        assertThat(served.lbclient("erase", "config", "--rev", "3")).isZero();
+
+        assertThat(history()).isEqualTo("config\tthird\n");
+    }
+
+    @Test
+    void revisionThatWroteNoVersionOfTheKey_erasesNothing() {
+        served.store().delete("config");
+        for (long revision : new long[] {0, 4, 5, 99, Long.MAX_VALUE}) {
+            assertThat(served.lbclient("erase", "config", "--rev", "" + revision))
+                    .isEqualTo(3);
+            assertThat(served.err()).contains("has no version of revision");
+        }
+        assertThat(served.lbclient("erase", "config")).isEqualTo(2);
+        assertThat(served.lbclient("erase", "config", "--rev=-1")).isEqualTo(2);
+        assertThat(history()).contains("first", "second");
+    }
+
+    private String history() {
+        assertThat(served.lbclient("history", "config")).isZero();
+        return served.out();
+    }
+}
