@@ -2,7 +2,7 @@
 #
 #   make dist
 #   docker build --file packaging/container/Dockerfile --tag longboat:1.2.0 target
-ARG BASE=debian:12-slim
+ARG BASE=debian:13-slim
 FROM ${BASE}
 
 # curl is for the health check. The home is /tmp, so that lbclient can keep a login while the rest is read-only.

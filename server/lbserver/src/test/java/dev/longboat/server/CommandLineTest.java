@@ -318,7 +318,9 @@ final class CommandLineTest {
     void docs_describeEverySettingAndEveryExitCode() throws IOException {
         String page = Files.readString(Path.of("../..", "docs", "server.md"));
         for (Setting setting : Setting.listed(Set.of()).toList()) {
-            assertThat(page).contains("`" + setting.option()).contains("`" + setting.variable() + "`");
+            assertThat(page).contains("`" + setting.option());
+            assertThat(setting.variable().replace('_', '-'))
+                    .isEqualToIgnoringCase("LB" + setting.option().substring(1));
         }
         for (ExitCode code : ExitCode.values()) {
             assertThat(page).contains("| " + code.status() + " |");

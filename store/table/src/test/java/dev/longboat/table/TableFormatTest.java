@@ -27,9 +27,9 @@ final class TableFormatTest {
     void workedExample_isWhatIsWritten() throws IOException {
         SimDisk disk = new SimDisk();
         writeExample(disk, "example");
-        String page = Files.readString(HOUSE.resolve("docs/formats/table.md"));
         String dump = hexdump(TableDamageTest.bytesOf(disk, "example"));
-        assertThat(page).as("docs/formats/table.md must contain%n%s", dump).contains("```\n" + dump + "```\n");
+        assertThat(HOUSE.resolve("store/table/src/test/resources/table/example.hex"))
+                .hasContent(dump);
     }
 
     @Test

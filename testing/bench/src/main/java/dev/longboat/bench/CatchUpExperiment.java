@@ -32,6 +32,15 @@ import picocli.CommandLine.Option;
 
 /// Fills a site while its link is cut, heals it, and measures until another site has it all.
 /// Then a replica of Redis copies the same pairs. Confined to the main thread.
+///
+/// The clock runs from the moment at which the site calls the broker again until the other site
+/// says that it is in step. Then its pairs are counted, and a thousand are read. The bytes are
+/// those between the sender and the broker in both directions, without the headers of TCP; the
+/// receiver's link carries the updates once more. Peak memory is the resident size while they copy,
+/// so the sender's includes what it kept from being filled. Redis does a simpler job: it sends one
+/// unsigned snapshot straight to a replica that gives up what it had, and is done when the replica
+/// has written its own log. The processes that Redis forks for both are in its time, but not in its
+/// memory and CPU time. The broker's are not counted either.
 @Command(
         name = "catch-up",
         mixinStandardHelpOptions = true,

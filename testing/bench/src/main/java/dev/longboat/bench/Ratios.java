@@ -73,7 +73,8 @@ final class Ratios {
         List<List<String>> rows = new ArrayList<>();
         Stream.concat(servers(cells).stream(), unary(cells).stream())
                 .forEach(both -> rows.add(row(Tables.workload(both.ours()) + path(both.ours()) + "; etcd", both)));
-        sharedClient().forEach(both -> rows.add(row(Tables.workload(both.ours()) + ", over one session; Redis", both)));
+        sharedClient()
+                .forEach(both -> rows.add(row(Tables.workload(both.ours()) + ", on one connection; Redis", both)));
         beyondCache().forEach(both -> rows.add(row("embedded, " + Tables.workload(both.ours()) + "; RocksDB", both)));
         return new Grid(List.of("workload; other system", "Longboat", "other", "ratio"), rows);
     }
@@ -100,7 +101,7 @@ final class Ratios {
         if (system.endsWith(UNARY)) {
             return ", unary calls";
         }
-        return merged.where("system", system + UNARY).isEmpty() ? "" : ", over a session";
+        return merged.where("system", system + UNARY).isEmpty() ? "" : ", multiplexed";
     }
 
     private String rateAndTail(Row row) {

@@ -3,8 +3,72 @@ package dev.longboat.bench;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A table of results, kept as a file of comma-separated values. `docs/bench.md` describes each
-/// column. Immutable.
+/// A table of results, kept as a file of comma-separated values. Immutable.
+///
+/// The columns of all sheets:
+/// - `experiment`: `latency`, `scale`, `engine`, `overwrite`, `prefix`, `sync`, `restart`,
+///   `growth`, `aged`, `three-nodes`, `three-nodes-fresh`, or the name after `--as`
+/// - `system`: the system, by its name in `docs/bench.md`
+/// - `clients`: clients at once, each with a connection of its own
+/// - `in_flight`: operations that one client has in flight in a session
+/// - `key_bytes`: length of a key
+/// - `value_bytes`: length of a value
+/// - `pairs`: pairs in the store
+/// - `read_percent`: reads, in percent of all operations
+/// - `distribution`: which pairs are chosen
+/// - `due_per_second`: operations due in a second, for all clients together; 0 in a closed loop
+/// - `seed`: seed of the random choices
+/// - `slice`: number of the slice, from 1; `all` for all of them together; `load` for the load of
+///   experiment 2
+/// - `operation`: `read`, `write`, or `all`
+/// - `operations`: completed operations
+/// - `seconds`: duration
+/// - `per_second`: operations, or pairs, per second
+/// - `mean_us`: mean latency in microseconds
+/// - `p50_us`: median latency
+/// - `p90_us`: 90th percentile
+/// - `p99_us`: 99th percentile
+/// - `p999_us`: 99.9th percentile
+/// - `max_us`: the slowest operation
+/// - `server_cpu_s`: CPU time of the store's process in seconds; for a cluster, that of all nodes,
+///   as in the other columns of the server; for a library, that of the benchmark
+/// - `client_cpu_s`: CPU time of the benchmark in seconds
+/// - `server_rss_bytes`: memory of the store's process at the end
+/// - `server_read_bytes`: bytes that it read from block devices
+/// - `server_written_bytes`: bytes that it wrote to block devices
+/// - `server_gc`: number of garbage collections, for Java programs
+/// - `server_gc_s`: duration of these collections in seconds
+/// - `second`: seconds since the run began
+/// - `end`: how the server had ended before this start: `stop` (SIGTERM) or `kill` (SIGKILL)
+/// - `cache_dropped`: whether the system's file caches were emptied before
+/// - `trial`: number of the start after an end of this kind, from 1
+/// - `first_read_s`: from the start of the process to its first answer
+/// - `cold_mean_us`: mean latency of the gets right after the start
+/// - `cold_p50_us`: their median
+/// - `cold_p99_us`: their 99th percentile
+/// - `cold_done_s`: from the start of the process to the answer of the last one
+/// - `warm_mean_us`: mean latency of the same gets when they are made for the sixth time
+/// - `warm_p50_us`: their median
+/// - `warm_p99_us`: their 99th percentile
+/// - `rss_bytes`: memory of the server at the end
+/// - `user_bytes`: bytes of keys and values; for a prefix, of the values alone
+/// - `extra_rss_bytes`: how much the server's memory rose during a round, at most
+/// - `written_bytes`: bytes that the server wrote to block devices during the load
+/// - `live_bytes`: bytes of the newest values and their keys
+/// - `directory_bytes`: size of its directory
+/// - `changes`: changes in the store
+/// - `job`: the job of `growth`
+/// - `figure`: what is measured of it, with the unit
+/// - `phase`: `warm`, or `restarted`
+/// - `p50_ms`: median time of a job's calls
+/// - `p95_ms`: 95th percentile
+/// - `start_ms`: time of the server's start
+/// - `first_ms`: time of the job's first call
+/// - `writer_max_ms`: the longest wait of the writer beside it
+/// - `refused`: refused calls
+/// - `amount`: the measured number
+/// - `command`: the arguments of a part, with `+` for each comma
+/// - `why`: why a system was left out
 enum Sheet {
     /// A row has the figures of one system under one workload, for one slice or for all slices
     /// together.

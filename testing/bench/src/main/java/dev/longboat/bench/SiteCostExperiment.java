@@ -24,6 +24,11 @@ import picocli.CommandLine.Option;
 /// and make the same puts in each round. The two plain servers differ only by noise. Both sites
 /// send every update to a broker, but only one has a listener, whose work takes processors of the
 /// same machine. Confined to the main thread.
+///
+/// Only the process that takes the puts is counted. The run fails if a broker gets too few bytes
+/// for the puts of a slice, as with values so long that a site only announces them. A server writes
+/// to its disk in lumps, so trust the sums more than single slices, and do not leave out the warm-
+/// up.
 @Command(
         name = "site-cost",
         mixinStandardHelpOptions = true,

@@ -198,7 +198,6 @@ final class Tables {
                         + (row.has("cache_dropped", true) ? ", caches dropped" : ""))
                 .forEach((kind, starts) -> rows.add(List.of(
                         kind,
-                        decimal(starts.median("first_read_s")) + " s",
                         decimal(starts.most("first_read_s")) + " s",
                         number(starts.median("cold_p50_us")) + " / " + number(starts.median("cold_p99_us")),
                         decimal(starts.median("cold_done_s")) + " s",
@@ -207,8 +206,7 @@ final class Tables {
         return new Grid(
                 List.of(
                         "start",
-                        "first read, median",
-                        "longest",
+                        "first read, slowest",
                         "cold get p50 / p99 us",
                         "all cold gets by",
                         "warm get p50 / p99 us",

@@ -73,7 +73,7 @@ final class GoalsTest {
             measure(Ratios.PUTS, system, halfWritten(1).withReadPercent(0), 1000);
         }
         assertThat(String.valueOf(Ratios.all(results).get("headline")))
-                .contains("1 client, over a session", "the same, unary calls");
+                .contains("1 client, multiplexed", "the same, unary calls");
     }
 
     private static Workload halfWritten(int clients) {

@@ -79,10 +79,10 @@ final class ResultsTest {
 
     @Test
     void everyColumn_isDescribed() throws IOException {
-        String page = Files.readString(Path.of("../../docs/bench.md"));
+        String page = Files.readString(Path.of("src/main/java/dev/longboat/bench/Sheet.java"));
         assertThat(Stream.of(Sheet.values())
                         .flatMap(sheet -> sheet.columns().stream())
-                        .filter(column -> !page.contains("| `" + column + "` |")))
+                        .filter(column -> !page.contains("- `" + column + "`: ")))
                 .isEmpty();
     }
 
