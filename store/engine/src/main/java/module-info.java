@@ -8,7 +8,7 @@ module dev.longboat.engine {
     requires dev.longboat.table;
     requires dev.longboat.rows;
     requires dev.longboat.manifest;
-    requires dev.longboat.optimistic;
+    requires transitive dev.longboat.optimistic;
     requires dev.longboat.upgrade;
     requires static org.jspecify;
     requires static com.google.errorprone.annotations;

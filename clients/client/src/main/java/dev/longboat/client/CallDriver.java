@@ -1,5 +1,6 @@
 package dev.longboat.client;
 
+import dev.longboat.optimistic.Transactor;
 import dev.longboat.proto.v1.ErrorReason;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
@@ -33,8 +34,19 @@ final class CallDriver {
     private final RetryPolicy retry;
     private final boolean severalNodes;
     private final OpenStreams streams;
+    private final Transactor<KeyValue> transactor;
 
     CallDriver(ManagedChannel channel, ClientOptions options, boolean severalNodes, OpenStreams streams) {
+        this(channel, options, severalNodes, streams, new Transactor<>());
+    }
+
+    private CallDriver(
+            ManagedChannel channel,
+            ClientOptions options,
+            boolean severalNodes,
+            OpenStreams streams,
+            Transactor<KeyValue> transactor) {
+        this.transactor = transactor;
         this.streams = streams;
         this.severalNodes = severalNodes;
         this.channel = channel;
@@ -45,7 +57,11 @@ final class CallDriver {
 
     /// Returns a driver on the same channel whose reads have another freshness.
     CallDriver reading(Freshness freshness) {
-        return new CallDriver(channel, options.freshness(freshness), severalNodes, streams);
+        return new CallDriver(channel, options.freshness(freshness), severalNodes, streams, transactor);
+    }
+
+    Transactor<KeyValue> transactor() {
+        return transactor;
     }
 
     Channel channel() {
@@ -81,7 +97,7 @@ final class CallDriver {
     /// allows it.
     <Q, R, T> T run(UnaryCall<Q, R, T> call) {
         Deadline deadline = deadline();
-        return run(deadline, () -> once(call, deadline));
+        return run(deadline, () -> once(WrittenKeys.noted(this, call), deadline));
     }
 
     /// Like [#run(UnaryCall)], for a call that looks at any number of keys. It may take ten times
@@ -89,7 +105,7 @@ final class CallDriver {
     <Q, R, T> T runLong(UnaryCall<Q, R, T> call) {
         Duration longer = options.deadline().multipliedBy(LONG_CALLS_FACTOR);
         Deadline deadline = Deadline.after(TimeUnit.NANOSECONDS.convert(longer), TimeUnit.NANOSECONDS);
-        return run(deadline, () -> once(call, deadline));
+        return run(deadline, () -> once(WrittenKeys.noted(this, call), deadline));
     }
 
     /// Runs a step that fails with a [LongboatException], as a call does. Runs it again while that
@@ -176,7 +192,7 @@ final class CallDriver {
     /// Sends a call and returns a future of its answer. Cancelling the future cancels the call.
     <Q, R, T> CompletableFuture<T> start(UnaryCall<Q, R, T> call) {
         CompletableFuture<T> future = new CompletableFuture<>();
-        attempt(call, future, deadline(), 1);
+        attempt(WrittenKeys.noted(this, call), future, deadline(), 1);
         return future;
     }
 

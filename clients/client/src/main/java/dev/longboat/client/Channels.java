@@ -8,6 +8,7 @@ import io.grpc.NameResolverRegistry;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.MetadataUtils;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -51,6 +52,12 @@ final class Channels {
         Metadata credentials = new Metadata();
         credentials.put(AUTHORIZATION, "Bearer " + options.token());
         return channel.intercept(MetadataUtils.newAttachHeadersInterceptor(credentials));
+    }
+
+    /// Returns a network thread for one client.
+    @SuppressWarnings("deprecation") // Netty 4.1, which Spring Boot 3 chooses, has no other way.
+    static EventLoopGroup ownThread() {
+        return new NioEventLoopGroup(1);
     }
 
     /// Builds a channel whose calls pass the bookmark, and then perhaps share a session.

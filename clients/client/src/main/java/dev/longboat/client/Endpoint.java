@@ -27,6 +27,12 @@ public record Endpoint(String host, int port) {
     /// @throws IllegalArgumentException if the text has none of these forms
     public static Endpoint parse(String text) {
         String bare = text.strip();
+        if (bare.contains("://")) {
+            // The part before an @ may be a password.
+            String address = bare.replaceFirst("^.*?:/+(?:.*@)?([^/?#]*).*", "$1");
+            throw new IllegalArgumentException("an endpoint is host:port, such as " + address
+                    + ", and no URL; TLS is chosen by an option, and the default port is " + PORT_DEFAULT);
+        }
         if (bare.startsWith("[")) {
             int close = bare.indexOf(']');
             if (close < 0) {

@@ -39,6 +39,7 @@ final class LargeSet implements ClientResponseObserver<SetStreamRequest, SetResp
     /// Starts to send the value. If it fails before the last chunk was sent, certainly nothing was
     /// stored.
     static CompletableFuture<OperationResult.Put> start(CallDriver calls, Operation.Put set) {
+        WrittenKeys.note(calls, set.key());
         CompletableFuture<OperationResult.Put> future = new CompletableFuture<>();
         SendTracer tracer = new SendTracer();
         ClientCall<SetStreamRequest, SetResponse> call = calls.channel()

@@ -1,10 +1,8 @@
 package dev.longboat.client;
 
-import dev.longboat.optimistic.Transactor;
+import dev.longboat.optimistic.Structures;
 import io.grpc.ManagedChannel;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -40,14 +38,14 @@ import java.util.function.Supplier;
 /// chooses another [Freshness].
 public final class LongboatClient implements AtomicOperations, AutoCloseable {
     private final CallDriver calls;
-    private final Transactor transactor;
+    final Structures<KeyValue> structures;
     private final AsyncLongboatClient async;
 
     /// What [#close] does.
     private final Runnable closing;
 
-    private LongboatClient(CallDriver calls, Transactor transactor, Runnable closing) {
-        this.transactor = transactor;
+    private LongboatClient(CallDriver calls, Runnable closing) {
+        this.structures = new Structures<>(new ServerPort(this, calls));
         this.calls = calls;
         this.async = new AsyncLongboatClient(calls);
         this.closing = closing;
@@ -63,6 +61,7 @@ public final class LongboatClient implements AtomicOperations, AutoCloseable {
         if (distinct.isEmpty()) {
             throw new IllegalArgumentException("a client needs an endpoint");
         }
+        ProtobufRuntime.check();
         Bookmark bookmark = new Bookmark();
         Function<Endpoint, ManagedChannel> channels =
                 endpoint -> Channels.open(Channels.builder(endpoint, options, threads), bookmark, multiplexing);
@@ -70,9 +69,7 @@ public final class LongboatClient implements AtomicOperations, AutoCloseable {
         ManagedChannel channel = several ? Nodes.of(distinct, channels, options) : channels.apply(distinct.getFirst());
         OpenStreams streams = new OpenStreams();
         return new LongboatClient(
-                new CallDriver(channel, options, several, streams),
-                new Transactor(),
-                () -> Channels.close(channel, streams, threads));
+                new CallDriver(channel, options, several, streams), () -> Channels.close(channel, streams, threads));
     }
 
     /// Returns a client of one server, such as `localhost:50051`, or of the nodes of a cluster,
@@ -104,10 +101,7 @@ public final class LongboatClient implements AtomicOperations, AutoCloseable {
     /// 0.3 s for them.
     public static LongboatClient connectBriefly(String endpoints, ClientOptions options) {
         return open(
-                Endpoint.parseAll(endpoints),
-                options,
-                Multiplexing.configured(),
-                Optional.of(new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory())));
+                Endpoint.parseAll(endpoints), options, Multiplexing.configured(), Optional.of(Channels.ownThread()));
     }
 
     /// Returns this client with another freshness for its gets, ranges and counts. That costs
@@ -119,7 +113,7 @@ public final class LongboatClient implements AtomicOperations, AutoCloseable {
     /// client.reading(Freshness.OWN_WRITES).get("cart/7");
     /// ```
     public LongboatClient reading(Freshness freshness) {
-        return new LongboatClient(calls.reading(freshness), transactor, () -> {});
+        return new LongboatClient(calls.reading(freshness), () -> {});
     }
 
     /// Returns the calls with futures. They use the same connection.
@@ -309,7 +303,7 @@ public final class LongboatClient implements AtomicOperations, AutoCloseable {
 
     @Override
     public <T> Transacted<T> transactAndReport(TransactionFunction<T> function) {
-        return new ServerBackend(calls).run(transactor, function);
+        return new ServerBackend(calls).run(function);
     }
 
     /// Stores up to 10,000 different keys at one revision, or none of them. The request holds at

@@ -6,6 +6,7 @@ import dev.longboat.proto.v1.RangeEnd;
 import io.grpc.Deadline;
 import io.grpc.Status.Code;
 import io.grpc.StatusException;
+import java.lang.ref.Reference;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 import java.util.Spliterator;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// same revision. Confined to the caller's thread.
 ///
 /// Close a cursor that you do not read to its end, and likewise its [#stream]. Otherwise it holds
-/// megabytes of native memory until the client is closed.
+/// megabytes of native memory until a garbage collection, which a dozen such cursors bring about.
 ///
 /// ```java
 /// try (RangeCursor pairs = client.range(RangeQuery.prefix("user/"))) {
@@ -46,6 +47,7 @@ public final class RangeCursor implements Iterator<KeyValue>, AutoCloseable {
     /// Whether the call only asks if there are more pairs beyond the limit.
     private boolean probing;
 
+    private volatile boolean isWaiting;
     private int attempt = 1;
     private Deadline patience;
 
@@ -58,7 +60,12 @@ public final class RangeCursor implements Iterator<KeyValue>, AutoCloseable {
     }
 
     private StreamDriver<RangeChunk> open(RangeQuery part) {
-        return calls.stream(LongboatGrpc.getRangeMethod(), WireEncoder.range(part));
+        return ForgottenCursors.tie(this, calls.stream(LongboatGrpc.getRangeMethod(), WireEncoder.range(part)));
+    }
+
+    /// Whether no thread waits for the server in this cursor. May be called from any thread.
+    boolean isIdle() {
+        return !isWaiting;
     }
 
     /// Returns whether there is another pair. Waits until this is known.
@@ -117,6 +124,7 @@ public final class RangeCursor implements Iterator<KeyValue>, AutoCloseable {
     }
 
     private RangeChunk read() {
+        isWaiting = true;
         try {
             RangeChunk chunk = answers.read(calls.idleMs());
             if (chunk == null) {
@@ -133,6 +141,9 @@ public final class RangeCursor implements Iterator<KeyValue>, AutoCloseable {
             Thread.currentThread().interrupt();
             answers.abandon("interrupted", null);
             throw Failures.local(Code.CANCELLED, "interrupted while reading a range", Effect.READ, true);
+        } finally {
+            isWaiting = false;
+            Reference.reachabilityFence(this);
         }
     }
 
@@ -202,6 +213,7 @@ public final class RangeCursor implements Iterator<KeyValue>, AutoCloseable {
     /// Ends the range. Pairs that have not been read are dropped.
     @Override
     public void close() {
+        ForgottenCursors.untie(answers);
         if (!closed && end == null) {
             answers.abandon("closed by its reader", null);
         }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// Runs the attempts of one transaction on a server, which keeps no state for them: each read
@@ -31,16 +32,25 @@ final class ServerBackend implements Backend<KeyValue> {
             ErrorReason.VERSION_FORGOTTEN.name());
 
     private final CallDriver calls;
+    private final boolean isInterruptible;
 
     /// The revision of the attempt; 0 before its first read.
     private long revision;
 
     ServerBackend(CallDriver calls) {
+        this(calls, 0, true);
+    }
+
+    /// @param isInterruptible whether an interrupt ends a commit, whose outcome is then unknown
+    ServerBackend(CallDriver calls, long revision, boolean isInterruptible) {
+        this.revision = revision;
+        this.isInterruptible = isInterruptible;
         this.calls = calls.reading(Freshness.NEWEST);
     }
 
-    <T> Transacted<T> run(Transactor transactor, TransactionFunction<T> function) {
-        Transactor.Result<T> done = transactor.run(this, attempt -> function.apply(new TransactionContext(attempt)));
+    <T> Transacted<T> run(TransactionFunction<T> function) {
+        Transactor.Result<T> done =
+                calls.transactor().run(this, attempt -> function.apply(new TransactionContext(attempt)));
         return new Transacted<>(done.value(), done.revision());
     }
 
@@ -58,6 +68,11 @@ final class ServerBackend implements Backend<KeyValue> {
         RangeCursor cursor = new RangeCursor(
                 calls, new RangeQuery(keys(span), View.at(revision), limit, reverse, keysOnly, Integer.MAX_VALUE));
         return cursor.stream().onClose(() -> pin(cursor.revision()));
+    }
+
+    @Override
+    public long revision() {
+        return revision;
     }
 
     private void pin(long read) {
@@ -83,8 +98,9 @@ final class ServerBackend implements Backend<KeyValue> {
         request.setBulk(request.getConditionsCount() + request.getThenCount() > PLAIN_STEPS_MAX);
         var call = new UnaryCall<>(
                 LongboatGrpc.getTransactMethod(), Effect.WRITE, request.build(), ServerBackend::outcome);
+        Supplier<Optional<Long>> sending = () -> request.getBulk() ? calls.runLong(call) : calls.run(call);
         try {
-            return request.getBulk() ? calls.runLong(call) : calls.run(call);
+            return isInterruptible ? sending.get() : WaitDriver.uninterruptibly(sending);
         } catch (LongboatException.InvalidRequest e) {
             throw explained(e);
         }
@@ -111,7 +127,7 @@ final class ServerBackend implements Backend<KeyValue> {
                 : refusal;
     }
 
-    private static KeyRange.Between keys(Span span) {
+    static KeyRange.Between keys(Span span) {
         return new KeyRange.Between(Key.of(span.from()), Key.of(span.to()));
     }
 

@@ -127,6 +127,7 @@ public final class Session implements AutoCloseable {
 
     private <T> CompletableFuture<T> send(
             SessionRequest.Builder request, Effect effect, long bytes, Function<SessionResponse, T> decoder) {
+        WrittenKeys.note(calls, request);
         LongboatException refused = admit(bytes, effect);
         return refused == null
                 ? pipeline.send(request, effect, bytes, decoder)

@@ -59,6 +59,7 @@ final class ValueUpload {
     ///
     /// @param bytesTotal the length of the source, or -1 if it is not known
     OperationResult.Put send(Key key, Lifetime lifetime, InputStream source, long bytesTotal) throws IOException {
+        WrittenKeys.note(calls, key);
         boolean answered = false;
         try {
             if (write(head(key, lifetime, bytesTotal))) {

@@ -30,7 +30,7 @@ final class PublicApiTest {
                 continue;
             }
             named(type).forEach(name -> {
-                if (name.getPackageName().equals("dev.longboat.client")) {
+                if (name.getPackageName().matches("dev\\.longboat\\.(client|concurrent)")) {
                     open.push(name);
                 } else if (!name.isPrimitive() && !name.getPackageName().startsWith("java.")) {
                     foreign.add(type.getSimpleName() + " names " + name.getName());
@@ -64,6 +64,8 @@ final class PublicApiTest {
         assertThat(Endpoint.parse("db")).isEqualTo(new Endpoint("db", 50051));
         assertThat(Endpoint.parse("[::1]:7")).isEqualTo(new Endpoint("::1", 7)).hasToString("[::1]:7");
         assertThat(Endpoint.parse("::1")).isEqualTo(new Endpoint("::1", 50051));
+        assertThatThrownBy(() -> LongboatClient.connect("http://ada:secret@127.0.0.1:7/"))
+                .hasMessageContaining("host:port, such as 127.0.0.1:7,");
         for (String wrong : List.of("", ":7", "db:", "db:x", "db:0", "db:65536", "[::1", "[::1]7")) {
             assertThatThrownBy(() -> Endpoint.parse(wrong)).as(wrong).isInstanceOf(IllegalArgumentException.class);
         }

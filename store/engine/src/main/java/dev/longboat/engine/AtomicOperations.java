@@ -8,16 +8,22 @@ import dev.longboat.api.Lifetime;
 import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
 import dev.longboat.api.Value;
+import dev.longboat.concurrent.Codec;
+import dev.longboat.concurrent.FencedLock;
+import dev.longboat.concurrent.StoreMap;
+import dev.longboat.concurrent.TypedStore;
+import dev.longboat.optimistic.Structures;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /// Transactions as functions, counters, queues and keys that expire. The Java client has the same
 /// methods. Each blocks until its change is durable. Safe for concurrent use.
 ///
 /// Those that read and write run in [#transact(TransactionFunction)], and fail as that does.
-public sealed interface AtomicOperations permits Store {
+public sealed interface AtomicOperations extends TypedStore permits Store {
     /// Runs a function as one serializable transaction, and returns its result.
     ///
     /// ```java
@@ -28,7 +34,7 @@ public sealed interface AtomicOperations permits Store {
     /// ```
     ///
     /// If a key or a range that the function has read changes before the commit, the function runs
-    /// again. So it should have no effects except through `tx`. If it throws, nothing
+    /// again. So it should have no effects except through `tx` and maps. If it throws, nothing
     /// is written. It never runs again after a commit whose outcome is unknown: the caller gets
     /// the `StoreFailedException` or `NotLeadingException`.
     ///
@@ -37,6 +43,8 @@ public sealed interface AtomicOperations permits Store {
     /// @throws dev.longboat.api.InvalidRequestException with the reason `CONFLICT` after 30 seconds
     ///     of conflicts
     /// @throws java.util.concurrent.CancellationException if it is interrupted while it waits
+    /// @throws IllegalStateException at once, if the function has itself changed what it has read
+    ///     by a write that went past `tx`; that write stays
     @SuppressWarnings({"overloads", "FunctionalInterfaceClash"}) // This form is the more specific.
     default <T> T transact(TransactionFunction<T> function) {
         return transactAndReport(function).result();
@@ -98,7 +106,7 @@ public sealed interface AtomicOperations permits Store {
         return putIfAbsent(Operation.put(key, value));
     }
 
-    /// Like [#putIfAbsent(String, String)], for a key that is deleted after `ttl`.
+    /// Like [#putIfAbsent(String, String)], for a key that ends when the store has run for `ttl`.
     default boolean putIfAbsent(String key, String value, Duration ttl) {
         return transact(tx -> tx.putIfAbsent(key, value, ttl));
     }
@@ -116,15 +124,25 @@ public sealed interface AtomicOperations permits Store {
         return transact(tx -> tx.takeFirst(prefix));
     }
 
+    /// Like [#takeFirst(String)], but waits up to `timeout` for a key, without polling.
+    ///
+    /// @throws InterruptedException only if nothing was taken
+    /// @throws IllegalStateException inside a transaction, which cannot see later keys
+    default Optional<KeyValue> takeFirst(String prefix, Duration timeout) throws InterruptedException {
+        return structures().takeFirst(prefix, timeout);
+    }
+
     /// Stores a value with the options of `put`, such as a lifetime.
     OperationResult.Put put(Operation.Put put);
 
-    /// Stores a value that is deleted after `ttl`, unless the key is renewed or put again.
+    /// Stores a value that is deleted after `ttl`, unless the key is renewed or put again. Only
+    /// the time for which the store runs counts, so the key outlives a long stop. To end something
+    /// by the calendar, also keep its end in the value.
     default KeyVersion put(Key key, Value value, Duration ttl) {
         return put(Operation.put(key, value).living(Lifetime.of(ttl))).written();
     }
 
-    /// Stores a text that is deleted after `ttl`, unless the key is renewed or put again.
+    /// Like [#put(Key, Value, Duration)], for text: it ends when the store has run for `ttl`.
     default KeyVersion put(String key, String value, Duration ttl) {
         return put(Key.of(key), Value.of(value), ttl);
     }
@@ -138,5 +156,29 @@ public sealed interface AtomicOperations permits Store {
     /// Gives a key its whole time to live again, as [#renew(Key)] does.
     default Optional<Duration> renew(String key) {
         return renew(Key.of(key));
+    }
+
+    @Override
+    default <K, V> StoreMap<K, V> map(String prefix, Codec<K> keys, Codec<V> values) {
+        return structures().map(prefix, keys, values);
+    }
+
+    @Override
+    default <T> T atomically(Supplier<T> function) {
+        return structures().atomically(function);
+    }
+
+    @Override
+    default FencedLock lock(String name) throws InterruptedException {
+        return structures().lock(name);
+    }
+
+    @Override
+    default Optional<FencedLock> tryLock(byte[] name, Duration timeout, Duration ttl) throws InterruptedException {
+        return structures().tryLock(name, timeout, ttl);
+    }
+
+    private Structures<KeyValue> structures() {
+        return ((Store) this).port.structures();
     }
 }

@@ -6,18 +6,20 @@ import dev.longboat.api.KeyValue;
 import dev.longboat.api.Order;
 import dev.longboat.api.RangeQuery;
 import dev.longboat.api.RevisionException;
+import java.lang.ref.Reference;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Spliterators;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /// Walks the keys and values of a range as they were at one moment. They are read when they are
-/// asked for. The cursor must be closed, because it keeps files open. Confined to one thread at a
-/// time.
+/// asked for. The cursor must be closed, because it keeps files open. A forgotten one does so until
+/// a later range finds it collected as garbage. Confined to one thread at a time.
 ///
 /// ```java
 /// try (RangeCursor users = store.prefix("user/")) {
@@ -29,6 +31,7 @@ public final class RangeCursor implements Iterator<KeyValue>, AutoCloseable {
     private final KeyCursor keys;
     private @Nullable KeyValue next;
     private long pairsLeft;
+    private Runnable closing;
 
     /// Whether keys lie beyond the limit; empty until that is known.
     private Optional<Boolean> more = Optional.empty();
@@ -40,6 +43,12 @@ public final class RangeCursor implements Iterator<KeyValue>, AutoCloseable {
         this.keys = query.keysOnly() || query.limit() == 1
                 ? snapshot.keys(query.selector(), order)
                 : snapshot.range(query.selector(), order);
+        this.closing = keys::close;
+    }
+
+    /// Wraps what [#close] does, which has no reference to this cursor.
+    void wrapClosing(UnaryOperator<Runnable> wrapper) {
+        closing = wrapper.apply(closing);
     }
 
     /// The revision of the store at the moment that the cursor shows.
@@ -50,11 +59,15 @@ public final class RangeCursor implements Iterator<KeyValue>, AutoCloseable {
     /// Whether there is another key. May block on disk.
     @Override
     public boolean hasNext() {
-        if (next == null && pairsLeft > 0 && keys.next()) {
-            pairsLeft--;
-            next = keys.current();
+        try {
+            if (next == null && pairsLeft > 0 && keys.next()) {
+                pairsLeft--;
+                next = keys.current();
+            }
+            return next != null;
+        } finally {
+            Reference.reachabilityFence(this);
         }
-        return next != null;
     }
 
     @Override
@@ -87,6 +100,8 @@ public final class RangeCursor implements Iterator<KeyValue>, AutoCloseable {
             return keys.next();
         } catch (CorruptionException | RevisionException _) {
             return true;
+        } finally {
+            Reference.reachabilityFence(this);
         }
     }
 
@@ -116,6 +131,6 @@ public final class RangeCursor implements Iterator<KeyValue>, AutoCloseable {
 
     @Override
     public void close() {
-        keys.close();
+        closing.run();
     }
 }

@@ -32,6 +32,7 @@ public final class Sequence {
     private static final int LOOK_BYTES = 512;
 
     private final Intake intake;
+    private final EnginePort port;
     private final Caller caller = new Caller();
 
     /// The steps that have not begun yet, in order.
@@ -46,7 +47,8 @@ public final class Sequence {
     @GuardedBy("this")
     private boolean beginning;
 
-    Sequence(Intake intake) {
+    Sequence(Intake intake, EnginePort port) {
+        this.port = port;
         this.intake = intake;
     }
 
@@ -61,7 +63,7 @@ public final class Sequence {
     /// Commits a transaction after everything else that this sequence was asked for before. The
     /// future completes like that of [Store#commitAsync]. If the commit fails, later steps go on.
     public CompletableFuture<Commit> commit(Transaction transaction) {
-        return commit(intake.prepare(transaction, caller));
+        return port.noted(transaction, commit(intake.prepare(transaction, caller)));
     }
 
     /// Like [#commit(Transaction)], but for a transaction that may become ready later.

@@ -62,7 +62,6 @@ import dev.longboat.engine.internal.commit.TrimChange;
 import dev.longboat.engine.internal.compaction.FileWalk;
 import dev.longboat.engine.internal.lsm.SyncTimer;
 import dev.longboat.optimistic.KeyRenewal;
-import dev.longboat.optimistic.Transactor;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -113,7 +112,8 @@ public final class Store implements AtomicOperations, AutoCloseable {
     /// The parts of the store. [StoreRestore] and tests also use them directly.
     final OpenStore parts;
     private final Intake intake;
-    private final Transactor transactor = new Transactor();
+    final EnginePort port = new EnginePort(this);
+    private final OpenCursors cursors = new OpenCursors();
     private final Compressor compressor;
     private final AtomicLong nextUpload;
     final int segmentBytes;
@@ -188,7 +188,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
 
     /// Commits a transaction and waits until it is durable. Its values may be of any length.
     public Commit commit(Transaction transaction) {
-        return intake.commit(transaction);
+        return port.noted(transaction, intake.commit(transaction));
     }
 
     /// Commits a transaction without waiting. The future completes when it is durable, or with a
@@ -207,17 +207,17 @@ public final class Store implements AtomicOperations, AutoCloseable {
     /// Like [#commitAsync(Transaction)], on behalf of a caller. Commits of one caller keep their
     /// order, and callers take turns.
     public CompletableFuture<Commit> commitAsync(Transaction transaction, Caller caller) {
-        return intake.commitAsync(transaction, caller);
+        return port.noted(transaction, intake.commitAsync(transaction, caller));
     }
 
     @Override
     public <T> Transacted<T> transactAndReport(TransactionFunction<T> function) {
-        return new StoreBackend(this).run(transactor, function);
+        return new StoreBackend(this).run(port.transactor(), function);
     }
 
     /// Begins a sequence, which does everything it is asked for in the order of the calls.
     public Sequence sequence() {
-        return new Sequence(intake);
+        return new Sequence(intake, port);
     }
 
     /// Writes a new version of a key.
@@ -413,6 +413,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
                     InvalidRequestException.Reason.TRANSACTION_TOO_LARGE,
                     "so many keys can be deleted at once only when all nodes are upgraded and have been started");
         }
+        port.noteWrite(keys);
         return parts.leader().perform(new Request.DeleteAll(keys, afterOwn(author)), this);
     }
 
@@ -449,6 +450,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
     ///     was done, or when there is no room on the disk
     /// @throws RevisionException when one of the revisions cannot be read
     public Reverted revert(Revert revert, String author) {
+        port.noteWrite(revert.keys());
         return parts.leader().perform(new Request.RevertRange(revert, afterOwn(author)), this);
     }
 
@@ -654,7 +656,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
     /// @throws RevisionException when the revision of the query's view cannot be read
     public RangeCursor range(RangeQuery query) {
         try (Snapshot snapshot = snapshot(query.view())) {
-            return new RangeCursor(snapshot, query);
+            return cursors.track(new RangeCursor(snapshot, query));
         }
     }
 

@@ -29,20 +29,26 @@ import org.jspecify.annotations.Nullable;
 /// Runs the attempts of one transaction on a [Store], each on a snapshot. Confined to one thread.
 final class StoreBackend implements Backend<KeyValue> {
     private final Store store;
+    private final View view;
     private @Nullable Snapshot pinned;
 
     StoreBackend(Store store) {
-        this.store = store;
+        this(store, View.NEWEST);
     }
 
-    <T> Transacted<T> run(Transactor transactor, TransactionFunction<T> function) {
+    StoreBackend(Store store, View view) {
+        this.store = store;
+        this.view = view;
+    }
+
+    <T> Transacted<T> run(Transactor<KeyValue> transactor, TransactionFunction<T> function) {
         Transactor.Result<T> done = transactor.run(this, attempt -> function.apply(new TransactionContext(attempt)));
         return new Transacted<>(done.value(), done.revision());
     }
 
     private Snapshot snapshot() {
         if (pinned == null) {
-            pinned = store.snapshot();
+            pinned = store.snapshot(view);
         }
         return pinned;
     }
@@ -55,6 +61,11 @@ final class StoreBackend implements Backend<KeyValue> {
     @Override
     public Stream<KeyValue> range(Span span, boolean reverse, boolean keysOnly, int limit) {
         return new RangeCursor(snapshot(), new RangeQuery(keys(span), View.NEWEST, limit, reverse, keysOnly)).stream();
+    }
+
+    @Override
+    public long revision() {
+        return view.isNewest() ? snapshot().revision() : view.revision();
     }
 
     @Override
@@ -76,7 +87,7 @@ final class StoreBackend implements Backend<KeyValue> {
         return commit.succeeded() ? Optional.of(commit.changed() ? commit.revision() : 0) : Optional.empty();
     }
 
-    private static KeyRange keys(Span span) {
+    static KeyRange keys(Span span) {
         return KeyRange.ofStored(span.from(), span.to());
     }
 

@@ -74,7 +74,7 @@ public final class TransactionContext {
         return put(Operation.put(key, value));
     }
 
-    /// Stores a text that is deleted after `ttl`, and returns this context.
+    /// Stores a text that ends when the store has run for `ttl`, and returns this context.
     public TransactionContext put(String key, String value, Duration ttl) {
         return put(Operation.put(key, value).living(Lifetime.of(ttl)));
     }

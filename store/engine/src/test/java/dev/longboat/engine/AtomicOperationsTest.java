@@ -29,6 +29,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -107,7 +108,7 @@ final class AtomicOperationsTest {
         store.transact(tx -> tx.put("q/b", "").put("q/d", "").put("q/f", ""));
         RangeQuery query = reverse ? RangeQuery.prefix("q/").reversed() : RangeQuery.prefix("q/");
 
-        store.transact(tx -> {
+        transactElsewhere(tx -> {
             tx.put("seen", texts(tx.range(query).limit(taken)).toString());
             if (runs.incrementAndGet() == 1) {
                 for (String rival : rivals.split(" ", -1)) {
@@ -127,7 +128,7 @@ final class AtomicOperationsTest {
     void erase_thatBringsAnOlderVersionBack_isAConflict() {
         store.put("q/a", "old");
         KeyVersion newer = store.put("q/a", "new");
-        store.transact(tx -> {
+        transactElsewhere(tx -> {
             tx.put("seen", texts(tx.prefix("q/")).toString());
             store.commit(Transaction.of(new Operation.Erase(newer.key(), newer.revision())));
         });
@@ -157,7 +158,7 @@ final class AtomicOperationsTest {
     @Test
     void endlessConflicts_endAfterThirtySeconds() {
         SimulatedPacing pacing = new SimulatedPacing();
-        assertThatThrownBy(() -> new StoreBackend(store).run(new Transactor(pacing), tx -> {
+        assertThatThrownBy(() -> new StoreBackend(store).run(new Transactor<>(pacing), tx -> {
                     pacing.now.addAndGet(Duration.ofMillis(10).toNanos());
                     tx.increment("n");
                     return store.put("n", "5");
@@ -173,7 +174,7 @@ final class AtomicOperationsTest {
     @Test
     void waitForATurn_doesNotCountTowardsTheTimeout() {
         SimulatedPacing pacing = new SimulatedPacing();
-        Transactor shared = new Transactor(pacing);
+        Transactor<KeyValue> shared = new Transactor<>(pacing);
         FutureTask<Transacted<Long>> later = new FutureTask<>(() -> new StoreBackend(store).run(shared, tx -> {
             long sum = tx.increment("n");
             if (runs.incrementAndGet() == 1) {
@@ -221,6 +222,14 @@ final class AtomicOperationsTest {
                 .hasSameHashCodeAs(made)
                 .isNotEqualTo(read.get(2));
         assertThat(made.pieces()).extracting(piece -> piece.length).containsExactly(1 << 20, 1 << 20, 1);
+    }
+
+    /// Runs a block as another process would, for which the writes of this thread are a rival's.
+    private void transactElsewhere(Consumer<TransactionContext> block) {
+        new StoreBackend(store).run(new Transactor<>(), tx -> {
+            block.accept(tx);
+            return tx;
+        });
     }
 
     private String text(String key) {

@@ -106,7 +106,7 @@ final class ContendedTransactionsTest {
         store.transact(tx -> {
             tx.put("count", "" + tx.prefix("job/").count());
             if (first.getAndSet(false)) {
-                store.put("job/1", "");
+                onAllThreads(1, _ -> store.put("job/1", ""));
                 return;
             }
             onAllThreads(1, random -> {

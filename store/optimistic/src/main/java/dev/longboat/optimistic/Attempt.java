@@ -23,6 +23,12 @@ public final class Attempt<P> {
     private final ReadSet reads = new ReadSet();
     private final NavigableMap<byte[], Write> writes = new TreeMap<>(Arrays::compareUnsigned);
     private final List<RangeScan<P>> scans = new ArrayList<>();
+    private final List<StrayWrite> strayWrites = new ArrayList<>();
+
+    /// Takes back the writes of the [#nested] functions that are running, from its end.
+    private final List<Runnable> undoLog = new ArrayList<>();
+
+    private int depth;
     private boolean hasRead;
     private boolean stale;
     private boolean ended;
@@ -62,7 +68,10 @@ public final class Attempt<P> {
     /// Buffers a write, in place of an earlier one of its key.
     public void write(Write write) {
         checkUsable();
-        writes.put(write.key(), write);
+        Write earlier = writes.put(write.key(), write);
+        if (depth > 0) {
+            undoLog.add(() -> writes.compute(write.key(), (key, later) -> earlier));
+        }
     }
 
     /// Buffers a put unless its key exists, and returns whether it has done so.
@@ -76,23 +85,71 @@ public final class Attempt<P> {
 
     /// Replaces a value by a function of it, and returns the new one. The key keeps its lease.
     public byte[] update(byte[] key, Function<Optional<byte[]>, byte[]> change) {
+        Optional<P> old = getForUpdate(key);
+        byte[] value = change.apply(old.map(backend::value));
+        replace(key, old, value);
+        return value;
+    }
+
+    /// Like [#get], for a key that is about to be written.
+    Optional<P> getForUpdate(byte[] key) {
         checkUsable();
         if (!hasRead) {
             claiming.accept(key);
         }
-        Optional<P> old = get(key);
+        return get(key);
+    }
+
+    /// Buffers a put that keeps the lease of the old version.
+    void replace(byte[] key, Optional<P> old, byte[] value) {
         long lease = old.map(pair -> backend.version(pair).lease()).orElse(0L);
         long ttlMillis = writes.get(key) instanceof Write.Put own ? own.ttlMillis() : 0;
-        byte[] value = change.apply(old.map(backend::value));
         write(new Write.Put(key, value, lease, ttlMillis));
-        return value;
     }
 
     /// Deletes the first key of a span, and returns it.
     public Optional<P> takeFirst(Span span) {
-        Optional<P> first = range(span, false, false, 1).findFirst();
+        return take(span, false);
+    }
+
+    Optional<P> take(Span span, boolean reverse) {
+        Optional<P> first = range(span, reverse, false, 1).findFirst();
         first.ifPresent(pair -> write(new Write.Delete(backend.version(pair).key())));
         return first;
+    }
+
+    /// Runs a function as a part of this attempt. If it throws, its writes are dropped.
+    <T> T nested(Function<Attempt<P>, T> function) {
+        int savepoint = undoLog.size();
+        depth++;
+        try {
+            return function.apply(this);
+        } catch (RuntimeException | Error e) {
+            while (undoLog.size() > savepoint) {
+                undoLog.removeLast().run();
+            }
+            throw e;
+        } finally {
+            if (--depth == 0) {
+                undoLog.clear();
+            }
+        }
+    }
+
+    /// A write before the first read is part of the attempt's revision, and so no conflict.
+    void note(StrayWrite write) {
+        if (hasRead) {
+            strayWrites.add(write);
+        }
+    }
+
+    /// Throws if the thread of an attempt that has ended has itself changed what that has read.
+    void refuseOwnConflict() {
+        for (StrayWrite write : strayWrites) {
+            if (write.changes(reads)) {
+                throw write.refusal();
+            }
+        }
     }
 
     Optional<P> shown(Write write) {

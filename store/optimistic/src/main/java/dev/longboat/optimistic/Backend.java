@@ -14,6 +14,9 @@ public interface Backend<P> {
     /// Reads the first keys of a span at the pinned revision. The caller closes the stream.
     Stream<P> range(Span span, boolean reverse, boolean keysOnly, int limit);
 
+    /// Returns the pinned revision, after a read.
+    long revision();
+
     /// Commits writes if the reads still hold, as [ReadSet] describes.
     ///
     /// @return the new revision, or 0 if the writes changed nothing; empty after a conflict

@@ -55,6 +55,11 @@ public final class ReadSet {
         return keys.size() + spans().size() > CHECKS_MAX;
     }
 
+    boolean overlaps(Span span) {
+        return !span.isEmpty()
+                && (!span.slice(keys).isEmpty() || spans.values().stream().anyMatch(span::overlaps));
+    }
+
     boolean conflictsWith(NavigableMap<byte[], ?> writes) {
         return writes.keySet().stream().anyMatch(keys::containsKey)
                 || spans.values().stream().anyMatch(span -> !span.slice(writes).isEmpty());

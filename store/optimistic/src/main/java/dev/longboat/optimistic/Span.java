@@ -8,6 +8,11 @@ import java.util.NavigableMap;
 /// @param from the first key
 /// @param to the key before which it ends; empty if it has no end
 public record Span(byte[] from, byte[] to) {
+    /// Returns the span of one key.
+    public static Span only(byte[] key) {
+        return new Span(key, successor(key));
+    }
+
     boolean isEmpty() {
         return !endsAfter(from);
     }
@@ -15,6 +20,24 @@ public record Span(byte[] from, byte[] to) {
     boolean contains(Span other) {
         return Arrays.compareUnsigned(from, other.from) <= 0
                 && (to.length == 0 || (other.to.length != 0 && Arrays.compareUnsigned(other.to, to) <= 0));
+    }
+
+    boolean contains(byte[] key) {
+        return Arrays.compareUnsigned(from, key) <= 0 && endsAfter(key);
+    }
+
+    boolean overlaps(Span other) {
+        return endsAfter(other.from) && other.endsAfter(from);
+    }
+
+    /// Returns the part from a key on.
+    Span startingAt(byte[] key) {
+        return Arrays.compareUnsigned(from, key) < 0 ? new Span(key, to) : this;
+    }
+
+    /// Returns the part before a key.
+    Span endingBefore(byte[] key) {
+        return endsAfter(key) ? new Span(from, key) : this;
     }
 
     private boolean endsAfter(byte[] key) {

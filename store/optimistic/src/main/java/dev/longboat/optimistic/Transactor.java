@@ -3,6 +3,8 @@ package dev.longboat.optimistic;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Runs the transactions of one store or client, each until it commits. Safe for concurrent use.
@@ -10,7 +12,9 @@ import org.jspecify.annotations.Nullable;
 /// Among themselves they take turns in a [ClaimQueue], as soon as their keys are known. After a
 /// conflict at the store they back off. The pause is a multiple of the time that the attempt took,
 /// so it fits a local disk and a distant cluster alike.
-public final class Transactor {
+///
+/// @param <P> as in [Backend]
+public final class Transactor<P> {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final long PAUSE_NANOS_MIN = Duration.ofMillis(1).toNanos();
 
@@ -25,6 +29,13 @@ public final class Transactor {
     private final Pacing pacing;
     private final ClaimQueue queue = new ClaimQueue();
 
+    /// The function that each thread is running.
+    @SuppressWarnings("ThreadLocalUsage") // Each store has its own, and it is empty between transactions.
+    private final ThreadLocal<@Nullable Running<P>> running = new ThreadLocal<>();
+
+    /// @param outer the transaction from whose function this one was begun
+    private record Running<P>(Attempt<P> attempt, @Nullable Running<P> outer) {}
+
     public Transactor() {
         this(new PacingDriver());
     }
@@ -38,12 +49,33 @@ public final class Transactor {
 
     /// Runs a function until its writes are committed. Any exception of the function or of the
     /// commit ends the transaction.
-    public <P, T> Result<T> run(Backend<P> backend, Function<Attempt<P>, T> function) {
+    public <T> Result<T> run(Backend<P> backend, Function<Attempt<P>, T> function) {
         return new Run<>(backend, function).untilCommitted();
     }
 
+    /// Returns the attempt whose function the calling thread is running.
+    @Nullable
+    Attempt<P> current() {
+        Running<P> innermost = running.get();
+        return innermost == null ? null : innermost.attempt();
+    }
+
+    /// Whether the calling thread is running the function of a transaction.
+    public boolean isRunning() {
+        return running.get() != null;
+    }
+
+    /// Is told of each write that the calling thread sends to the store (OC4).
+    ///
+    /// @param keys what it has changed; asked only after a conflict
+    public void noteWrite(Supplier<Stream<Span>> keys) {
+        for (Running<P> each = running.get(); each != null; each = each.outer()) {
+            each.attempt().note(new StrayWrite(keys, new Throwable("the write outside the transaction")));
+        }
+    }
+
     /// One transaction with all its attempts. Confined to its thread.
-    private final class Run<P, T> {
+    private final class Run<T> {
         private final Backend<P> backend;
         private final Function<Attempt<P>, T> function;
         private final long beganNanos = pacing.nanos();
@@ -82,6 +114,7 @@ public final class Transactor {
                     }
                     checkSize(attempt.reads());
                     if (awaitTurn(attempt.footprint())) {
+                        attempt.refuseOwnConflict();
                         return Optional.empty();
                     }
                     Optional<Long> revision =
@@ -94,6 +127,7 @@ public final class Transactor {
             } finally {
                 backend.release();
             }
+            attempt.refuseOwnConflict();
             backOff();
             awaitTurn(attempt.footprint());
             return Optional.empty();
@@ -101,6 +135,8 @@ public final class Transactor {
 
         /// Returns what the function returns, or nothing if it has lost its revision.
         private Optional<Result<T>> apply(Attempt<P> attempt) {
+            Running<P> outer = running.get();
+            running.set(new Running<>(attempt, outer));
             try {
                 T value = function.apply(attempt);
                 return attempt.isStale() ? Optional.empty() : Optional.of(new Result<>(value, 0));
@@ -110,6 +146,7 @@ public final class Transactor {
                 }
                 throw e;
             } finally {
+                running.set(outer);
                 attempt.end();
             }
         }
@@ -156,7 +193,7 @@ public final class Transactor {
             if (elapsedNanos() >= TIMEOUT.toNanos()) {
                 throw backend.failure(
                         Backend.Reason.CONFLICT,
-                        "the transaction has written nothing, because what it read kept changing for "
+                        "the transaction is not committed, because what it read kept changing for "
                                 + TIMEOUT.toSeconds() + " s (conflicts: " + conflicts
                                 + "): read fewer keys, and write only through the function's argument");
             }

@@ -1,21 +1,28 @@
 /// Optimistic transactions: a function reads one revision, and its writes are committed if all that
 /// it has read is unchanged. The engine and the Java client share this module, so it needs only
-/// Java 21. It is no API for other programs.
+/// Java 21. Its API is `dev.longboat.concurrent`; this package is none.
 ///
 /// **Nouns.** A [Transactor] runs a function until an [Attempt] commits. The attempt has a
 /// [ReadSet] and buffers each [Write]; a [RangeScan] lays these over the stored keys of a [Span]. A
 /// [Backend] is the store or the client, and [Pacing] the clock for the backoff. [TextValues] and
 /// [KeyRenewal] hold the rules for counters and for renewals by key.
 ///
+/// [Structures] builds on these through a [StorePort]. A [PrefixMap] shows a [Selection] of keys by
+/// a [MapLayout]. [Locks] takes locks, and [Waiters] wait for those and for the heads of queues.
+///
 /// **Files.** None.
 ///
-/// **Threads.** None. Everything runs on the caller's thread. It holds no lock, but may wait in
-/// the [ClaimQueue] for transactions whose [Footprint] overlaps its own.
+/// **Threads.** A transaction runs on the caller's thread. It holds no lock, but may wait in the
+/// [ClaimQueue] for transactions whose [Footprint] overlaps its own. `lock-guard` watches the key
+/// of a held lock, and `lock-lost` tells of its loss.
 ///
 /// **Invariants.**
 /// - OC1. An attempt sees one revision, overlaid with its own writes.
 /// - OC2. It commits only if no key or part of a range that it has read has changed.
 /// - OC3. A function runs again only if its last attempt has certainly written nothing.
+/// - OC4. It does not run again if its own thread has changed what it has read ([StrayWrite]).
+/// - OC5. A waiter misses no change, and asks the store nothing while there is none.
+/// - OC6. A lock has one holder at a time, and each has a higher token than the last.
 @NullMarked
 package dev.longboat.optimistic;
 

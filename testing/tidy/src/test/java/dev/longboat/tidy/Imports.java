@@ -55,6 +55,9 @@ record Imports(List<String> order) {
         if (Repository.RELEASED_IN_CALLS.contains(element.getName())) {
             return "calls";
         }
+        if (name.equals(OURS + "concurrent")) {
+            return "optimistic";
+        }
         String rest = name.substring(OURS.length());
         int dot = rest.indexOf('.');
         return dot < 0 ? rest : rest.substring(0, dot);

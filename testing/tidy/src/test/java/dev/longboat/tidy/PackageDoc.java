@@ -40,7 +40,9 @@ record PackageDoc(Source source) {
 
     /// Whether it describes a whole module, and not a package inside one.
     boolean isOfModule() {
-        return !source.isReleasedInCalls() && !source.text().matches("(?s).*\npackage dev\\.longboat\\.\\w+\\..*");
+        return !source.isReleasedInCalls()
+                && !source.isSharedApi()
+                && !source.text().matches("(?s).*\npackage dev\\.longboat\\.\\w+\\..*");
     }
 
     /// Returns the numbers of the module's invariants, such as J1 and J2.

@@ -22,8 +22,11 @@ record Source(String path, String text) {
         return fileName().replace(".java", "");
     }
 
+    /// Whether it is Java of a module. The example for Spring Boot is a project of its own.
     boolean isJava() {
-        return path.endsWith(".java") && (path.contains("/src/main/") || path.contains("/src/test/"));
+        return path.endsWith(".java")
+                && !path.startsWith("examples/spring-boot/")
+                && (path.contains("/src/main/") || path.contains("/src/test/"));
     }
 
     boolean isTest() {
@@ -38,6 +41,12 @@ record Source(String path, String text) {
     boolean isReleasedInCalls() {
         return path.equals("service/calls/src/main/java/dev/longboat/grpc/" + fileName())
                 && (isPackageDoc() || Repository.RELEASED_IN_CALLS.contains("dev.longboat.grpc." + className()));
+    }
+
+    /// Whether it belongs to the API that the engine and the client share. That lies in a jar which
+    /// both need anyway, under a name that means something to users.
+    boolean isSharedApi() {
+        return path.matches("store/optimistic/src/\\w+/java/dev/longboat/concurrent/[^/]+");
     }
 
     boolean isModuleInfo() {

@@ -1,0 +1,57 @@
+package dev.longboat.concurrent;
+
+import static java.util.Objects.requireNonNull;
+
+import java.io.IOException;
+
+/// Turns the keys or values of a [StoreMap] into bytes and back. Equal keys must have equal bytes.
+/// Safe for concurrent use.
+///
+/// All constants but [#BYTES] write text, so `lbclient` and the console show what they store.
+public interface Codec<T> {
+    /// Text in UTF-8, in the order of its code points. Half a surrogate pair is refused.
+    Codec<String> TEXT = of(Encodings::encodeText, Encodings::decodeText);
+
+    /// The bytes themselves, in unsigned order.
+    Codec<byte[]> BYTES = of(byte[]::clone, byte[]::clone);
+
+    /// Numbers in their order, for keys. Each has 19 decimal digits. A negative one is `-~` and
+    /// the 19 digits of its distance from `Long.MIN_VALUE`.
+    Codec<Long> LONG = of(Encodings::encodeLong, Encodings::decodeLong);
+
+    /// Numbers as `increment` and people write them, for values. As keys, 10 would come before 9.
+    Codec<Long> DECIMAL = ofText(number -> Long.toString(number), Encodings::parseDecimal);
+
+    /// UUIDs as their usual text, and in its order, which for version 7 is that of time.
+    /// `UUID.compareTo` differs, because it takes each half for a signed number.
+    Codec<java.util.UUID> UUID = ofText(java.util.UUID::toString, Encodings::parseUuid);
+
+    /// Returns the bytes of a value, in an array that nobody changes afterwards.
+    byte[] encode(T value);
+
+    /// Returns the value of some bytes, or throws if they are none.
+    T decode(byte[] bytes);
+
+    /// Returns the codec of two functions. With Jackson:
+    ///
+    /// ```java
+    /// Codec<User> users = Codec.of(json::writeValueAsBytes, b -> json.readValue(b, User.class));
+    /// ```
+    static <T> Codec<T> of(Conversion<T, byte[]> encoder, Conversion<byte[], T> decoder) {
+        return new FunctionCodec<>(requireNonNull(encoder), requireNonNull(decoder));
+    }
+
+    /// Like [#of], for a type that has a form as text: `ofText(URI::toString, URI::create)`.
+    static <T> Codec<T> ofText(Conversion<T, String> printer, Conversion<String, T> parser) {
+        return of(
+                value -> Encodings.encodeText(printer.apply(value)),
+                bytes -> parser.apply(Encodings.decodeText(bytes)));
+    }
+
+    /// A function that may throw an `IOException`, as those of many serializers do.
+    @FunctionalInterface
+    interface Conversion<A, B> {
+        /// Returns the other form of a value, which is never `null`.
+        B apply(A value) throws IOException;
+    }
+}

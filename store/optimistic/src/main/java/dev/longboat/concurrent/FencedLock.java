@@ -1,0 +1,37 @@
+package dev.longboat.concurrent;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+/// A lock that this process has taken: a key with a lease, which is renewed until the lock is
+/// closed. It is not reentrant, and any thread may close it. Safe for concurrent use.
+///
+/// The lock is lost if the store cannot be reached for its time to live, or if somebody changes its
+/// key. A process can also be paused just after it has seen that the lock is held. So guard changes
+/// of the store by [#requireHeld], and those of other systems by [#token].
+public interface FencedLock extends AutoCloseable {
+    /// How long a lock outlives a holder who has died, unless that has chosen another time.
+    Duration TTL_DEFAULT = Duration.ofSeconds(10);
+
+    /// Returns the fencing token, which is higher for each later holder. It is the revision of the
+    /// lock's key. Another system should refuse a token below the highest that it has seen.
+    long token();
+
+    /// Returns whether the lock is held as far as this process knows. Does not ask the store.
+    boolean isHeld();
+
+    /// Asks the store whether the lock is held. A transaction that calls this commits only if the
+    /// lock is still held at its commit.
+    ///
+    /// @throws LockLostException if the lock is lost or closed
+    void requireHeld();
+
+    /// Returns a future that completes when the lock is lost, and never if it is closed first.
+    /// What depends on it runs on a thread of its own, and may block.
+    CompletableFuture<LockLostException> lost();
+
+    /// Releases the lock, and never that of a later holder. If the store cannot be told, this
+    /// throws, and the lock is free after its time to live.
+    @Override
+    void close();
+}

@@ -1,0 +1,93 @@
+package dev.longboat.optimistic;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.longboat.concurrent.Codec;
+import dev.longboat.concurrent.FencedLock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// Takes locks. A lock is a key that is put on a lease of its own if it does not exist (OC6). Safe
+/// for concurrent use.
+final class Locks<P> {
+    private final StorePort<P> port;
+    private final Waiters<P> waiters;
+
+    /// The locks of this store or client that are neither lost nor closed.
+    private final Set<LockDriver<P>> held = ConcurrentHashMap.newKeySet();
+
+    Locks(StorePort<P> port, Waiters<P> waiters) {
+        this.port = port;
+        this.waiters = waiters;
+    }
+
+    FencedLock lock(String name) throws InterruptedException {
+        if (held.stream().anyMatch(lock -> lock.wasTakenByThisThread(name))) {
+            throw new IllegalStateException("this thread has the lock " + name
+                    + " already, and locks are not reentrant; if another thread will close it, wait with tryLock");
+        }
+        return tryLock(Codec.TEXT.encode(name), Countdown.ENDLESS, FencedLock.TTL_DEFAULT)
+                .orElseThrow();
+    }
+
+    Optional<FencedLock> tryLock(byte[] name, Duration timeout, Duration ttl) throws InterruptedException {
+        byte[] key = port.prefix(name).from();
+        Countdown countdown = new Countdown(timeout);
+        return waiters.await(Span.only(key), timeout, () -> settle(new String(name, UTF_8), key, ttl, countdown));
+    }
+
+    /// Claims a lock until it is known who has it. A claim with an unknown outcome can be made
+    /// anew, because its lease is given up. That happens once even after the timeout.
+    private Waiters.Try<FencedLock> settle(String name, byte[] key, Duration ttl, Countdown countdown) {
+        Optional<Waiters.Try<FencedLock>> tried = Optional.empty();
+        boolean hasFailed = false;
+        while (tried.isEmpty()) {
+            Backend<P> backend = port.backend(0);
+            try {
+                tried = claim(backend, name, key, ttl);
+            } catch (RuntimeException e) {
+                if (port.kindOf(e) != StorePort.FailureKind.OUTCOME_UNKNOWN || (hasFailed && countdown.isOver())) {
+                    throw e;
+                } else if (Thread.currentThread().isInterrupted()) {
+                    throw backend.failure(Backend.Reason.INTERRUPTED, "interrupted while taking the lock " + name);
+                }
+                hasFailed = true;
+            } finally {
+                backend.release();
+            }
+        }
+        return tried.get();
+    }
+
+    /// Returns nothing if a rival has come between the read and the put.
+    private Optional<Waiters.Try<FencedLock>> claim(Backend<P> backend, String name, byte[] key, Duration ttl) {
+        if (backend.get(key).isPresent()) {
+            return Optional.of(Waiters.Try.missedAt(backend.revision()));
+        }
+        StorePort.RenewedLease lease = port.keepLease(ttl);
+        return putOrRevoke(backend, key, lease).map(token -> {
+            LockDriver<P> lock = new LockDriver<>(port, name, key, lease, token, held::remove);
+            held.add(lock);
+            lock.start();
+            return Waiters.Try.got(lock);
+        });
+    }
+
+    private Optional<Long> putOrRevoke(Backend<P> backend, byte[] key, StorePort.RenewedLease lease) {
+        byte[] holder = ("pid " + ProcessHandle.current().pid()).getBytes(UTF_8);
+        ReadSet absent = new ReadSet();
+        absent.add(key, 0);
+        Optional<Long> token = Optional.empty();
+        try {
+            token = backend.commit(absent, List.of(new Write.Put(key, holder, lease.id(), 0)));
+            return token;
+        } finally {
+            if (token.isEmpty()) {
+                lease.close();
+            }
+        }
+    }
+}

@@ -1,0 +1,55 @@
+package dev.longboat.optimistic;
+
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Reads a span in pages that grow, and holds no cursor between them. Confined to one thread.
+final class Pager {
+    private static final int KEYS_FIRST = 128;
+    private static final int KEYS_MAX = 4096;
+    private static final int GROWTH = 4;
+    private static final int BYTES_ENOUGH = 4 << 20;
+
+    private final boolean reverse;
+    private final boolean keysOnly;
+    private Span rest;
+    private boolean hasMore;
+    private int pageKeys = KEYS_FIRST;
+
+    Pager(Span span, boolean reverse, boolean keysOnly) {
+        this.rest = span;
+        this.hasMore = !span.isEmpty();
+        this.reverse = reverse;
+        this.keysOnly = keysOnly;
+    }
+
+    boolean hasMore() {
+        return hasMore;
+    }
+
+    /// Reads the next page, which is empty only at the end.
+    ///
+    /// @param wanted the most keys that the caller will still use
+    /// @param hidden the most keys that it will skip
+    <P> List<P> next(Backend<P> backend, long wanted, int hidden) {
+        int limit = (int) Math.min(wanted, pageKeys) + Math.min(hidden, pageKeys);
+        List<P> page = new ArrayList<>();
+        long bytes = 0;
+        try (Stream<P> stream = backend.range(rest, reverse, keysOnly, limit)) {
+            Iterator<P> pairs = stream.iterator();
+            while (bytes < BYTES_ENOUGH && pairs.hasNext()) {
+                page.add(pairs.next());
+                bytes += keysOnly ? 0 : backend.version(page.getLast()).valueBytes();
+            }
+        }
+        boolean full = bytes >= BYTES_ENOUGH;
+        pageKeys = full ? page.size() : Math.min(pageKeys * GROWTH, KEYS_MAX);
+        if (!page.isEmpty()) {
+            rest = rest.beyond(backend.version(page.getLast()).key(), reverse);
+        }
+        hasMore = (full || page.size() == limit) && !rest.isEmpty();
+        return page;
+    }
+}

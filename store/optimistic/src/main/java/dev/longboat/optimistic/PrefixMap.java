@@ -1,0 +1,344 @@
+package dev.longboat.optimistic;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.longboat.concurrent.StoreMap;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.AbstractMap;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// A [Selection] of keys as a map. Every change but `clear` is a transaction. Immutable.
+final class PrefixMap<P, K, V> extends AbstractMap<K, V> implements StoreMap<K, V> {
+    private static final int BATCH_KEYS_MAX = 1000;
+    private static final int BATCH_BYTES_MAX = 1 << 20;
+
+    private final Waiters<P> waiters;
+    private final MapLayout<K, V> layout;
+    private final Selection<P> selection;
+
+    PrefixMap(Waiters<P> waiters, MapLayout<K, V> layout, Selection<P> selection) {
+        this.waiters = waiters;
+        this.layout = layout;
+        this.selection = selection;
+    }
+
+    @Override
+    public @Nullable V get(Object key) {
+        byte[] stored = layout.encodeKey(key);
+        byte[] value = selection.get(stored);
+        return value == null ? null : layout.decodeValue(stored, value);
+    }
+
+    @Override
+    public boolean containsKey(Object key) {
+        return selection.get(layout.encodeKey(key)) != null;
+    }
+
+    @Override
+    public boolean containsValue(Object value) {
+        return values().stream().anyMatch(stored -> layout.isSame(stored, value));
+    }
+
+    @Override
+    public int size() {
+        return Math.clamp(selection.count(), 0, Integer.MAX_VALUE);
+    }
+
+    @Override
+    public boolean isEmpty() {
+        return !selection.rows(true, 1).hasNext();
+    }
+
+    @Override
+    public Optional<Entry<K, V>> first() {
+        Iterator<Selection.Row> rows = selection.rows(false, 1);
+        return (rows.hasNext() ? Optional.of(rows.next()) : Optional.<Selection.Row>empty())
+                .map(row -> Map.entry(layout.decodeKey(row.key()), layout.decodeValue(row.key(), row.value())));
+    }
+
+    @Override
+    public void set(K key, V value) {
+        write(List.of(putOf(key, value, 0)));
+    }
+
+    @Override
+    public void set(K key, V value, Duration ttl) {
+        if (ttl.compareTo(Duration.ofMillis(1)) < 0) {
+            throw new IllegalArgumentException("a time to live is at least 1 ms, not " + ttl);
+        }
+        write(List.of(putOf(key, value, TimeUnit.MILLISECONDS.convert(ttl))));
+    }
+
+    @Override
+    public void putAll(Map<? extends K, ? extends V> entries) {
+        List<Write> batch = new ArrayList<>();
+        long bytes = 0;
+        for (Entry<? extends K, ? extends V> entry : entries.entrySet()) {
+            Write.Put put = putOf(entry.getKey(), entry.getValue(), 0);
+            long putBytes = (long) put.key().length + put.value().length;
+            if (batch.size() == BATCH_KEYS_MAX || bytes + putBytes > BATCH_BYTES_MAX) {
+                write(batch);
+                batch.clear();
+                bytes = 0;
+            }
+            batch.add(put);
+            bytes += putBytes;
+        }
+        write(batch);
+    }
+
+    private Write.Put putOf(K key, V value, long ttlMillis) {
+        return new Write.Put(inRange(layout.encodeKey(key)), layout.encodeValue(value), 0, ttlMillis);
+    }
+
+    private byte[] inRange(byte[] key) {
+        if (!selection.span().contains(key)) {
+            throw new IllegalArgumentException("the key " + layout.shown(key) + " is outside this view of the map");
+        }
+        return key;
+    }
+
+    void write(List<? extends Write> writes) {
+        selection.change(attempt -> {
+            writes.forEach(attempt::write);
+            return true;
+        });
+    }
+
+    @Override
+    public @Nullable V put(K key, V value) {
+        Write.Put put = putOf(key, value, 0);
+        return edit(key, slot -> {
+                    slot.attempt.write(put);
+                    return slot.value();
+                })
+                .orElse(null);
+    }
+
+    @Override
+    public @Nullable V putIfAbsent(K key, V value) {
+        requireNonNull(value, "the value is null");
+        return edit(key, slot -> {
+                    slot.setIf(!slot.exists(), value);
+                    return slot.value();
+                })
+                .orElse(null);
+    }
+
+    @Override
+    public @Nullable V replace(K key, V value) {
+        return replaceIfPresent(key, requireNonNull(value, "the value is null"));
+    }
+
+    @Override
+    public boolean replace(K key, V expected, V value) {
+        requireNonNull(value, "the value is null");
+        return edit(key, slot -> slot.setIf(slot.holds(expected), value));
+    }
+
+    @Override
+    public @Nullable V remove(Object key) {
+        return replaceIfPresent(key, null);
+    }
+
+    @Override
+    public boolean remove(Object key, Object expected) {
+        return edit(key, slot -> slot.setIf(slot.holds(expected), null));
+    }
+
+    private @Nullable V replaceIfPresent(Object key, @Nullable V value) {
+        return edit(key, slot -> {
+                    slot.setIf(slot.exists(), value);
+                    return slot.value();
+                })
+                .orElse(null);
+    }
+
+    /// Removes a key without decoding its value, and returns whether it existed.
+    boolean removeKey(Object key) {
+        return edit(key, slot -> slot.setIf(slot.exists(), null));
+    }
+
+    @Override
+    public @Nullable V compute(K key, BiFunction<? super K, ? super @Nullable V, ? extends @Nullable V> function) {
+        return edit(key, slot -> slot.set(function.apply(key, slot.value().orElse(null))))
+                .orElse(null);
+    }
+
+    @Override
+    public @Nullable V computeIfAbsent(K key, Function<? super K, ? extends @Nullable V> function) {
+        requireNonNull(function);
+        selection.requireWritable();
+        V found = get(key); // Readers of a cached value need not take turns.
+        return found != null
+                ? found
+                : edit(key, slot -> slot.exists() ? slot.value() : slot.set(function.apply(key)))
+                        .orElse(null);
+    }
+
+    @Override
+    public @Nullable V computeIfPresent(K key, BiFunction<? super K, ? super V, ? extends @Nullable V> function) {
+        requireNonNull(function);
+        return edit(key, slot -> slot.value().flatMap(old -> slot.set(function.apply(key, old))))
+                .orElse(null);
+    }
+
+    @Override
+    public @Nullable V merge(K key, V value, BiFunction<? super V, ? super V, ? extends @Nullable V> function) {
+        requireNonNull(value, "the value is null");
+        requireNonNull(function);
+        return edit(
+                        key,
+                        slot -> slot.set(
+                                slot.exists() ? function.apply(slot.value().orElseThrow(), value) : value))
+                .orElse(null);
+    }
+
+    @Override
+    public void replaceAll(BiFunction<? super K, ? super V, ? extends V> function) {
+        requireNonNull(function);
+        for (K key : keySet()) {
+            computeIfPresent(key, (same, old) -> requireNonNull(function.apply(key, old), "the value is null"));
+        }
+    }
+
+    @Override
+    public void clear() {
+        selection.clear();
+    }
+
+    private <T> T edit(Object key, Function<Slot, T> function) {
+        byte[] stored = layout.encodeKey(key);
+        return selection.change(attempt -> function.apply(new Slot(attempt, stored)));
+    }
+
+    /// A key that an attempt has read in order to change it. Confined to the attempt's thread.
+    private final class Slot {
+        private final Attempt<P> attempt;
+        private final byte[] key;
+        private final Optional<P> old;
+        private final @Nullable Write buffered;
+
+        Slot(Attempt<P> attempt, byte[] key) {
+            this.attempt = attempt;
+            this.key = key;
+            this.old = selection.span().contains(key) ? attempt.getForUpdate(key) : Optional.empty();
+            this.buffered = attempt.writes().get(key);
+        }
+
+        boolean exists() {
+            return old.isPresent();
+        }
+
+        /// Returns the value before the change.
+        Optional<V> value() {
+            return old.map(pair -> layout.decodeValue(key, attempt.backend().value(pair)));
+        }
+
+        boolean holds(Object expected) {
+            return value().filter(stored -> layout.isSame(stored, expected)).isPresent();
+        }
+
+        boolean setIf(boolean condition, @Nullable V value) {
+            if (condition) {
+                set(value);
+            }
+            return condition;
+        }
+
+        /// Stores a value with the lease of the old one, and returns it. Null removes the key.
+        Optional<V> set(@Nullable V value) {
+            if (!Objects.equals(buffered, attempt.writes().get(key))) {
+                throw new IllegalStateException(
+                        "the function that computes " + layout.shown(key) + " has itself changed that key");
+            } else if (value != null) {
+                attempt.replace(inRange(key), old, layout.encodeValue(value));
+            } else if (exists()) {
+                attempt.write(new Write.Delete(key));
+            }
+            return Optional.ofNullable(value);
+        }
+    }
+
+    @Override
+    public Optional<Entry<K, V>> takeFirst() {
+        return selection.change(attempt ->
+                attempt.take(selection.span(), selection.reverse()).map(pair -> layout.entry(attempt.backend(), pair)));
+    }
+
+    @Override
+    public Optional<Entry<K, V>> takeFirst(Duration timeout, Consumer<? super Entry<K, V>> action)
+            throws InterruptedException {
+        selection.requireWritable();
+        return waiters.take(selection.span(), selection.reverse(), timeout, (backend, pair) -> {
+            Entry<K, V> entry = layout.entry(backend, pair);
+            action.accept(entry);
+            return entry;
+        });
+    }
+
+    @Override
+    public StoreMap<K, V> from(K key) {
+        return showing(selection.within(selection.span().startingAt(layout.encodeKey(key))));
+    }
+
+    @Override
+    public StoreMap<K, V> below(K key) {
+        return showing(selection.within(selection.span().endingBefore(layout.encodeKey(key))));
+    }
+
+    @Override
+    public StoreMap<K, V> reversed() {
+        return showing(selection.reversed());
+    }
+
+    @Override
+    public StoreMap<K, V> asOf(long revision) {
+        if (revision < 1) {
+            throw new IllegalArgumentException("revisions begin at 1, not at " + revision);
+        }
+        return showing(selection.at(revision));
+    }
+
+    @Override
+    public StoreMap<K, V> asOf(Instant time) {
+        return asOf(selection.port().revisionAt(time));
+    }
+
+    @Override
+    public StoreMap<K, V> snapshot() {
+        return showing(selection.pinned());
+    }
+
+    private StoreMap<K, V> showing(Selection<P> other) {
+        return new PrefixMap<>(waiters, layout, other);
+    }
+
+    @Override
+    public Set<K> keySet() {
+        return new MapViews<>(this, layout, selection).new Keys();
+    }
+
+    @Override
+    public Collection<V> values() {
+        return new MapViews<>(this, layout, selection).new Values();
+    }
+
+    @Override
+    public Set<Entry<K, V>> entrySet() {
+        return new MapViews<>(this, layout, selection).new Entries();
+    }
+}

@@ -1,0 +1,117 @@
+package dev.longboat.optimistic;
+
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/// The threads of one store or client that wait for a lock or for the head of a queue. Safe for
+/// concurrent use.
+///
+/// A waiter tries, watches from the revision of that try, and tries again after a change, so it
+/// misses nothing (OC5). Those that want the same keys stand in a line, and only the first does
+/// this. So any number of threads cost the store one watch, and a change wakes one of them.
+final class Waiters<P> {
+    private final StorePort<P> port;
+    private final Map<List<ByteBuffer>, Line> lines = new ConcurrentHashMap<>();
+
+    private record Line(Semaphore head, int length) {}
+
+    /// What a try has got, or else the revision at which there was nothing to get.
+    record Try<T>(Optional<T> result, long revision) {
+        static <T> Try<T> got(T result) {
+            return new Try<>(Optional.of(result), 0);
+        }
+
+        static <T> Try<T> missedAt(long revision) {
+            return new Try<>(Optional.empty(), revision);
+        }
+    }
+
+    Waiters(StorePort<P> port) {
+        this.port = port;
+    }
+
+    /// Deletes the first key of a span as soon as there is one.
+    ///
+    /// @param action makes the result, in the same transaction
+    <T> Optional<T> take(Span span, boolean reverse, Duration timeout, BiFunction<Backend<P>, P, T> action)
+            throws InterruptedException {
+        if (span.isEmpty()) {
+            return Optional.empty();
+        }
+        Function<Attempt<P>, Try<T>> taking = attempt -> attempt.take(span, reverse)
+                .map(pair -> Try.got(action.apply(attempt.backend(), pair)))
+                .orElseGet(() -> Try.missedAt(attempt.backend().revision()));
+        return await(
+                span,
+                timeout,
+                () -> port.transactor()
+                        .run(port.uninterruptibleBackend(), taking)
+                        .value());
+    }
+
+    /// Tries at least once, and again whenever the span has changed, until the timeout.
+    <T> Optional<T> await(Span span, Duration timeout, Supplier<Try<T>> trying) throws InterruptedException {
+        if (port.transactor().isRunning()) {
+            throw new IllegalStateException("a transaction sees one revision and may run again, so it cannot wait:"
+                    + " take a lock before it, and use takeFirst without a timeout in it");
+        }
+        Countdown countdown = new Countdown(timeout);
+        List<ByteBuffer> name = List.of(ByteBuffer.wrap(span.from()), ByteBuffer.wrap(span.to()));
+        Semaphore head = join(name);
+        boolean isFirst = false;
+        try {
+            isFirst = head.tryAcquire(countdown.leftNanos(), TimeUnit.NANOSECONDS);
+            return repeat(span, countdown, trying);
+        } finally {
+            if (isFirst) {
+                head.release();
+            }
+            lines.computeIfPresent(name, (same, line) -> line.length() == 1 ? null : new Line(head, line.length() - 1));
+        }
+    }
+
+    private Semaphore join(List<ByteBuffer> name) {
+        Line alone = new Line(new Semaphore(1, true), 1);
+        return lines.merge(name, alone, (line, added) -> new Line(line.head(), line.length() + 1))
+                .head();
+    }
+
+    private <T> Optional<T> repeat(Span span, Countdown countdown, Supplier<Try<T>> trying)
+            throws InterruptedException {
+        while (!Thread.interrupted()) {
+            try {
+                Try<T> tried = trying.get();
+                if (tried.result().isPresent() || countdown.isOver()) {
+                    return tried.result();
+                }
+                awaitChange(span, tried.revision(), countdown);
+            } catch (RuntimeException e) {
+                StorePort.FailureKind kind = port.kindOf(e);
+                boolean isInterrupt = kind == StorePort.FailureKind.ABORTED
+                        && Thread.currentThread().isInterrupted();
+                if (!isInterrupt && (kind != StorePort.FailureKind.CONFLICT || countdown.isOver())) {
+                    throw e;
+                }
+            }
+        }
+        throw new InterruptedException("interrupted while waiting; nothing was taken");
+    }
+
+    /// A watch fails if its history is trimmed, or the store is gone. The next try tells which.
+    private void awaitChange(Span span, long revision, Countdown countdown) throws InterruptedException {
+        try {
+            port.awaitChange(span, revision, countdown);
+        } catch (RuntimeException e) {
+            countdown.pause();
+        }
+    }
+}

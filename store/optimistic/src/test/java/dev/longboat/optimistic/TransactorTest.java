@@ -1,0 +1,121 @@
+package dev.longboat.optimistic;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.longboat.concurrent.Codec;
+import dev.longboat.concurrent.StoreMap;
+import dev.longboat.concurrent.TypedStore;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// When a function runs again, and what it sees.
+final class TransactorTest {
+    private final MemoryPort port = new MemoryPort();
+    private final TypedStore store = new Structures<>(port);
+    private final StoreMap<String, String> map = store.map("m/", Codec.TEXT, Codec.TEXT);
+    private final AtomicInteger runs = new AtomicInteger();
+
+    private void putPastTheTransaction(String key) {
+        port.rivalPuts(key, "stray");
+        port.transactor().noteWrite(() -> Stream.of(Span.only(key.getBytes(UTF_8))));
+    }
+
+    /// OC1, with more keys than a page has.
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void viewsOfAMap_equalThoseOfASortedMap_insideAndOutside(long seed) {
+        Random random = new Random(seed);
+        NavigableMap<String, String> model = new TreeMap<>();
+        Runnable comparing = () -> {
+            String bound = "" + random.nextInt(999);
+            assertThat(map.from(bound).toString())
+                    .isEqualTo(model.tailMap(bound).toString());
+            assertThat(map.below(bound).reversed().toString())
+                    .isEqualTo(model.headMap(bound, false).descendingMap().toString());
+            assertThat(map.size()).isEqualTo(model.size());
+        };
+        for (int round = 0; round < 5; round++) {
+            store.atomically(() -> {
+                random.ints(300, 0, 999)
+                        .forEach(key -> assertThat(map.merge("" + key, "x", String::concat))
+                                .isEqualTo(model.merge("" + key, "x", String::concat)));
+                random.ints(100, 0, 999)
+                        .forEach(key -> assertThat(map.remove("" + key)).isEqualTo(model.remove("" + key)));
+                comparing.run();
+            });
+            comparing.run();
+        }
+    }
+
+    /// OC2. Writes of the own thread that have caused no conflict change nothing about that.
+    @Test
+    void rivalsWrite_runsTheFunctionAgain() {
+        store.atomically(() -> {
+            putPastTheTransaction("m/early");
+            map.set("seen", map.keySet().toString());
+            putPastTheTransaction("log");
+            if (runs.incrementAndGet() == 1) {
+                port.rivalPuts("m/rival", "");
+            }
+        });
+        assertThat(runs).hasValue(2);
+        assertThat(map.get("seen")).isEqualTo("[early, rival]");
+    }
+
+    /// OC4, for a key that is read before the write, one that is read after it, and a range.
+    @ParameterizedTest
+    @ValueSource(strings = {"m/a", "m/b", "m/z"})
+    void ownWrite_endsTheTransactionAtOnce(String key) {
+        assertThatThrownBy(() -> store.atomically(() -> {
+                    runs.incrementAndGet();
+                    map.put("a", "lost");
+                    putPastTheTransaction(key);
+                    map.put("b", "" + map.from("x").size());
+                }))
+                .hasMessageContaining("That write stays");
+        assertThat(runs).hasValue(1);
+        assertThat(map.values()).containsExactly("stray");
+    }
+
+    /// OC3.
+    @Test
+    void unknownOutcome_isNotRepeated() {
+        port.losesNextResponse.set(true);
+        assertThatThrownBy(() -> map.merge("a", "x", String::concat)).hasMessage("no response");
+        assertThat(map.get("a")).isEqualTo("x");
+    }
+
+    @Test
+    void nestedFunctionThatThrows_losesOnlyItsOwnWrites() {
+        store.atomically(() -> {
+            map.set("a", "outer");
+            assertThatThrownBy(() -> map.compute("c", (_, _) -> {
+                        map.remove("a");
+                        map.set("b", "inner");
+                        return map.put("c", "recursive");
+                    }))
+                    .hasMessageContaining("has itself changed that key");
+        });
+        assertThat(map).isEqualTo(Map.of("a", "outer"));
+    }
+
+    @Test
+    void removeIf_sparesAValueThatHasChangedSinceItsTest() {
+        map.set("a", "expired");
+        assertThat(map.values().removeIf(_ -> {
+                    port.rivalPuts("m/a", "renewed");
+                    return true;
+                }))
+                .isFalse();
+        assertThat(map.get("a")).isEqualTo("renewed");
+    }
+}

@@ -1,0 +1,84 @@
+package dev.longboat.optimistic;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longboat.concurrent.Codec;
+import dev.longboat.concurrent.FencedLock;
+import dev.longboat.concurrent.StoreMap;
+import dev.longboat.concurrent.TypedStore;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/// Queues (OC5) and locks (OC6) at the moments that a real store seldom shows.
+final class WaitersTest {
+    private static final Duration HANG = Duration.ofMinutes(5);
+
+    private final MemoryPort port = new MemoryPort();
+    private final TypedStore store = new Structures<>(port);
+    private final StoreMap<String, String> map = store.map("m/", Codec.TEXT, Codec.TEXT);
+
+    @Test
+    void putBetweenTheTryAndTheWatch_isNotMissed() throws InterruptedException {
+        port.beforeWatch = () -> port.rivalPuts("m/a", "job");
+        assertThat(map.takeFirst(Countdown.ENDLESS)).contains(Map.entry("a", "job"));
+    }
+
+    @Test
+    void emptyQueue_isReadOnlyAtBothEndsOfTheWait() throws InterruptedException {
+        assertThat(map.takeFirst(Duration.ofMillis(200))).isEmpty();
+        assertThat(port.reads).hasValueBetween(1, 2);
+    }
+
+    @Test
+    void manyWaiters_shareOneWatch_andAPutWakesOne() throws Exception {
+        List<Future<Optional<Map.Entry<String, String>>>> taken = new ArrayList<>();
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            IntStream.range(0, 20).forEach(_ -> taken.add(threads.submit(() -> map.takeFirst(HANG))));
+            for (int i = 0; i < 20; i++) {
+                port.watches.acquire();
+                port.rivalPuts("m/" + i, "");
+            }
+        }
+        assertThat(taken).map(each -> each.get().orElseThrow().getKey()).doesNotHaveDuplicates();
+        assertThat(port.reads).hasValue(40);
+    }
+
+    @Test
+    void claimWithoutAResponse_isTakenBack_andMadeAnew() throws InterruptedException {
+        port.losesNextResponse.set(true);
+        try (FencedLock lock = store.tryLock("m/l", Duration.ZERO).orElseThrow()) {
+            lock.requireHeld();
+            assertThat(lock.token()).as("after a put and its end").isEqualTo(4);
+        }
+        assertThat(map).isEmpty();
+    }
+
+    @Test
+    void lock_whoseWatchFails_stillNoticesItsLoss() throws InterruptedException {
+        port.beforeWatch = () -> {
+            throw new IllegalStateException("the history is trimmed");
+        };
+        try (FencedLock lock = store.lock("m/l")) {
+            port.rivalPuts("m/l", "rival");
+            assertThat(lock.lost()).succeedsWithin(HANG);
+        }
+        assertThat(map.get("l")).isEqualTo("rival");
+    }
+
+    @Test
+    void lock_whoseLeaseIsNotRenewed_isLost() throws InterruptedException {
+        try (FencedLock lock = store.lock("l")) {
+            port.leaseLoss.complete("no leader");
+            assertThat(lock.isHeld()).isFalse();
+            assertThat(lock.lost().join()).hasMessage("the lock l is lost: no leader");
+        }
+    }
+}
