@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.longboat.api.Key;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
+import dev.longboat.concurrent.FencedLock;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.proto.v1.LongboatGrpc;
 import java.io.IOException;
@@ -13,8 +14,10 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -281,6 +284,22 @@ final class KeyVerbsTest {
                 CompletableFuture.supplyAsync(() -> served.lbclient("lock", "l", "--", "true"));
         served.store().delete(Key.of("l"));
         assertThat(waiting.join()).isZero();
+    }
+
+    @Test
+    void lock_andThatOfAJavaProgram_excludeEachOther() throws Exception {
+        try (FencedLock _ = served.store().lock("l")) {
+            assertThat(served.lbclient("lock", "l", "--no-wait", "--", "true")).isEqualTo(5);
+        }
+        String script = "touch " + file + "; while [ -e " + file + " ]; do sleep 0.05; done";
+        var code = CompletableFuture.supplyAsync(() -> served.lbclient("lock", "l", "--", "sh", "-c", script));
+        await().forever().until(() -> Files.exists(file));
+        Optional<FencedLock> meanwhile = served.store().tryLock("l", Duration.ZERO);
+        Files.delete(file);
+
+        assertThat(meanwhile).isEmpty();
+        served.store().lock("l").close();
+        assertThat(code.join()).isZero();
     }
 
     @Test

@@ -7,24 +7,14 @@ import dev.longboat.cli.process.ShutdownGuard;
 import dev.longboat.cli.process.Watchdog;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
-import dev.longboat.cli.verbs.keys.SwapResult;
 import dev.longboat.cli.verbs.options.LifetimeOptions;
-import dev.longboat.client.Commit;
-import dev.longboat.client.Condition;
-import dev.longboat.client.KeptLease;
-import dev.longboat.client.Key;
-import dev.longboat.client.KeyRange;
-import dev.longboat.client.KeyVersion;
 import dev.longboat.client.LongboatException;
-import dev.longboat.client.Operation;
-import dev.longboat.client.Transaction;
-import dev.longboat.client.Value;
-import dev.longboat.client.Watch;
-import dev.longboat.client.WatchEvent;
-import dev.longboat.client.WatchQuery;
+import dev.longboat.concurrent.FencedLock;
+import dev.longboat.concurrent.LockLostException;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -75,67 +65,60 @@ public final class LockVerb implements Verb {
 
     @Override
     public ExitStatus run(Call call) throws IOException {
-        Key lock = call.key(name);
+        byte[] key = call.key(name).bytes();
         Duration time = LifetimeOptions.time("--ttl", ttl);
-        while (true) {
-            long revision;
-            try (ShutdownGuard _ = new ShutdownGuard();
-                    KeptLease lease = call.client().keepLease(time)) {
-                try {
-                    Commit claimed = call.client().commit(claim(lock, lease));
-                    Optional<KeyVersion> held = SwapResult.of(claimed);
-                    if (held.isPresent()) {
-                        ExitStatus ended = runHolding(call, lease, held.get());
-                        release(call, lease);
-                        return ended;
-                    }
-                    revision = claimed.revision();
-                } catch (LongboatException.OutcomeUnknown unknown) {
-                    if (Thread.currentThread().isInterrupted()) {
-                        throw unknown;
-                    }
-                    continue; // Closing the lease takes the claim back, so it can be made anew.
-                } finally {
-                    boolean _ = Thread.interrupted(); // An interrupted thread could not release the lock.
-                }
-            }
-            if (noWait) {
+        Duration timeout = noWait ? Duration.ZERO : ChronoUnit.FOREVER.getDuration();
+        try (ShutdownGuard _ = new ShutdownGuard()) {
+            Optional<FencedLock> lock = call.client().tryLock(key, timeout, time);
+            if (lock.isEmpty()) {
                 call.say("somebody else has the lock; the command was not run");
                 return ExitCode.EXHAUSTED;
             }
-            awaitEnd(call, lock, revision);
+            try {
+                return runHolding(call, lock.get());
+            } finally {
+                release(call, lock.get());
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            call.say("interrupted; nothing was changed");
+            return ExitCode.UNAVAILABLE;
         }
     }
 
-    /// Returns a transaction that creates the key if it does not exist.
-    private static Transaction claim(Key lock, KeptLease lease) {
-        Value holder = Value.of("pid " + ProcessHandle.current().pid());
-        return Transaction.when(Condition.on(lock).isAbsent())
-                .then(Operation.put(lock, holder).living(lease.lifetime()));
-    }
-
-    private ExitStatus runHolding(Call call, KeptLease lease, KeyVersion held) throws IOException {
-        if (!lease.isHeld()) { // The answer may have come late.
+    private ExitStatus runHolding(Call call, FencedLock lock) throws IOException {
+        if (!lock.isHeld()) { // The answer may have come late.
             call.say("the lock was lost at once; the command was not run");
             return ExitCode.EXHAUSTED;
         }
         ChildProcess program = ChildProcess.start(
-                call.here(), command, Map.of("LONGBOAT_REVISION", Long.toString(held.revision())), input(call));
+                call.here(), command, Map.of("LONGBOAT_REVISION", Long.toString(lock.token())), input(call));
         program.feed(_ -> {}); // Ends the pipe, if there is one.
-        try (Watchdog _ = program.endWithThisProcess();
-                LockGuard guard = new LockGuard(call.client(), lease, held)) {
-            var stopped = guard.lost().thenRun(program::end);
+        try (Watchdog _ = program.endWithThisProcess()) {
+            var stopped = lock.lost().thenRun(program::end);
             ExitStatus ended = program.await();
-            if (guard.lost().isDone()) {
+            if (lock.lost().isDone()) {
                 stopped.join();
                 call.say("the lock was lost, and the command was stopped");
                 return ExitCode.EXHAUSTED;
             }
-            if (guard.isLost()) {
+            if (isLost(lock)) {
                 call.say("the lock was lost before the command ended");
                 return ExitCode.EXHAUSTED;
             }
             return ended;
+        }
+    }
+
+    /// Asks the server, because a watch may lag. Returns false if the server does not say.
+    private static boolean isLost(FencedLock lock) {
+        try {
+            lock.requireHeld();
+            return false;
+        } catch (LockLostException _) {
+            return true;
+        } catch (LongboatException _) {
+            return false;
         }
     }
 
@@ -145,25 +128,12 @@ public final class LockVerb implements Verb {
     }
 
     /// Releases the lock. If that fails, the exit code must still say how the command has ended.
-    private static void release(Call call, KeptLease lease) {
+    private static void release(Call call, FencedLock lock) {
         boolean _ = Thread.interrupted(); // An interrupted thread could not make the call.
         try {
-            lease.close();
+            lock.close();
         } catch (LongboatException e) {
             call.say("the lock could not be released, and ends by itself: %s", String.valueOf(e.getMessage()));
-        }
-    }
-
-    /// Waits until the key is deleted at a later revision than `revision`.
-    private static void awaitEnd(Call call, Key lock, long revision) {
-        WatchQuery ends = WatchQuery.of(KeyRange.only(lock))
-                .from(revision + 1)
-                .withoutPuts()
-                .withoutValues();
-        try (Watch watch = call.client().watch(ends)) {
-            while (watch.next().events().stream().noneMatch(WatchEvent.Deleted.class::isInstance)) {
-                // This batch has no delete. A watch also returns empty batches.
-            }
         }
     }
 }
