@@ -71,6 +71,11 @@ record MavenProject(Path directory, Path jdk, int release, Path repository) {
         try (InputStream pom = Objects.requireNonNull(MavenProject.class.getResourceAsStream("project.xml"))) {
             write("pom.xml", new String(pom.readAllBytes(), UTF_8).replace("@DEPENDENCIES@", dependencies));
         }
+        return build();
+    }
+
+    /// Runs `mvn package` with the pom that is there, and returns what that printed.
+    String build() throws IOException {
         ProcessBuilder maven = new ProcessBuilder(
                 Installed.program("mvn", "maven").toString(),
                 "-B",

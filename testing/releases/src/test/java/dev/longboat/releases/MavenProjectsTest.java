@@ -225,13 +225,13 @@ final class MavenProjectsTest {
                 .orElseThrow(() -> new AssertionError(page + " has no block with " + text));
     }
 
-    private static String ofRootPom(String element) throws IOException {
+    static String ofRootPom(String element) throws IOException {
         Matcher found = Pattern.compile("<" + element + ">([^<]+)<").matcher(Files.readString(ROOT.resolve("pom.xml")));
         assertThat(found.find()).as(element).isTrue();
         return found.group(1);
     }
 
-    private static Path root() {
+    static Path root() {
         Path root = Path.of("").toAbsolutePath();
         while (!Files.exists(root.resolve("mvnw"))) {
             root = Objects.requireNonNull(root.getParent(), "no mvnw above this module");
