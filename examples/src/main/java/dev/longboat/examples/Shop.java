@@ -21,7 +21,7 @@ public final class Shop {
     /// Opens the store, and runs each recipe.
     public static void run(String place, PrintStream out) {
         try (var store = Store.open(Path.of(place), StoreOptions.defaults())) {
-            // A session ends half an hour after its last use.
+            // The key ends when the store has run for half an hour since its last renewal.
             store.put("session/7f3a", "ada", Duration.ofMinutes(30));
             store.update("session/7f3a", session -> session.orElseThrow() + ", with a cart");
             out.println("logged in: " + store.renew("session/7f3a").isPresent());

@@ -105,14 +105,14 @@ final class OneVocabularyTest {
             String text = program(name)
                     .replace("$IMPORTS", imports)
                     .replace("$STORE", type.getSimpleName())
-                    .replace("$RECIPES", recipes());
+                    .replace("$RECIPES", recipes(type == Store.class ? "java(?: embedded)?" : "java"));
             all.append(output(name, text, "write", type, store));
         }
         return all.toString();
     }
 
-    private static String recipes() throws IOException {
-        return Pattern.compile("(?s)```java(.*?)```")
+    private static String recipes(String language) throws IOException {
+        return Pattern.compile("(?s)```" + language + "\n(.*?)```")
                 .matcher(Files.readString(Path.of("../docs/recipes.md")))
                 .results()
                 .map(block -> block.group(1))

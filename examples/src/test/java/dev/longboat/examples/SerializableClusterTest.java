@@ -40,7 +40,7 @@ final class SerializableClusterTest {
     /// One cluster serves both checks, because its start takes most of the time.
     @Test
     void transactions_areSerializable_betweenProcesses_andThroughAKillOfTheLeader() throws Exception {
-        try (Cluster cluster = Cluster.found(directory, launcher("dev.longboat.server.LbServer"));
+        try (Cluster cluster = Cluster.found(directory, launcher(directory, "dev.longboat.server.LbServer"));
                 LongboatClient client = LongboatClient.connect(cluster.endpoints())) {
             raceTwoProcesses(client, cluster.endpoints());
             transferThroughAKill(client, cluster.awaitWhole());
@@ -51,7 +51,8 @@ final class SerializableClusterTest {
     private void raceTwoProcesses(LongboatClient client, String endpoints) throws Exception {
         client.transact(tx -> tx.put("on-call/ada", "").put("on-call/bob", "").put("credit/ada", "1"));
         Path log = directory.resolve("rival.log");
-        Process rival = new ProcessBuilder(launcher(Rival.class.getName()).toString(), endpoints)
+        Process rival = new ProcessBuilder(
+                        launcher(directory, Rival.class.getName()).toString(), endpoints)
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
@@ -157,7 +158,7 @@ final class SerializableClusterTest {
     }
 
     /// Writes a script that runs a class of this build.
-    private Path launcher(String mainClass) throws IOException {
+    static Path launcher(Path directory, String mainClass) throws IOException {
         Path script = Files.writeString(directory.resolve(mainClass), """
                 #!/bin/sh
                 LB_MEMORY=16MiB exec '%s/bin/java' -Xmx256m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp '%s' '%s' "$@"

@@ -1,0 +1,98 @@
+package dev.longboat.examples;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.Operation;
+import dev.longboat.api.StoreClosedException;
+import dev.longboat.api.Sweep;
+import dev.longboat.api.Transaction;
+import dev.longboat.concurrent.FencedLock;
+import dev.longboat.concurrent.TypedStore;
+import dev.longboat.engine.Store;
+import dev.longboat.engine.StoreOptions;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.FutureTask;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Maps, locks and queues on the engine.
+final class EmbeddedTypedStoreTest extends TypedStoreContract {
+    private final Store store;
+
+    EmbeddedTypedStoreTest(@TempDir Path directory) {
+        store = open(directory);
+    }
+
+    private static Store open(Path directory) {
+        return Store.open(
+                directory,
+                StoreOptions.builder().memoryBytes(32 << 20).ballastBytes(0).build());
+    }
+
+    @AfterAll
+    void close() {
+        store.close();
+    }
+
+    @Override
+    TypedStore store() {
+        return store;
+    }
+
+    @Override
+    Map<String, Consumer<String>> plainWrites() {
+        return Map.of(
+                "increment",
+                key -> store.increment(key, -1),
+                "put",
+                key -> store.put(key, "999"),
+                "putAll",
+                key -> store.putAll(List.of(Operation.put(key, "999"))),
+                "delete",
+                key -> store.delete(key),
+                "sweep",
+                key -> store.sweep(KeyRange.prefix(key), new Sweep.Delete()),
+                "revert",
+                key -> store.revert(KeyRange.prefix(key), 1),
+                "deleteAsync",
+                key -> store.deleteAsync(Key.of(key)).join(),
+                "sequence commit",
+                key -> store.sequence()
+                        .commit(Transaction.of(Operation.delete(key)))
+                        .join());
+    }
+
+    @Override
+    void transactAfterPut(String key, Runnable block) {
+        store.transact(tx -> {
+            tx.put(key, "");
+            block.run();
+        });
+    }
+
+    @Override
+    boolean expires(String key) {
+        return store.renew(key).isPresent();
+    }
+
+    @Test
+    @Tag("ci")
+    void closeOfTheStore_endsWaits_andLosesLocks(@TempDir Path directory) throws InterruptedException {
+        Store other = open(directory);
+        try (FencedLock lock = other.lock("l")) {
+            var taking = new FutureTask<>(() -> other.takeFirst("job/", HANG));
+            Thread.startVirtualThread(taking);
+            other.close();
+            assertThatThrownBy(taking::get).hasCauseInstanceOf(StoreClosedException.class);
+            assertThat(lock.lost().join()).hasMessageContaining("the store is closed");
+        }
+    }
+}
