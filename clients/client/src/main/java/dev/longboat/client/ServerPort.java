@@ -70,11 +70,13 @@ final class ServerPort implements StorePort<KeyValue> {
     public boolean awaitChange(Span span, long revision, Countdown timeout) throws InterruptedException {
         WatchQuery query =
                 WatchQuery.of(ServerBackend.keys(span)).from(revision + 1).withoutValues();
-        return WaitDriver.within(timeout.leftNanos(), () -> firstChange(query)).isPresent();
+        return WaitDriver.within(timeout.leftNanos(), () -> firstChange(query, timeout))
+                .isPresent();
     }
 
-    private WatchEvent firstChange(WatchQuery query) {
-        try (Watch watch = client.watch(query)) {
+    /// Only a wait that has an end of its own outlasts any outage.
+    private WatchEvent firstChange(WatchQuery query, Countdown timeout) {
+        try (Watch watch = timeout.isEndless() ? client.watch(query) : client.watchForever(query)) {
             List<WatchEvent> events = List.of();
             while (events.isEmpty()) {
                 events = watch.next().events();

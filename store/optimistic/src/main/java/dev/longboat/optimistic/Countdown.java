@@ -21,6 +21,10 @@ public final class Countdown {
         return Math.max(0, timeoutNanos - (CLOCK.nanos() - beganNanos));
     }
 
+    public boolean isEndless() {
+        return timeoutNanos == Long.MAX_VALUE;
+    }
+
     public boolean isOver() {
         return leftNanos() == 0;
     }
