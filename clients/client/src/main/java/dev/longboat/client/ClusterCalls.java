@@ -3,9 +3,12 @@ package dev.longboat.client;
 import dev.longboat.proto.v1.ClusterChange;
 import dev.longboat.proto.v1.ClusterGrpc;
 import dev.longboat.proto.v1.ClusterStatusRequest;
+import dev.longboat.proto.v1.CompareReplicasRequest;
 import dev.longboat.proto.v1.DescribeNodeRequest;
+import dev.longboat.proto.v1.NodeHash;
 import dev.longboat.proto.v1.VacuumRequest;
 import java.util.List;
+import java.util.OptionalLong;
 
 /// The calls that tell how a cluster is, and change its members or its leader. A single server
 /// answers as a cluster of one. Safe for concurrent use.
@@ -124,6 +127,36 @@ public final class ClusterCalls {
                     case FAILED -> NodeVacuum.State.FAILED;
                 },
                 wire.getBytesLeft(),
+                wire.getDetail());
+    }
+
+    /// Has every node hash its keys and values at one revision, and compares the hashes. Call it
+    /// again with the same id until the result is done. It needs the right `ADMIN` on all keys.
+    ///
+    /// @param id a new random number for each comparison, but not 0
+    public ReplicaComparison compare(long id) {
+        return calls.run(new UnaryCall<>(
+                ClusterGrpc.getCompareReplicasMethod(),
+                Effect.READ,
+                CompareReplicasRequest.newBuilder().setId(id).build(),
+                wire -> new ReplicaComparison(
+                        wire.getDone(),
+                        wire.getRevision(),
+                        wire.getVerdict(),
+                        wire.getNodesList().stream().map(ClusterCalls::compared).toList())));
+    }
+
+    private static ReplicaComparison.ComparedNode compared(NodeHash wire) {
+        return new ReplicaComparison.ComparedNode(
+                wire.getName(),
+                switch (wire.getState()) {
+                    case NOT_COMPARED, UNRECOGNIZED -> ReplicaComparison.Agreement.NOT_COMPARED;
+                    case RUNNING -> ReplicaComparison.Agreement.RUNNING;
+                    case AGREES -> ReplicaComparison.Agreement.AGREES;
+                    case DIFFERS -> ReplicaComparison.Agreement.DIFFERS;
+                },
+                wire.hasHash() ? OptionalLong.of(Integer.toUnsignedLong(wire.getHash())) : OptionalLong.empty(),
+                wire.getBytesRead(),
                 wire.getDetail());
     }
 

@@ -92,6 +92,7 @@ final class AdmissionPolicy {
         return members.learners().contains(other.id())
                 && !other.id().isFront()
                 && other.state().getReady()
+                && DamageRules.mayBePromoted(other.state())
                 && !other.contact().staysLearner()
                 && members.voters().size() < Members.VOTERS_MAX;
     }

@@ -9,10 +9,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Judges a cluster by what its nodes have said. Fronts come and go, so they are listed and not
-/// judged. Immutable; holds no state.
+/// Judges a cluster by what its nodes have said. Fronts come and go, so only their damage counts.
+/// Immutable; holds no state.
 final class ClusterHealth {
     private ClusterHealth() {}
 
@@ -23,7 +24,7 @@ final class ClusterHealth {
     static ClusterStatus of(KnownPeers knownPeers, NodeState own, List<NodeState> answers, boolean isLeadConfirmed) {
         List<NodeState> heard = Stream.concat(Stream.of(own), answers.stream()).toList();
         Optional<NodeState> witness = heard.stream()
-                .filter(NodeState::getReady)
+                .filter(state -> state.getReady() || state.getDamage().getSidelined())
                 .max(Comparator.comparingLong(NodeState::getTerm)
                         .thenComparing(state -> state.getRole() == NodeState.Role.LEADER));
         long applied = witness.map(NodeState::getAppliedIndex).orElse(0L);
@@ -69,7 +70,20 @@ final class ClusterHealth {
 
     /// A stalled node is ready while it lacks no committed entry, but writes cannot count on it.
     private static String troubleOf(NodeState node) {
-        return node.getReady() && node.getStalled() ? node.getName() + " has no room on its disk." : node.getTrouble();
+        String own =
+                node.getReady() && node.getStalled() ? node.getName() + " has no room on its disk." : node.getTrouble();
+        return Stream.concat(
+                        damageOf(node).map(clause -> clause + "."),
+                        Stream.of(own)
+                                .filter(_ -> !own.isEmpty() && !node.getDamage().getSidelined()))
+                .collect(Collectors.joining(" "));
+    }
+
+    /// Returns the clauses that say what is wrong with the data of a node.
+    private static Stream<String> damageOf(NodeState node) {
+        return Stream.of(node.getDamage().getDescription(), node.getDifference())
+                .filter(clause -> !clause.isEmpty())
+                .map(clause -> node.getName() + " " + clause);
     }
 
     private static ClusterStatus.Builder judged(
@@ -84,20 +98,26 @@ final class ClusterHealth {
                     ? whyNoLeader(silent, stalled)
                     : "There is no leader: " + majority + " of the " + voters + " voters must answer, but " + answering
                             + (answering == 1 ? " does." : " do.");
-            return status.clearLeader().setHealth(ClusterStatus.Health.DOWN).setVerdict("Down. " + why);
+            String damage = nodes.stream()
+                    .flatMap(ClusterHealth::damageOf)
+                    .map(clause -> " " + clause + ".")
+                    .collect(Collectors.joining());
+            return status.clearLeader().setHealth(ClusterStatus.Health.DOWN).setVerdict("Down. " + why + damage);
         }
-        int spare = names(nodes, node -> node.getVoter() && node.getReady() && !node.getStalled())
-                        .size()
-                - majority;
-        status.setFailuresTolerated(Math.max(0, spare));
-        List<String> unready = names(nodes, node -> answers(node) && !node.getReady() && !node.getStalled());
+        int spare = names(nodes, ClusterHealth::confirmsWrites).size() - majority;
+        int sound = names(nodes, node -> confirmsWrites(node) && !DamageRules.dependsOnOthers(node))
+                .size();
+        status.setFailuresTolerated(Math.max(0, Math.min(spare, sound - 1)));
+        List<String> unready = names(
+                nodes, node -> answers(node) && !node.getReady() && !node.getStalled() && !DamageRules.isDamaged(node));
         List<String> full =
                 names(nodes, node -> node.getFull() && node.getName().equals(status.getLeader()));
         List<String> faults = Stream.of(
                         told(silent, "does not answer", "do not answer"),
                         told(unready, "is not ready", "are not ready"),
                         told(stalled, "has no room on its disk", "have no room on their disks"),
-                        full.stream().map(leader -> "the leader " + leader + " is full and refuses puts"))
+                        full.stream().map(leader -> "the leader " + leader + " is full and refuses puts"),
+                        status.getNodesList().stream().flatMap(ClusterHealth::damageOf))
                 .flatMap(Function.identity())
                 .toList();
         boolean lacksVoters = spare < 0 && nodes.stream().anyMatch(ClusterHealth::isIdleVoter);
@@ -105,8 +125,9 @@ final class ClusterHealth {
         if (faults.isEmpty()) {
             return status.setHealth(ClusterStatus.Health.HEALTHY).setVerdict("Healthy. " + outlook(spare));
         }
-        String outlook =
-                lacksVoters ? "Too few voters can confirm writes, so these may wait." : outlook(Math.max(0, spare));
+        String outlook = lacksVoters
+                ? "Too few voters can confirm writes, so these may wait."
+                : degradedOutlook(nodes, Math.max(0, spare));
         return status.setHealth(ClusterStatus.Health.DEGRADED)
                 .setVerdict("Degraded: " + String.join(", and ", faults) + ". " + outlook);
     }
@@ -114,7 +135,17 @@ final class ClusterHealth {
     /// Whether a voter answers, but confirms no writes. One that does not answer here may still
     /// answer the leader.
     private static boolean isIdleVoter(NodeState node) {
-        return node.getVoter() && answers(node) && (!node.getReady() || node.getStalled());
+        return node.getVoter() && answers(node) && !confirmsWrites(node);
+    }
+
+    private static boolean confirmsWrites(NodeState node) {
+        return node.getVoter() && (node.getReady() || node.getDamage().getSidelined()) && !node.getStalled();
+    }
+
+    private static String degradedOutlook(List<NodeState> nodes, int spare) {
+        return nodes.stream().anyMatch(DamageRules::dependsOnOthers)
+                ? "Keep the directories of the other nodes: they may have the last good copy."
+                : outlook(spare);
     }
 
     private static String whyNoLeader(List<String> silent, List<String> stalled) {

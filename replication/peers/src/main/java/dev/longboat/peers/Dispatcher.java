@@ -18,8 +18,12 @@ record Dispatcher(
         Handshaker handshaker,
         TicketIssuer ticketIssuer,
         MembershipAdmin membershipAdmin,
+        ReplicaCheck replicaCheck,
         Optional<ClusterSecret> secret)
         implements InboundConnection.Handler {
+    /// The refusal by which every release answers a question of a later one.
+    static final String UNKNOWN_QUESTION = "this node does not know the question";
+
     @Override
     public void take(NodeId from, byte[] message) {
         connectedPeers.traffic(from).receivedBytes().add(message.length);
@@ -42,7 +46,11 @@ record Dispatcher(
                     from.sender().isPresent()
                             ? answer.setVacuum(ClusterVacuum.here(nodeHealth, question.getVacuum()))
                             : answer.setRefusal("only a member may ask for a vacuum");
-                case KIND_NOT_SET -> answer.setRefusal("this node does not know the question");
+                case HASH, COMPARED ->
+                    from.sender().isPresent()
+                            ? replicaCheck.answer(question)
+                            : answer.setRefusal("only a member may compare replicas");
+                case KIND_NOT_SET -> answer.setRefusal(UNKNOWN_QUESTION);
             };
         } catch (NotLeadingException e) {
             return answer.setPerhapsChanged(e.perhapsDone());

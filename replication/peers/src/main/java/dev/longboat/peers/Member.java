@@ -12,6 +12,7 @@ import dev.longboat.grpc.RefusedException;
 import dev.longboat.proto.v1.ClusterChange;
 import dev.longboat.proto.v1.ClusterChanged;
 import dev.longboat.proto.v1.ClusterStatus;
+import dev.longboat.proto.v1.CompareReplicasResponse;
 import dev.longboat.proto.v1.NodeState;
 import dev.longboat.proto.v1.NodeVacuum;
 import dev.longboat.raft.Members;
@@ -58,6 +59,7 @@ public final class Member implements Membership, Closeable {
     private final PeerDialers dialers;
     private final TicketIssuer ticketIssuer;
     private final MembershipAdmin membershipAdmin;
+    private final ReplicaCheck replicaCheck;
     private final CompletableFuture<Node> node = new CompletableFuture<>();
     private final CompletableFuture<Void> stewarding;
     private volatile Optional<Throwable> failure = Optional.empty();
@@ -79,7 +81,13 @@ public final class Member implements Membership, Closeable {
         this.duplicateShutdown = new DuplicateShutdown(memberDirectory.disk());
         DuplicateGuard duplicateGuard = new DuplicateGuard(
                 memberDirectory.clock(), memberDirectory.randomness().nextLong() | 1);
-        this.nodeHealth = new NodeHealth(book, connectedPeers, ticketIssuer, duplicateGuard, options.version());
+        this.nodeHealth = new NodeHealth(
+                book,
+                connectedPeers,
+                ticketIssuer,
+                duplicateGuard,
+                new DifferenceFile(memberDirectory.disk()),
+                options.version());
         Handshaker handshaker = new Handshaker(
                 book,
                 nodeHealth,
@@ -92,9 +100,16 @@ public final class Member implements Membership, Closeable {
                         address, transport, handshaker, connectedPeers, duplicateGuard, memberDirectory.clock()),
                 driver);
         this.membershipAdmin = new MembershipAdmin(book, nodeHealth, connectedPeers, driver);
+        this.replicaCheck = new ReplicaCheck(memberDirectory, book, nodeHealth, connectedPeers, driver);
         transport.onDistrust(handshaker::noteDistrust);
         transport.serve(new Dispatcher(
-                nodeHealth, connectedPeers, handshaker, ticketIssuer, membershipAdmin, transport.secret()));
+                nodeHealth,
+                connectedPeers,
+                handshaker,
+                ticketIssuer,
+                membershipAdmin,
+                replicaCheck,
+                transport.secret()));
         MemberTasks memberTasks = new MemberTasks(memberDirectory, book, transport, handshaker, nodeHealth, dialers);
         ClusterJoin clusterJoin = new ClusterJoin(
                 memberDirectory,
@@ -199,11 +214,13 @@ public final class Member implements Membership, Closeable {
                 book,
                 connectedPeers,
                 new DiskSpaceCheck(options.node().store().ballastBytes()));
+        ScrubFollowUp scrubFollowUp = new ScrubFollowUp(replicaCheck);
         do {
             duplicateShutdown.check();
             try {
                 memberTasks.step();
                 leaderTasks.step(opened);
+                scrubFollowUp.step(opened);
                 statusLog.note(nodeHealth.state());
             } catch (IOException e) {
                 statusLog.note("What is known of the other nodes cannot be kept: " + e.getMessage());
@@ -326,6 +343,11 @@ public final class Member implements Membership, Closeable {
     @Override
     public CompletableFuture<List<NodeVacuum>> vacuum(long id) {
         return new ClusterVacuum(book, nodeHealth, connectedPeers, driver).askAll(id);
+    }
+
+    @Override
+    public CompareReplicasResponse compareReplicas(long id) {
+        return replicaCheck.poll(id);
     }
 
     /// A removal also withdraws the tickets that this node has issued for the name, even if it

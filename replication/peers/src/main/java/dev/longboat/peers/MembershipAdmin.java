@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /// Makes the membership changes and leadership transfers that operators ask for, at the leader. The
@@ -112,6 +113,7 @@ final class MembershipAdmin {
             throw refusal(name(learner) + " has a vote already");
         }
         requireRoom(learner);
+        refuseIf(learner, state -> !DamageRules.mayBePromoted(state), "gets no vote yet");
         reform(node, new Reform.Promote(learner));
         return name(learner) + " has a vote now.";
     }
@@ -131,6 +133,9 @@ final class MembershipAdmin {
         if (rest.stream().filter(voter -> answers(node, voter)).count() <= rest.size() / 2) {
             throw refusal("without " + name + ", no majority would answer");
         }
+        if (answers(node, member)) {
+            requireNoRepairFrom(member);
+        }
         if (!member.equals(node.id())) {
             reform(node, new Reform.Remove(member));
             return name + " has been removed. Stop it if it still runs.";
@@ -140,6 +145,34 @@ final class MembershipAdmin {
         }
         var _ = handOver(node, successor(node));
         throw NotLeadingException.before(); // This makes ask() repeat the removal at the new leader.
+    }
+
+    /// The member may have the last good copy of what another one still has to fetch.
+    private void requireNoRepairFrom(NodeId member) {
+        List<String> repairing = book.knownPeers().committed().orElseThrow().members().all().stream()
+                .filter(other -> !other.equals(member) && !other.isFront())
+                .filter(other -> state(other).filter(DamageRules::isRepairing).isPresent())
+                .map(this::name)
+                .sorted()
+                .toList();
+        if (!repairing.isEmpty()) {
+            throw refusal(Phrases.listed(repairing, "is", "are") + " repairing damage, and " + name(member)
+                    + " may have the last good copy: try again when lbclient cluster status shows no repair");
+        }
+    }
+
+    private void refuseIf(NodeId member, Predicate<NodeState> isTooDamaged, String consequence) {
+        Optional<NodeState> damaged = state(member).filter(isTooDamaged);
+        if (damaged.isPresent()) {
+            throw refusal(name(member) + " " + consequence + ", because it "
+                    + damaged.get().getDamage().getDescription());
+        }
+    }
+
+    private Optional<NodeState> state(NodeId member) {
+        return member.equals(book.knownPeers().self().id())
+                ? Optional.of(nodeHealth.state())
+                : connectedPeers.find(member).map(other -> other.peerHello().state());
     }
 
     /// A leader that takes puts does not give way to one that would refuse them.
@@ -157,6 +190,9 @@ final class MembershipAdmin {
     private String transfer(Node node, NodeId successor) {
         if (successor.equals(node.id())) {
             return name(successor) + " leads already.";
+        }
+        if (!nodeHealth.state().getDamage().getFailsCalls()) {
+            refuseIf(successor, state -> state.getDamage().getFailsCalls(), "cannot lead");
         }
         NodeId elected = handOver(node, successor);
         if (!elected.equals(successor)) {

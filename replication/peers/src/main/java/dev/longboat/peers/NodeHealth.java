@@ -20,6 +20,7 @@ final class NodeHealth {
     private final ConnectedPeers connectedPeers;
     private final TicketIssuer ticketIssuer;
     private final DuplicateGuard duplicateGuard;
+    private final DifferenceFile differenceFile;
     private final String version;
     private volatile Optional<Node> node = Optional.empty();
     private volatile String clientAddress = "";
@@ -34,12 +35,18 @@ final class NodeHealth {
             ConnectedPeers connectedPeers,
             TicketIssuer ticketIssuer,
             DuplicateGuard duplicateGuard,
+            DifferenceFile differenceFile,
             String version) {
         this.book = book;
         this.connectedPeers = connectedPeers;
         this.ticketIssuer = ticketIssuer;
         this.duplicateGuard = duplicateGuard;
+        this.differenceFile = differenceFile;
         this.version = version;
+    }
+
+    DifferenceFile differenceFile() {
+        return differenceFile;
     }
 
     /// The node, once it is open.
@@ -105,6 +112,7 @@ final class NodeHealth {
                 .setFreeBytes(freeBytes)
                 .setServerVersion(version)
                 .setFeatures(Features.SUPPORTED.bits())
+                .setDifference(differenceFile.difference(knownPeers))
                 .addAllWarnings(duplicateGuard.warnings())
                 .addAllInvited(ticketIssuer.invited());
         Optional<Node> open = node;

@@ -17,9 +17,11 @@
 ///   [MembershipAdmin] what operators ask for. The [DuplicateGuard] rejects a second process with
 ///   the id of a node, and [DuplicateShutdown] stops that process.
 /// - *Health.* [NodeHealth] and [ClusterHealth] report the state, and the [StatusLog] logs changes.
+/// - *Damage.* [DamageRules] say what a damaged node may do. A [ReplicaCheck] compares the stores:
+///   each [ReplicaHasher] hashes one, the [HashTally] judges, and a [DifferenceFile] remembers.
 ///
-/// **Files.** `PEERS`, `PEERS.lock`, `DUPLICATE` and the certificate authority (CA) in `tls`, in
-/// the directory of the node. They are described in `docs/formats/node.md`, with the frames.
+/// **Files.** `PEERS`, `PEERS.lock`, `DUPLICATE`, `DIFFERS` and the certificate authority (CA) in
+/// `tls`, in the node's directory. They are described in `docs/formats/node.md`, with the frames.
 ///
 /// **Threads.** `peers-strangers` serves connections until their hello is accepted, and
 /// `peers-loop` all others. Neither blocks. The threads `peers-N` may wait: one runs the member's
@@ -41,6 +43,7 @@
 ///   A second process with its id is rejected, and its directory does not start again.
 /// - PE8. The secret is never sent, and a proof of it is good for one side of one connection. A
 ///   node tells nothing to, and takes nothing from, a side that has not proved it.
+/// - PE9. Replicas with the same entries are never said to differ. A difference outlives restarts.
 @NullMarked
 package dev.longboat.peers;
 

@@ -6,6 +6,7 @@ import static dev.longboat.peers.Samples.N3;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.proto.v1.ClusterStatus;
+import dev.longboat.proto.v1.NodeDamage;
 import dev.longboat.proto.v1.NodeState;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -97,6 +98,46 @@ final class ClusterHealthTest {
         assertThat(ClusterHealth.of(Samples.founded(N1), own, List.of(other), false)
                         .getVerdict())
                 .isEqualTo("Down. No leader is at work: n3 does not answer, and n2 has no room.");
+    }
+
+    @Test
+    void damagedVoters_areNamed_andStillConfirmWrites_butTheLastSoundOneMustNotFail() {
+        NodeDamage table = NodeDamage.newBuilder()
+                .setState(NodeDamage.State.NEEDS_STORE)
+                .setDescription("fetches a store")
+                .setSidelined(true)
+                .build();
+        List<NodeState> others = List.of(
+                ready(N1).setReady(false).setDamage(table).build(),
+                ready(N3).setReady(false).setDamage(table).build());
+        ClusterStatus status = ClusterHealth.of(Samples.founded(N2), ready(N2).build(), others, true);
+
+        assertThat(status.getVerdict())
+                .startsWith("Degraded: n1 fetches a store, and n3 fetches a store. Keep the directories");
+        assertThat(status.getTakesWrites()).isTrue();
+        assertThat(status.getFailuresTolerated()).isZero();
+        assertThat(status.getNodes(0).getTrouble()).isEqualTo("n1 fetches a store.");
+    }
+
+    @Test
+    void damageAtAFront_degradesTheCluster() {
+        Contact front = Samples.contact(12, "f1", "db4:7001");
+        KnownPeers knownPeers =
+                Samples.founded(N1).counting(Samples.committed(5, List.of(N1, N2, N3), front), List.of(front));
+        NodeState damaged = ready(front)
+                .setName("f1")
+                .setDamage(NodeDamage.newBuilder()
+                        .setState(NodeDamage.State.REPAIRING_VALUES)
+                        .setDescription("fetches a value"))
+                .build();
+
+        assertThat(ClusterHealth.of(
+                                knownPeers,
+                                ready(N1).build(),
+                                List.of(ready(N2).build(), ready(N3).build(), damaged),
+                                true)
+                        .getVerdict())
+                .isEqualTo("Degraded: f1 fetches a value. One more node may fail.");
     }
 
     private static NodeState.Builder ready(Contact node) {

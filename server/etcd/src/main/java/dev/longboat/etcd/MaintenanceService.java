@@ -5,6 +5,7 @@ import dev.longboat.access.Principal;
 import dev.longboat.api.SpaceAlarm;
 import dev.longboat.api.StoreStatistics;
 import dev.longboat.calls.CallResources;
+import dev.longboat.calls.KeysHash;
 import dev.longboat.calls.Reading;
 import dev.longboat.calls.Reply;
 import dev.longboat.calls.Responder;

@@ -4,6 +4,8 @@ import dev.longboat.calls.PeerTraffic;
 import dev.longboat.proto.v1.ClusterChange;
 import dev.longboat.proto.v1.ClusterChanged;
 import dev.longboat.proto.v1.ClusterStatus;
+import dev.longboat.proto.v1.CompareReplicasResponse;
+import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.proto.v1.NodeState;
 import dev.longboat.proto.v1.NodeVacuum;
 import java.util.List;
@@ -27,6 +29,15 @@ public interface Membership {
     /// list is empty for a server that has no cluster.
     default CompletableFuture<List<NodeVacuum>> vacuum(long id) {
         return CompletableFuture.completedFuture(List.of());
+    }
+
+    /// Has all nodes compare their data unless this id is known, and tells how far that has come.
+    ///
+    /// @throws RefusedException when the server has no cluster
+    default CompareReplicasResponse compareReplicas(long id) {
+        throw new RefusedException(Failure.of(
+                ErrorReason.CLUSTER_REFUSED,
+                "this is a single server, so there is no replica to compare; lbclient scrub checks its files"));
     }
 
     /// Returns the traffic with each other node by its id, for the metrics of a server.

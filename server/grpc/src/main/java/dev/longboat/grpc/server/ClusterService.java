@@ -21,6 +21,7 @@ import dev.longboat.grpc.method.UnaryMethod;
 import dev.longboat.proto.v1.ClusterChange;
 import dev.longboat.proto.v1.ClusterGrpc;
 import dev.longboat.proto.v1.ClusterStatusRequest;
+import dev.longboat.proto.v1.CompareReplicasRequest;
 import dev.longboat.proto.v1.DescribeNodeRequest;
 import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.proto.v1.NodeState;
@@ -64,15 +65,16 @@ public final class ClusterService implements BindableService {
                         ClusterGrpc.getVacuumMethod(),
                         received(VacuumRequest.parser()),
                         new UnaryMethod<>(resources, this::vacuum))
+                .method(
+                        ClusterGrpc.getCompareReplicasMethod(),
+                        received(CompareReplicasRequest.parser()),
+                        new UnaryMethod<>(resources, this::compare))
                 .build();
     }
 
     private void vacuum(VacuumRequest request, Responder responder) {
         StoreSpace space = responder.store().space();
-        if (request.getId() == 0) {
-            throw new RefusedException(Failure.of(
-                    ErrorReason.NUMBER_OUT_OF_RANGE, "a vacuum needs a random id, not 0", "field", "id", "value", 0));
-        }
+        requireId(request.getId(), "a vacuum");
         Reading.when(resources.membership().vacuum(request.getId()), responder, nodes -> {
             VacuumResponse.Builder response = VacuumResponse.newBuilder().addAllNodes(nodes);
             if (nodes.isEmpty()) {
@@ -81,6 +83,19 @@ public final class ClusterService implements BindableService {
             }
             responder.answer(Reply.of(response.build()));
         });
+    }
+
+    private void compare(CompareReplicasRequest request, Responder responder) {
+        resources.access().requireAdmin(responder.store().principal(), "compare the replicas");
+        requireId(request.getId(), "a comparison");
+        responder.answer(Reply.of(resources.membership().compareReplicas(request.getId())));
+    }
+
+    private static void requireId(long id, String work) {
+        if (id == 0) {
+            throw new RefusedException(Failure.of(
+                    ErrorReason.NUMBER_OUT_OF_RANGE, work + " needs a random id, not 0", "field", "id", "value", 0));
+        }
     }
 
     private NodeState describe(GuardedStore store) {

@@ -20,7 +20,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Show how the nodes of a cluster are, add or remove one, or hand the lead over.",
             "status ends with exit code 0 if the cluster is healthy, 12 if it works though a node does not, and 13",
-            "if it has no leader. A change that would lose the majority is refused."
+            "if it has no leader. A change that would lose the majority is refused.",
+            "compare checks that all nodes have the same data: exit code 12 if one differs or was not compared."
         },
         footer = {
             "",
@@ -31,6 +32,7 @@ import picocli.CommandLine.Parameters;
             "  lbclient cluster add n5 --learner   (without a vote, until it is promoted)",
             "  lbclient cluster promote n5",
             "  lbclient cluster transfer n2",
+            "  lbclient cluster compare",
             "  lbclient cluster remove n1"
         })
 public final class ClusterVerb implements Verb {
@@ -40,14 +42,15 @@ public final class ClusterVerb implements Verb {
         add,
         promote,
         remove,
-        transfer
+        transfer,
+        compare
     }
 
     @Parameters(
             index = "0",
             arity = "0..1",
             paramLabel = "ACTION",
-            description = "status, add, promote, remove or transfer; default status.")
+            description = "status, add, promote, remove, transfer or compare; default status.")
     private Action action = Action.status;
 
     @Parameters(
@@ -77,6 +80,7 @@ public final class ClusterVerb implements Verb {
             case promote -> changed(call, cluster.promote(named()));
             case remove -> changed(call, cluster.remove(named()));
             case transfer -> changed(call, cluster.transfer(node));
+            case compare -> compare(call);
         };
     }
 
@@ -92,6 +96,13 @@ public final class ClusterVerb implements Verb {
             throw new UsageException("status takes no %s", node);
         }
         return new ClusterPage(cluster.status()).show(call);
+    }
+
+    private ExitCode compare(Call call) throws IOException {
+        if (!node.isEmpty()) {
+            throw new UsageException("compare takes no %s", node);
+        }
+        return ComparisonPage.await(call).show(call);
     }
 
     private static ExitCode changed(Call call, ClusterChanged changed) throws IOException {
