@@ -117,6 +117,22 @@ tests:
           - {labels: '{alertname="LongboatUnavailable", job="down"}', value: 1}
           - {labels: '{alertname="LongboatNodeMissing", job="degraded"}', value: 1}
 
+  - name: damage that stays, damage that was repaired, and a replica that differs
+    interval: 1m
+    input_series:
+      - {series: 'longboat_node_damage{job="bad", instance="a", state="values_lost"}', values: 1x15}
+      - {series: 'longboat_node_differs{job="bad", instance="a"}', values: 0x13 1x1}
+      - {series: 'longboat_node_damage{job="healed", instance="b", state="needs_store"}', values: 0x10 1x2 0x1}
+      - {series: 'longboat_repairs_total{job="healed", instance="b", kind="store"}', values: 0x13 1x1}
+      - {series: 'longboat_repairs_total{job="good", instance="c", kind="value"}', values: 3x15}
+    promql_expr_test:
+      - expr: *firingByJob
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{alertname="LongboatDamageNotRepaired", job="bad"}', value: 1}
+          - {labels: '{alertname="LongboatReplicaDiffers", job="bad"}', value: 1}
+          - {labels: '{alertname="LongboatDamageRepaired", job="healed"}', value: 1}
+
   - name: a node that lags, and leaders that change
     interval: 1m
     input_series:

@@ -34,7 +34,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} has damaged files."
-          description: "`lbclient scrub` names them. Check the disk. Then start a node with an empty directory, or restore a single server from a backup."
+          description: "`lbclient scrub` names them. Check the disk. A cluster repairs them, as `lbclient cluster status` shows; restore a single server from a backup."
 
       - alert: LongboatInternalErrors
         expr: sum by (job, instance) (rate(longboat_call_seconds_count{status=~"INTERNAL|DATA_LOSS"}[5m])) > 0
@@ -96,6 +96,28 @@ groups:
         annotations:
           summary: "A member of {{ $labels.job }} is down, cut off or not ready."
           description: "`lbclient cluster status` names it. Start or replace it, or remove it if it is gone for good."
+
+      - alert: LongboatDamageNotRepaired
+        expr: longboat_node_damage > 0
+        for: 10m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} is degraded by damage ({{ $labels.state }})."
+          description: "`lbclient cluster status` says what is being done. Keep the directories of all nodes: each may have the last good copy."
+
+      - alert: LongboatDamageRepaired
+        expr: sum by (job, instance) (increase(longboat_repairs_total[1h])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has repaired damage."
+          description: Check its disk. Its log names the files.
+
+      - alert: LongboatReplicaDiffers
+        expr: longboat_node_differs > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} has other data than other nodes."
+          description: "This is not repaired. `lbclient cluster compare` says which node to replace."
 
       - alert: LongboatNodeLagging
         expr: longboat_node_lag > 1000

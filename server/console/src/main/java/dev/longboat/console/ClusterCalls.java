@@ -7,6 +7,7 @@ import dev.longboat.calls.CallResources;
 import dev.longboat.calls.ClusterChanges;
 import dev.longboat.proto.v1.ClusterChange;
 import dev.longboat.proto.v1.ClusterStatus;
+import dev.longboat.proto.v1.NodeDamage;
 import dev.longboat.proto.v1.NodeState;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +34,8 @@ record ClusterCalls(CallResources resources, GuardedStore whole) {
     ///
     /// @param role `unknown` if it does not answer; its figures are missing then
     /// @param here true for the node that has answered
-    /// @param trouble why it is not ready
+    /// @param damaged true if it knows of damage, or its data differs from that of the others
+    /// @param trouble why it is not ready, and what is being done about its damage
     /// @param synced the newest revision that it has
     /// @param lag how many entries it has applied fewer than the leader
     private record Node(
@@ -42,6 +44,7 @@ record ClusterCalls(CallResources resources, GuardedStore whole) {
             boolean voter,
             boolean ready,
             Optional<Boolean> here,
+            Optional<Boolean> damaged,
             Optional<String> trouble,
             Optional<Long> synced,
             Optional<Long> lag,
@@ -73,6 +76,8 @@ record ClusterCalls(CallResources resources, GuardedStore whole) {
                 node.getVoter(),
                 node.getReady(),
                 Json.ifTrue(node.getName().equals(status.getAnsweredBy())),
+                Json.ifTrue(node.getDamage().getState() != NodeDamage.State.NONE
+                        || !node.getDifference().isEmpty()),
                 Json.ifText(node.getTrouble()).filter(_ -> seesAll),
                 answer.map(NodeState::getRevision),
                 answer.filter(_ -> !status.getLeader().isEmpty()).map(NodeState::getLag),

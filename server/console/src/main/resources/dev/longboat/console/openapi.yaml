@@ -1394,7 +1394,8 @@ components:
               voter: {type: boolean}
               ready: {type: boolean}
               here: {type: boolean, description: This node has answered.}
-              trouble: {type: string, description: Why it is not ready. Only for those who may read everything.}
+              damaged: {type: boolean, description: It knows of damage or has other data than the others.}
+              trouble: {type: string, description: Why it is not ready or is damaged. Only for those who may read everything.}
               synced: {type: integer, description: The newest revision that it has.}
               lag: {type: integer, description: How many entries it has applied fewer than the leader.}
               term: {type: integer}

@@ -251,7 +251,8 @@ final class ServerRun {
                 tell(data + "is damaged: " + e.getMessage()
                         + ". Nothing was changed; keep a copy of it, and "
                         + (config.node().isPresent()
-                                ? "start the node with an empty one, which it fills from the others"
+                                ? "start the node with an empty one only if lbclient cluster status shows a leader and no"
+                                        + " damage at another node. Otherwise this may be the last good copy: see lbserver recover"
                                 : "bring it back from a backup"));
                 yield ExitCode.DATA_DAMAGED;
             }

@@ -2,6 +2,7 @@ package dev.longboat.transport;
 
 import dev.longboat.calls.Reply;
 import dev.longboat.calls.StreamControl;
+import io.grpc.Status;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -285,6 +286,15 @@ final class Http2Streams implements StreamControl {
     public boolean sendPaced(int stream, Reply reply) throws IOException {
         new PacedResponse(context, handler, stream).send(reply);
         return true;
+    }
+
+    @Override
+    public void abortPaced(int stream, Status status) {
+        try {
+            new PacedResponse(context, handler, stream).abort(status);
+        } catch (IOException _) {
+            drop(stream);
+        }
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.longboat.transport;
 
 import dev.longboat.calls.Reply;
+import io.grpc.Status;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
@@ -10,6 +11,9 @@ import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Stream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import java.util.function.Supplier;
 
 /// Writes a whole response of gRPC to a stream of HTTP/2: headers, one message and trailers. The
@@ -23,6 +27,15 @@ record PacedResponse(ChannelHandlerContext context, Http2ConnectionHandler handl
         new DataOutputStream(body).writeInt(reply.bytes());
         reply.writeTo(body);
         body.finish(() -> whileOpen(() -> headers(new DefaultHttp2Headers().set("grpc-status", "0"), true)));
+    }
+
+    /// Ends the response with an error, even after half a message. Blocks until that has left.
+    void abort(Status status) throws IOException {
+        String message = URLEncoder.encode(Objects.toString(status.getDescription(), ""), StandardCharsets.UTF_8);
+        Http2Headers trailers = new DefaultHttp2Headers()
+                .setInt("grpc-status", status.getCode().value())
+                .set("grpc-message", message.replace("+", "%20"));
+        new PacedOutput(context.channel(), this::data).finish(() -> whileOpen(() -> headers(trailers, true)));
     }
 
     /// Netty takes a write to a stream that has ended for a fault of the whole connection.

@@ -2,14 +2,17 @@ package dev.longboat.web;
 
 import dev.longboat.calls.CallResources;
 import dev.longboat.proto.v1.ClusterStatus;
+import dev.longboat.proto.v1.NodeDamage;
 import dev.longboat.proto.v1.NodeState;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
 
 /// The metrics of a server's place in its cluster. Safe for concurrent use.
 final class NodeMetrics {
@@ -48,9 +51,42 @@ final class NodeMetrics {
                 "longboat.cluster.failures.tolerated",
                 "voters that may still fail",
                 () -> cluster.getFailuresTolerated());
+        gauge(
+                "longboat.cluster.degraded",
+                "1 while the verdict is not Healthy",
+                () -> cluster.getHealth() == ClusterStatus.Health.HEALTHY ? 0 : 1);
+        registerDamage();
         FunctionCounter.builder(
                         "longboat.leader.changes", resources.statistics().leaderChanges(), LongAdder::sum)
                 .description("how often this node has seen the leader change")
+                .register(registry);
+    }
+
+    private void registerDamage() {
+        for (NodeDamage.State state :
+                EnumSet.complementOf(EnumSet.of(NodeDamage.State.NONE, NodeDamage.State.UNRECOGNIZED))) {
+            Gauge.builder("longboat.node.damage", () -> node.getDamage().getState() == state ? 1 : 0)
+                    .description("1 for what is being done about damage at this node")
+                    .tag("state", state.name().toLowerCase(Locale.ROOT))
+                    .register(registry);
+        }
+        gauge(
+                "longboat.node.lost.values",
+                "values of which no node that answers has a good copy",
+                () -> node.getDamage().getLostValues());
+        gauge(
+                "longboat.node.differs",
+                "1 if a comparison has found other data here than at other nodes",
+                () -> node.getDifference().isEmpty() ? 0 : 1);
+        repairs("value", NodeDamage::getValuesRepaired);
+        repairs("file", NodeDamage::getFilesRepaired);
+        repairs("store", NodeDamage::getStoresRepaired);
+    }
+
+    private void repairs(String kind, ToLongFunction<NodeDamage> count) {
+        FunctionCounter.builder("longboat.repairs", this, metrics -> count.applyAsLong(metrics.node.getDamage()))
+                .description("what this node has repaired, also before its last start")
+                .tag("kind", kind)
                 .register(registry);
     }
 

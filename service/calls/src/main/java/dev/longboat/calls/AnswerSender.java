@@ -105,6 +105,7 @@ public final class AnswerSender {
         Reply made;
         try {
             made = answer.reply().get();
+            DamagedReads.rehearse(resources.membership(), made);
         } catch (RuntimeException e) {
             left.run();
             failed.accept(Failures.ofRead(e));

@@ -43,9 +43,15 @@ public record CallResources(
         this(access, statistics, readers, budget, timer, draining, memoryBytes, serverVersion, membership, Sites.NONE);
     }
 
-    /// Tells how this node is. It is not ready while it admits nobody. Never blocks.
+    /// Tells how this node is. It is not ready while it admits nobody. The description of its damage
+    /// is left out, because that names keys. Never blocks.
     public NodeState node() {
-        NodeState node = membership.here();
+        NodeState whole = membership.here();
+        NodeState node = whole.getDamage().getDescription().isEmpty()
+                ? whole
+                : whole.toBuilder()
+                        .setDamage(whole.getDamage().toBuilder().clearDescription())
+                        .build();
         return access.trouble()
                 .filter(_ -> node.getReady())
                 .map(why -> node.toBuilder().setReady(false).setTrouble(why).build())

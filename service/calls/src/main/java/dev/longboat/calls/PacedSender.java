@@ -1,6 +1,7 @@
 package dev.longboat.calls;
 
 import dev.longboat.grpc.Failure;
+import dev.longboat.grpc.Membership;
 import dev.longboat.proto.v1.ErrorReason;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -18,9 +19,11 @@ public final class PacedSender {
     private final LargeAnswerGate gate;
     private final Executor threads = new SenderDriver();
     private final ReaderPool readers;
+    private final Membership membership;
 
     public PacedSender(CallResources resources) {
         this.readers = resources.readers();
+        this.membership = resources.membership();
         this.gate = new LargeAnswerGate(
                 WAITING_MAX, Math.clamp(resources.budget().bytesMax() / RESPONSE_BYTES, SENDING_MIN, SENDING_MAX));
     }
@@ -39,12 +42,15 @@ public final class PacedSender {
 
     /// Sends a response when its turn comes, and closes its source however that ends. Never blocks.
     ///
-    /// @param failed fails the request if its turn does not come
+    /// @param failed fails the request if its turn does not come, or it cannot be read
     public void send(Responder responder, Reply reply, Source source, Consumer<Failure> failed) {
         ConnectionBudget caller = responder.connectionBudget();
         Consumer<Runnable> sending = left -> threads.execute(() -> {
             try (source) {
+                DamagedReads.rehearse(membership, reply);
                 responder.sendPaced(reply, () -> gate.holdsUpOthers(caller) || source.isAwaited(), source::isInTheWay);
+            } catch (RuntimeException e) {
+                failed.accept(Failures.ofRead(e));
             } finally {
                 left.run();
             }

@@ -1,5 +1,6 @@
 package dev.longboat.calls;
 
+import dev.longboat.api.ScrubFinding;
 import dev.longboat.grpc.Failure;
 import dev.longboat.grpc.Membership;
 import dev.longboat.grpc.RefusedException;
@@ -7,20 +8,33 @@ import dev.longboat.proto.v1.ClusterChange;
 import dev.longboat.proto.v1.ClusterChanged;
 import dev.longboat.proto.v1.ClusterStatus;
 import dev.longboat.proto.v1.ErrorReason;
+import dev.longboat.proto.v1.NodeDamage;
 import dev.longboat.proto.v1.NodeState;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /// The membership of a single server: a cluster of one, which refuses changes. Safe for concurrent
 /// use.
 ///
 /// @param address where clients reach it, which is also its name
 /// @param revision tells the newest revision of its store
-public record SingleServer(String address, String serverVersion, LongSupplier revision) implements Membership {
+/// @param findings tells the known damage of its store
+public record SingleServer(
+        String address, String serverVersion, LongSupplier revision, Supplier<List<ScrubFinding>> findings)
+        implements Membership {
+    /// Describes a server that reports no damage.
+    public SingleServer(String address, String serverVersion, LongSupplier revision) {
+        this(address, serverVersion, revision, List::of);
+    }
+
     @Override
     public NodeState here() {
-        return NodeState.newBuilder()
-                .setName(address)
+        NodeState.Builder node = NodeState.newBuilder();
+        damage().ifPresent(node::setDamage);
+        return node.setName(address)
                 .setClientAddress(address)
                 .setRole(NodeState.Role.ALONE)
                 .setVoter(true)
@@ -32,13 +46,29 @@ public record SingleServer(String address, String serverVersion, LongSupplier re
                 .build();
     }
 
+    private Optional<NodeDamage> damage() {
+        List<ScrubFinding> found = findings.get();
+        return found.isEmpty()
+                ? Optional.empty()
+                : Optional.of(NodeDamage.newBuilder()
+                        .setState(NodeDamage.State.NO_SOUND_STORE)
+                        .setFailsCalls(true)
+                        .setDescription(
+                                "has " + (found.size() == 1 ? "a damaged file" : found.size() + " damaged files")
+                                        + ", which lbclient scrub names")
+                        .build());
+    }
+
     @Override
     public CompletableFuture<ClusterStatus> status() {
+        NodeState node = here();
+        String trouble = node.hasDamage() ? address + " " + node.getDamage().getDescription() + "." : "";
         return CompletableFuture.completedFuture(ClusterStatus.newBuilder()
-                .setHealth(ClusterStatus.Health.HEALTHY)
-                .setVerdict("Healthy. This is a single server, so no other node has its data.")
+                .setHealth(node.hasDamage() ? ClusterStatus.Health.DEGRADED : ClusterStatus.Health.HEALTHY)
+                .setVerdict((node.hasDamage() ? "Degraded: " + trouble : "Healthy.")
+                        + " This is a single server, so no other node has its data.")
                 .setLeader(address)
-                .addNodes(here())
+                .addNodes(node.toBuilder().setTrouble(trouble))
                 .setAnsweredBy(address)
                 .build());
     }

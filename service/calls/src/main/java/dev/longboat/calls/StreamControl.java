@@ -1,5 +1,6 @@
 package dev.longboat.calls;
 
+import io.grpc.Status;
 import java.io.IOException;
 import java.util.function.IntConsumer;
 import java.util.function.LongConsumer;
@@ -64,6 +65,11 @@ public interface StreamControl {
     /// @throws IOException when the stream has ended early
     default boolean sendPaced(int stream, Reply reply) throws IOException {
         return false;
+    }
+
+    /// Ends a stream in the middle of what [#sendPaced] has begun. Called on any thread.
+    default void abortPaced(int stream, Status status) {
+        drop(stream);
     }
 
     /// Tells how long the first request of a stream says it is, before its call gets any of it; 0

@@ -7,6 +7,7 @@ import dev.longboat.api.Freshness;
 import dev.longboat.calls.ActiveCall;
 import dev.longboat.calls.CallResources;
 import dev.longboat.calls.ConnectionBudget;
+import dev.longboat.calls.DamagedReads;
 import dev.longboat.calls.Failures;
 import dev.longboat.calls.Reply;
 import dev.longboat.calls.Responder;
@@ -318,8 +319,9 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
             } catch (IOException _) {
                 call.close(Status.CANCELLED, new Metadata());
             } catch (RuntimeException e) {
-                streams.drop(stream); // No status can follow half a message.
-                refuse(Failures.ofRead(e));
+                Failure failure = Failures.ofRead(e);
+                streams.abortPaced(stream, DamagedReads.status(resources.membership(), failure.status()));
+                refuse(failure);
             } finally {
                 pacing = null;
             }

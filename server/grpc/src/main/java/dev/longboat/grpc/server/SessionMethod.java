@@ -5,6 +5,7 @@ import dev.longboat.api.Freshness;
 import dev.longboat.calls.ActiveCall;
 import dev.longboat.calls.CallResources;
 import dev.longboat.calls.ConnectionBudget;
+import dev.longboat.calls.DamagedReads;
 import dev.longboat.calls.Failures;
 import dev.longboat.calls.Limits;
 import dev.longboat.calls.Reply;
@@ -500,7 +501,10 @@ final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Re
                 }
                 timer.stop(failure.code());
                 Reply error = Reply.of(
-                        head(), new Reply.Nested(SessionResponse.ERROR_FIELD_NUMBER, Reply.of(failure.details())));
+                        head(),
+                        new Reply.Nested(
+                                SessionResponse.ERROR_FIELD_NUMBER,
+                                Reply.of(DamagedReads.details(resources.membership(), failure))));
                 budget.take(error.bytes());
                 queue(error, SessionMethod::nothing, SlowCalls.Outcome.FAILED);
             }

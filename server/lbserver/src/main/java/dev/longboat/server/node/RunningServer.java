@@ -10,6 +10,7 @@ import dev.longboat.disk.Clock;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.engine.StoreVerifier;
+import dev.longboat.grpc.method.DamageFailover;
 import dev.longboat.server.backup.EmptyStart;
 import dev.longboat.server.backup.RunningBackups;
 import dev.longboat.server.config.ConfigException;
@@ -32,6 +33,7 @@ import dev.longboat.web.CallTimer;
 import io.grpc.ServerInterceptor;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -175,7 +177,11 @@ public final class RunningServer implements Running {
                 version,
                 backing.member().isPresent()
                         ? backing.member().get()
-                        : new SingleServer(listening.names().getFirst(), version, store::revision),
+                        : new SingleServer(
+                                listening.names().getFirst(),
+                                version,
+                                store::revision,
+                                () -> store.scrub().status().findings()),
                 site.isPresent() ? site.get() : RunningSite.withoutSite(store));
         watchPatience(config, resources);
         Listeners listeners = new Listeners();
@@ -184,8 +190,7 @@ public final class RunningServer implements Running {
         ServerMetrics metrics = new ServerMetrics(resources, store, calls);
         try {
             Optional<Tls> tls = protection.tls();
-            List<ServerInterceptor> around =
-                    config.httpPort().isPresent() || config.etcd().isPresent() ? List.of(calls) : List.of();
+            List<ServerInterceptor> around = interceptors(config, backing, calls);
             GrpcServer.Prepared prepared = network.join();
             TextServer.start(config, listening, resources, prepared.slots(), tls)
                     .ifPresent(text -> listeners.add(Port.TEXT, text));
@@ -208,6 +213,15 @@ public final class RunningServer implements Running {
             backing.release();
             throw e;
         }
+    }
+
+    private static List<ServerInterceptor> interceptors(ServerConfig config, Backing backing, CallTimer calls) {
+        List<ServerInterceptor> around = new ArrayList<>();
+        backing.member().map(DamageFailover::new).ifPresent(around::add);
+        if (config.httpPort().isPresent() || config.etcd().isPresent()) {
+            around.add(calls);
+        }
+        return around;
     }
 
     /// Finds out who may do what, and how connections are encrypted. If that fails, the store is

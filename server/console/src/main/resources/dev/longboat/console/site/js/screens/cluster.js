@@ -27,10 +27,12 @@ export function Cluster() {
 const isAlone = ({ nodes }) => nodes.some(({ role }) => role === 'alone');
 
 /** Of a single server that is a site, the news is how the site is. */
-const headline = (cluster) => (cluster.site && isAlone(cluster) ? siteVerdict(cluster.site) : verdict(cluster));
+const headline = (cluster) => (cluster.site && isAlone(cluster) && cluster.health === 'healthy' ? siteVerdict(cluster.site) : verdict(cluster));
 
 /** How the cluster is, in one sentence. */
 export function verdict(cluster) {
+  const damaged = cluster.nodes.filter((node) => node.damaged).map(({ name }) => name);
+  if (damaged.length > 0 && cluster.health !== 'down') return text.cluster.verdicts.damaged(damaged.join(', '));
   const unready = cluster.nodes.filter(({ ready }) => !ready).map(({ name }) => name);
   const health = cluster.health === 'healthy' && unready.length > 0 ? 'degraded' : cluster.health; // A front is away.
   return text.cluster.verdicts[isAlone(cluster) ? 'alone' : health](cluster.nodes.length, unready);
@@ -45,13 +47,14 @@ function hint(cluster) {
 }
 
 /** How a node stands, in a few words. */
-export function standing({ role, ready, lag }) {
+export function standing({ role, ready, lag, damaged }) {
   if (role === 'unknown') return text.cluster.silent;
+  if (damaged) return text.cluster.damaged;
   if (lag > 0) return text.cluster.behind(lag);
   return ready ? text.cluster.current : text.cluster.unready;
 }
 
-export const Dot = ({ node }) => html`<i class=${classes('dot', node.ready ? 'well' : 'ill')} />`;
+export const Dot = ({ node }) => html`<i class=${classes('dot', node.ready && !node.damaged ? 'well' : 'ill')} />`;
 
 const fact = (name, value, style) => value !== undefined && html`<dt>${name}</dt><dd class=${style}>${value}</dd>`;
 

@@ -351,8 +351,10 @@ export default {
       healthy: (count) => (count === 1 ? 'The only node is ready.' : `All ${count} nodes are in step.`),
       degraded: (count, unready) =>
         (unready.length === 1 ? `${unready[0]} is not ready.` : `${unready.length} of ${count} nodes are not ready.`),
+      damaged: (names) => `Degraded: the data of ${names} is damaged.`,
       down: () => 'There is no leader. Nothing can be read or written.',
     },
+    damaged: 'damaged',
     aloneHint: 'A write counts once it is on the disk of this server. If the disk is lost, a backup is what remains.',
     hint: (term, majority, voters) => `Term ${term}. A write counts once it is on ${majority} of ${plural(voters, 'disk', 'disks')}.`,
     tolerated: (count) => (count === 0 ? 'No more nodes may fail.' : `${plural(count, 'more node', 'more nodes')} may fail.`),

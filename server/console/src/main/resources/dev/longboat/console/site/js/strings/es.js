@@ -357,8 +357,10 @@ export default {
       healthy: (count) => (count === 1 ? 'El único nodo está listo.' : `Los ${count} nodos están al día.`),
       degraded: (count, unready) =>
         (unready.length === 1 ? `${unready[0]} no está listo.` : `${unready.length} de ${count} nodos no están listos.`),
+      damaged: (names) => `Degradado: los datos de ${names} están dañados.`,
       down: () => 'No hay líder. No se puede leer ni escribir nada.',
     },
+    damaged: 'dañado',
     aloneHint:
       'Una escritura cuenta cuando está en el disco de este servidor. ' +
       'Si el disco se pierde, queda la copia de seguridad.',

@@ -357,8 +357,10 @@ export default {
       healthy: (count) => (count === 1 ? 'O único nó está pronto.' : `Todos os ${count} nós estão em dia.`),
       degraded: (count, unready) =>
         (unready.length === 1 ? `${unready[0]} não está pronto.` : `${unready.length} de ${count} nós não estão prontos.`),
+      damaged: (names) => `Degradado: os dados de ${names} estão danificados.`,
       down: () => 'Não há líder. Nada pode ser lido nem gravado.',
     },
+    damaged: 'danificado',
     aloneHint: 'Uma gravação conta quando está no disco deste servidor. Se o disco se perder, resta o backup.',
     hint: (term, majority, voters) =>
       `Mandato ${term}. Uma gravação conta quando está em ${majority} de ${plural(voters, 'disco', 'discos')}.`,
