@@ -7,11 +7,15 @@ import dev.longboat.rig.Node;
 import dev.longboat.rig.Scratch;
 import dev.longboat.rig.ServerSettings;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -52,7 +56,13 @@ final class RejoinExperiment implements Callable<Integer> {
             description = "How long clients warm up, and are measured before and after (default ${DEFAULT-VALUE}).")
     private int seconds = 15;
 
-    private final LiveLine line = LiveLine.here();
+    @Option(names = "--damage", description = "Remove one table of the node, and not its whole directory.")
+private boolean damages;
+
+@Option(names = "--server", paramLabel = "PATH", description = "The lbserver of another build (default: that of this one).")
+private Path server = ServerSettings.ours();
+
+private final LiveLine line = LiveLine.here();
 
     @Override
     public Integer call() throws Exception {
@@ -62,7 +72,7 @@ final class RejoinExperiment implements Callable<Integer> {
                 .withClients(CLIENTS)
                 .withPerSecond(perSecond);
         try (Scratch scratch = new Scratch();
-                Cluster cluster = Cluster.found(scratch.directory(), ServerSettings.ours());
+                Cluster cluster = Cluster.found(scratch.directory(), server);
                 Insistence entry = new Insistence(cluster::connect)) {
             fill(cluster, entry, workload);
             try (Clients clients = new Clients(cluster, entry, "", workload)) {
@@ -99,7 +109,7 @@ final class RejoinExperiment implements Callable<Integer> {
         double took = back.get().toMillis() / 1e3;
         List<String> after = row("after", run(clients, "after"), entry);
         line.end();
-        System.out.printf(Locale.ROOT, "%s was wiped, and voted again %.1f s after its start.%n", node, took);
+        System.out.printf(Locale.ROOT, "%s was %s, and voted again %.1f s after its start.%n", node, damages ? "damaged" : "wiped", took);
         List<String> header =
                 List.of(workload.summary(), "operations", "repeated", "p50 us", "p99 us", "p99.9 us", "max us");
         new Grid(header, List.of(before, during, after)).print();
@@ -107,12 +117,12 @@ final class RejoinExperiment implements Callable<Integer> {
         System.out.printf(Locale.ROOT, "%n%,d values that were read at %s are right.%n", SAMPLES, node);
     }
 
-    /// Kills a node, and starts it again without its data.
+    /// Kills a node, and starts it again without its data, or without one table.
     ///
     /// @return how long it takes from its start until it is ready and has a vote
-    private static FutureTask<Duration> wipe(Node node, Cluster cluster) throws IOException {
+    private FutureTask<Duration> wipe(Node node, Cluster cluster) throws IOException {
         node.process().kill();
-        Scratch.remove(node.directory());
+        Scratch.remove(damages ? oldestTable(node) : node.directory());
         node.start();
         FutureTask<Duration> back = new FutureTask<>(() -> {
             cluster.awaitWhole(PHASE_MAX);
@@ -122,7 +132,13 @@ final class RejoinExperiment implements Callable<Integer> {
         return back;
     }
 
-    private Measured run(Clients clients, String title) throws InterruptedException {
+    private static Path oldestTable(Node node) throws IOException {
+try (Stream<Path> files = Files.walk(node.directory())) {
+return files.filter(file -> file.toString().endsWith(".tbl")).min(Comparator.naturalOrder()).orElseThrow(() -> new IOException(node + " has no table yet: give more --gigabytes"));
+}
+}
+
+private Measured run(Clients clients, String title) throws InterruptedException {
         line.begin(title);
         return clients.run(Duration.ofSeconds(seconds), line);
     }

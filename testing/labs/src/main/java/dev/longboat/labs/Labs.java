@@ -9,6 +9,7 @@ import dev.longboat.labs.crash.FullDisk;
 import dev.longboat.labs.crash.Interrupts;
 import dev.longboat.labs.crash.MemoryPressure;
 import dev.longboat.labs.crash.PowerCut;
+import dev.longboat.labs.damage.DamageLab;
 import dev.longboat.labs.demo.Check;
 import dev.longboat.labs.demo.ClassicDemo;
 import dev.longboat.labs.demo.ClusterDemo;
@@ -49,7 +50,7 @@ import picocli.CommandLine.Option;
             CounterDemo.class,
             Check.class,
             HostileLab.class,
-            ClusterLab.class,
+            ClusterLab.class, DamageLab.class,
             SitesLab.class
         })
 public final class Labs {

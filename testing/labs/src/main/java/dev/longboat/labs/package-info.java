@@ -6,6 +6,7 @@
 /// - `demo`: the demonstrations, and `lbbench check`.
 /// - `crash`: one server is killed, loses power, or runs out of disk space or memory.
 /// - `cluster`: faults in a cluster, and a check of linearizability.
+/// - `damage`: damaged files in a cluster, and a check that no version is lost.
 /// - `sites`: faults between sites, and a check that they converge.
 /// - `hostile`: honest and hostile clients share a server.
 /// - `run`: the options, subjects and results of any lab.

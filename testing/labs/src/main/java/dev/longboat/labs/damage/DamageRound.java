@@ -1,0 +1,148 @@
+package dev.longboat.labs.damage;
+
+import dev.longboat.client.ClientOptions;
+import dev.longboat.client.ClusterStatus;
+import dev.longboat.client.LongboatClient;
+import dev.longboat.client.LongboatException;
+import dev.longboat.client.ScrubReport;
+import dev.longboat.labs.checking.Durations;
+import dev.longboat.labs.run.Findings;
+import dev.longboat.proto.v1.NodeState;
+import dev.longboat.rig.Cluster;
+import dev.longboat.rig.Node;
+import dev.longboat.rig.Scratch;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Random;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+
+/// Damages a node, lets it find that, and waits until the cluster has healed. It does nothing for
+/// the repair, except that it starts a process again that has ended, as a service manager would.
+/// Confined to the main thread.
+record DamageRound(Cluster cluster, VersionLoad load, Node node, Findings findings) {
+    static final String ENDED = "processes that ended, and were started again";
+
+    private static final Duration HEALING_MAX = Duration.ofMinutes(2);
+    private static final Duration POLL = Duration.ofMillis(50);
+    private static final long SCRUB_BYTES_PER_SECOND = 1L << 30;
+
+    /// Returns what has happened, for people.
+    String run(FileDamage damage, Random random) throws IOException {
+        NodeState before = node.state();
+        VersionLoad.Version version = load.reserved(random);
+        boolean restarts = damage.finder() != FileDamage.Finder.SCRUB; // A read must not find the bytes in a cache.
+        if (restarts && damage.part() == FileDamage.Part.NEWEST_SEGMENT) {
+            node.process().kill(); // Only then does a start need that segment.
+        } else if (restarts) {
+            node.process().stop(0);
+        }
+        Path file = damage.strike(node.directory(), version.value().bytes(), random);
+        if (restarts) {
+            node.start();
+        }
+        if (damage.part() == FileDamage.Part.VALUE) {
+            resumeRole(before);
+        }
+        long begunNanos = System.nanoTime();
+        switch (damage.finder()) {
+            case READ -> read(damage, version);
+            case SCRUB -> scrub();
+            case START -> {}
+        }
+        awaitHealthy();
+        Duration took = Duration.ofNanos(System.nanoTime() - begunNanos);
+        String remedy = remedy(before, node.state());
+        findings.time("until Healthy, " + (damage.part() == FileDamage.Part.VALUE ? "one value" : remedy), took);
+
+        scrub(); // The next damage must be the only one.
+        awaitHealthy();
+        String inTheEnd = remedy(before, node.state());
+        findings.count("damages, " + inTheEnd, 1);
+        return node.directory().relativize(file) + ": " + remedy + ", Healthy after " + Durations.seconds(took) + (inTheEnd.equals(remedy) ? "" : "; after a scrub " + inTheEnd);
+    }
+
+    private void resumeRole(NodeState before) throws IOException {
+        Node leader = cluster.awaitWhole();
+        if (before.getRole() == NodeState.Role.LEADER) {
+            leader.handOverTo(node);
+        }
+    }
+
+    private static String remedy(NodeState before, NodeState after) {
+        if (!after.getId().equals(before.getId())) {
+            return "rejoined under a new id";
+        }
+        if (after.getDamage().getStoresRepaired() > before.getDamage().getStoresRepaired()) {
+            return "store replaced";
+        }
+        return after.getDamage().getFilesRepaired() > before.getDamage().getFilesRepaired() ? "file repaired" : "no repair counted";
+    }
+
+    private void read(FileDamage damage, VersionLoad.Version version) throws IOException {
+        await("answer", client -> client.get("no such key").isEmpty());
+        if (damage.part() != FileDamage.Part.VALUE) {
+            await("list all keys", client -> {
+                load.listAll(client);
+                return true;
+            });
+            return;
+        }
+        try (LongboatClient client = connect()) {
+            var _ = client.cluster().describe();
+            long begunNanos = System.nanoTime();
+            load.read(client, version);
+            findings.time("the read that finds a damaged value", Duration.ofNanos(System.nanoTime() - begunNanos));
+        }
+    }
+
+    private void scrub() throws IOException {
+        await("begin a scrub", client -> client.scrub(ScrubReport.Action.START, SCRUB_BYTES_PER_SECOND).state() != ScrubReport.State.PAUSED);
+        await("end its scrub", client -> client.scrub(ScrubReport.Action.STATUS, 0).state() == ScrubReport.State.IDLE);
+    }
+
+    /// Replaces the node as the guide says.
+    void replace() throws IOException {
+        node.process().stop(0);
+        Scratch.remove(node.directory());
+        node.start();
+        awaitHealthy();
+        findings.time("until Healthy, node replaced", node.process().sinceStart());
+    }
+
+    private void awaitHealthy() throws IOException {
+        await("become healthy", client -> {
+            ClusterStatus status = client.cluster().status();
+            return status.health() == ClusterStatus.Health.HEALTHY && status.failuresTolerated() == 1;
+        });
+    }
+
+    /// Returns a client of this node alone, which shows every failure.
+    LongboatClient connect() {
+        return LongboatClient.connect(node.endpoint(), ClientOptions.DEFAULTS.retryAttemptsMax(1));
+    }
+
+    private void await(String what, Predicate<LongboatClient> isDone) throws IOException {
+        long endNanos = System.nanoTime() + HEALING_MAX.toNanos();
+        while (!holds(isDone)) {
+            if (System.nanoTime() - endNanos > 0) {
+                throw node.process().failure("did not " + what + " within " + HEALING_MAX.toSeconds() + " s");
+            }
+            if (!node.process().isAlive()) {
+                findings.count(ENDED, 1);
+                node.start();
+            }
+            LockSupport.parkNanos(POLL.toNanos());
+        }
+    }
+
+    /// Each attempt has its own connection, because one that has failed pauses for seconds.
+    private boolean holds(Predicate<LongboatClient> condition) {
+        try (LongboatClient client = connect()) {
+            return condition.test(client);
+        } catch (LongboatException _) {
+            return false;
+        }
+    }
+}
