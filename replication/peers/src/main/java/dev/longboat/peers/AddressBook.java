@@ -37,7 +37,7 @@ final class AddressBook implements Closeable {
     /// Keeps these peers from now on. They are written only if they are new, so a full disk stops
     /// no restart here.
     static AddressBook open(Disk disk, KnownPeers knownPeers) throws IOException {
-        Optional<KnownPeers> kept = read(disk);
+        Optional<KnownPeers> kept = StartupRepair.soundPeers(disk);
         Optional<Address> former = kept.filter(known -> known.committed().isPresent())
                 .map(known -> known.self().address())
                 .filter(address -> !address.equals(knownPeers.self().address()));
@@ -82,7 +82,14 @@ final class AddressBook implements Closeable {
         knownPeers = knownPeers.dismissing(knownPeers.self().id());
     }
 
-    private void write(KnownPeers next) throws IOException {
+    /// Writes the file anew if it is damaged or missing, and returns whether it was.
+synchronized boolean repair() throws IOException {
+if (closed || StartupRepair.soundPeers(disk).isPresent()) { return false; }
+write(knownPeers);
+return true;
+}
+
+private void write(KnownPeers next) throws IOException {
         SealedText.write(disk, PeersFile.NAME, PeersFile.encode(next));
         disk.syncDirectory("");
     }

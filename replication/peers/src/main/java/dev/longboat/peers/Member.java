@@ -142,7 +142,7 @@ public final class Member implements Membership, Closeable {
     public static boolean hasCluster(Path directory) throws IOException {
         LinuxDisk disk = LinuxDisk.at(directory);
         return disk.exists()
-                && AddressBook.read(disk).flatMap(KnownPeers::committed).isPresent();
+                && (StartupRepair.soundPeers(disk).flatMap(KnownPeers::committed).isPresent() || Node.clusterAt(disk).isPresent());
     }
 
     /// Lets tests give a member another clock, and another view of its disk.
@@ -173,7 +173,7 @@ public final class Member implements Membership, Closeable {
             handshaker.checkFormerAddress(transport);
             do {
                 duplicateShutdown.check();
-                memberTasks.step();
+                memberTasks.step(options.entrance());
                 Optional<String> wait = clusterJoin.step(options.entrance());
                 if (wait.isEmpty()) {
                     serve(openNode(memberTasks), memberTasks, statusLog);
@@ -199,11 +199,13 @@ public final class Member implements Membership, Closeable {
     }
 
     private Node openNode(MemberTasks memberTasks) throws IOException {
-        memberTasks.step();
+        memberTasks.step(options.entrance());
         NodePorts ports = new NodePorts(
                 memberDirectory.disk(), memberDirectory.clock(), memberDirectory.randomness(), connectedPeers);
-        Node opened = Node.open(book.knownPeers().cluster().orElseThrow(), ports, options.node());
-        nodeHealth.opened(opened);
+        CommittedMembers known = book.knownPeers().committed().orElseThrow();
+Node opened = known.members().voters().equals(List.of(memberDirectory.id())) ? Node.open(known.cluster(), ports, options.node()) : Node.openOrRepair(known.cluster(), ports, options.node());
+if (memberDirectory.wasRepaired().get()) { opened.noteFileRepaired(); }
+nodeHealth.opened(opened);
         node.complete(opened);
         return opened;
     }
@@ -218,9 +220,9 @@ public final class Member implements Membership, Closeable {
         do {
             duplicateShutdown.check();
             try {
-                memberTasks.step();
+                memberTasks.step(options.entrance());
                 leaderTasks.step(opened);
-                scrubFollowUp.step(opened);
+                if (scrubFollowUp.step(opened)) { memberTasks.repairFiles(opened); }
                 statusLog.note(nodeHealth.state());
             } catch (IOException e) {
                 statusLog.note("What is known of the other nodes cannot be kept: " + e.getMessage());
@@ -273,7 +275,9 @@ public final class Member implements Membership, Closeable {
         return knownPeers
                 .committed()
                 .map(committed -> committed.members().all())
-                .equals(Optional.of(List.of(knownPeers.self().id())));
+                .equals(Optional.of(List.of(knownPeers.self().id())))
+// Peers that were just rebuilt know only the founders.
+&& nodeHealth.node().stream().allMatch(open -> open.status().members().all().size() == 1);
     }
 
     /// Issues tickets for the other nodes of the plan while this node is alone, and returns the

@@ -2,6 +2,7 @@ package dev.longboat.peers;
 
 import dev.longboat.certs.Authority;
 import dev.longboat.disk.Clock;
+import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.DataDirectory;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.ForeignFormatException;
@@ -13,13 +14,20 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
-/// The directory of a member, with the clock and the randomness of its machine. Immutable.
+/// The directory of a member, with the clock and the randomness of its machine. Safe for concurrent
+/// use.
 ///
 /// Lifetime: holds a lock, and the file handles in reserve, until it is closed. The node's own lock
 /// is not enough, because it is taken only when there is a cluster.
+///
+/// @param wasRepaired whether this start has made a damaged file anew
 record MemberDirectory(
         LinuxDisk real,
         Disk disk,
@@ -27,8 +35,7 @@ record MemberDirectory(
         Closeable lock,
         Closeable spareHandles,
         Clock clock,
-        Randomness randomness)
-        implements Closeable {
+        Randomness randomness, AtomicBoolean wasRepaired) implements Closeable {
     private static final String LOCK = PeersFile.NAME + ".lock";
 
     /// Opens the directory of a node, or makes a new node in an empty one.
@@ -48,14 +55,21 @@ record MemberDirectory(
             throw new ForeignFormatException("it holds the store of a single server, which cannot become a node in"
                     + " its place. Give the node an empty directory, and name this one with --found-from");
         }
-        NodeId id = entrance.isFront() ? Node.prepareFront(disk, randomness) : Node.prepare(disk, randomness);
+        Optional<String> fault = StartupRepair.faultOfVote(disk);
+if (fault.isPresent()) {
+try (Closeable _ = disk.lock(LOCK)) {
+DuplicateShutdown.checkDirectory(disk);
+StartupRepair.renewId(disk, fault.get(), randomness);
+}
+}
+NodeId id = entrance.isFront() ? Node.prepareFront(disk, randomness) : Node.prepare(disk, randomness);
         if (id.isFront() != entrance.isFront()) {
             throw new EntranceException(
                     "the directory " + root + " belongs to a node that is " + (id.isFront() ? "a" : "not a")
                             + " front server: start it as it was started at first, or use an empty directory");
         }
         return new MemberDirectory(
-                disk, diskView.apply(disk), id, disk.lock(LOCK), disk.holdSpareHandles(), clock, randomness);
+                disk, diskView.apply(disk), id, disk.lock(LOCK), disk.holdSpareHandles(), clock, randomness, new AtomicBoolean(fault.isPresent()));
     }
 
     /// Returns where the directory is now. It may have been moved since it was opened.
@@ -63,10 +77,34 @@ record MemberDirectory(
         return real.location();
     }
 
-    /// Returns the authority of the cluster, if this node has it.
-    Optional<Authority> authority() throws IOException {
-        return Authority.find(root().resolve(DataDirectory.TLS));
-    }
+    /// Returns the authority of the cluster.
+    ///
+    /// @throws DamagedFileException when its files are missing, or cannot be used
+Authority authority() throws DamagedFileException {
+String fault;
+try {
+Optional<Authority> found = Authority.find(root().resolve(DataDirectory.TLS));
+if (found.isPresent()) { return checked(found.get()); }
+fault = "is missing";
+} catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
+fault = "cannot be used (" + e.getMessage() + ")";
+}
+throw new DamagedFileException(DataDirectory.TLS, 0, "the cluster's certificate authority " + fault + ": copy tls/authority.crt and tls/authority.key from another node");
+}
+
+    /// A changed byte may leave a certificate readable. One that a founder has made signs itself.
+private static Authority checked(Authority authority) throws GeneralSecurityException {
+X509Certificate own = authority.own().certificate();
+if (Stream.of(own.getSubjectX500Principal(), own.getIssuerX500Principal()).anyMatch(name -> name.getName().contains(PeerTls.AUTHORITY))) {
+own.verify(own.getPublicKey());
+}
+return authority;
+}
+
+    /// Writes the authority anew if its files are damaged or missing, and returns whether they were.
+boolean repair(Authority inUse) throws IOException {
+try { var _ = authority(); return false; } catch (DamagedFileException _) { keep(inUse); return true; }
+}
 
     void keep(Authority authority) throws IOException {
         real.syncDirectory(""); // This is refused if the directory is lost.

@@ -3,7 +3,8 @@ package dev.longboat.peers;
 import dev.longboat.certs.Authority;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.DamagedFileException;
-import dev.longboat.disk.DataDirectory;
+import dev.longboat.raft.Cluster;
+import dev.longboat.raft.Node;
 import java.io.IOException;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
@@ -25,15 +26,19 @@ final class MemberStartup {
     /// The known peers of the last run, if that had a cluster.
     private final Optional<KnownPeers> settled;
 
+    /// The cluster of the last run, which is known even if its peers are lost.
+private final Optional<Cluster> cluster;
+
     /// @throws EntranceException when the directory belongs to a node that was started otherwise
     MemberStartup(MemberDirectory memberDirectory, MemberOptions options, PeerOptions peerOptions) throws IOException {
         this.memberDirectory = memberDirectory;
         this.options = options;
         this.peerOptions = peerOptions;
         this.entrance = options.entrance();
-        this.settled = AddressBook.read(memberDirectory.disk())
+        this.settled = StartupRepair.soundPeers(memberDirectory.disk())
                 .filter(knownPeers -> knownPeers.committed().isPresent());
-        if (settled.isPresent()) {
+        this.cluster = settled.isPresent() ? settled.get().cluster() : Node.clusterAt(memberDirectory.disk());
+if (settled.isPresent()) {
             check(settled.get());
         }
     }
@@ -77,9 +82,7 @@ final class MemberStartup {
         if (!isSecure()) {
             return Optional.empty();
         }
-        if (settled.isPresent()) {
-            return Optional.of(PeerTls.of(keptAuthority(), entrance.name(), memberDirectory.clock()));
-        }
+        if (cluster.isPresent()) { return Optional.of(keptTls()); }
         Clock clock = memberDirectory.clock();
         return Optional.of(
                 switch (entrance) {
@@ -92,11 +95,18 @@ final class MemberStartup {
                 });
     }
 
-    private Authority keptAuthority() throws IOException {
-        Authority authority = memberDirectory
-                .authority()
-                .orElseThrow(() -> new DamagedFileException(
-                        DataDirectory.TLS, 0, "the cluster's certificate authority is missing"));
+    /// With the secret, a node can fetch a lost authority as it did at first.
+private PeerTls keptTls() throws IOException {
+try { return PeerTls.of(keptAuthority(), entrance.name(), memberDirectory.clock()); }
+catch (DamagedFileException e) {
+if (!hasSecret() || settled.filter(known -> known.others().isEmpty()).isPresent()) { throw e; }
+LOGGER.log(System.Logger.Level.WARNING, "the cluster's certificate authority is damaged or missing, and is fetched from another node");
+memberDirectory.wasRepaired().set(true);
+return PeerTls.newcomer(entrance.name(), memberDirectory.clock());
+}
+}
+
+private Authority keptAuthority() throws IOException { Authority authority = memberDirectory.authority();
         if (entrance instanceof Entrance.Invited invited
                 && invited.isSecure()
                 && !invited.ticket().fingerprint().equals(Optional.of(authority.fingerprint()))) {
@@ -132,8 +142,11 @@ final class MemberStartup {
         KnownPeers knownPeers = settled.map(known -> known.with(known.self().at(address), plan()))
                 .orElseGet(() -> KnownPeers.of(
                         new Contact(memberDirectory.id(), entrance.name(), address, 1, false), isSecure(), plan()));
-        if (settled.isEmpty()
-                && entrance instanceof Entrance.Listed listed
+        if (settled.isEmpty() && cluster.isPresent()) {
+memberDirectory.wasRepaired().set(true);
+knownPeers = StartupRepair.rebuiltPeers(knownPeers, cluster.get(), memberDirectory.clock());
+}
+if (cluster.isEmpty() && entrance instanceof Entrance.Listed listed
                 && ClusterBootstrap.foundsAlone(listed, hasSecret())) {
             for (Plan.Place other : others) {
                 checkAbsent(other, transport);

@@ -1,5 +1,6 @@
 package dev.longboat.peers;
 
+import dev.longboat.certs.Authority;
 import dev.longboat.proto.v1.NodeState;
 import dev.longboat.raft.Node;
 import dev.longboat.raft.NodeStatus;
@@ -13,6 +14,8 @@ import java.util.stream.Stream;
 /// What a member does ten times a second to stay connected. Confined to the one `peers-N` thread
 /// that runs them.
 final class MemberTasks {
+private static final System.Logger LOGGER = System.getLogger(MemberTasks.class.getName());
+
     private final MemberDirectory memberDirectory;
     private final AddressBook book;
     private final PeerTransport transport;
@@ -40,14 +43,14 @@ final class MemberTasks {
 
     /// What needs no writing comes first, because it must go on while the file of peers cannot be
     /// written.
-    void step() throws IOException {
+    void step(Entrance entrance) throws IOException {
         Optional<PeerTls> tls = transport.tls();
         if (tls.isPresent()) {
             transport.use(tls.get().renewed(book.knownPeers().self().name(), memberDirectory.clock()));
         }
         nodeHealth.measure(memberDirectory.disk());
         List<Contact> acceptedPeers = handshaker.acceptedPeers();
-        dialers.keep(addresses(book.knownPeers(), acceptedPeers));
+        dialers.keep(addresses(book.knownPeers(), acceptedPeers, entrance));
         Optional<NodeStatus> status = nodeHealth.node().map(Node::status);
         if (status.isPresent()) {
             CommittedMembers own = new CommittedMembers(
@@ -58,6 +61,18 @@ final class MemberTasks {
         }
         announce();
     }
+
+    /// Writes `PEERS` and the authority anew from memory, if they are damaged or missing.
+void repairFiles(Node node) throws IOException {
+if (book.repair()) { noteRepair(node, PeersFile.NAME); }
+Optional<Authority> authority = transport.tls().flatMap(PeerTls::authority);
+if (authority.isPresent() && memberDirectory.repair(authority.get())) { noteRepair(node, "the cluster's certificate authority"); }
+}
+
+private static void noteRepair(Node node, String what) {
+LOGGER.log(System.Logger.Level.WARNING, what + " was damaged or missing, and has been written anew");
+node.noteFileRepaired();
+}
 
     /// Says hello early when there is news.
     private void announce() {
@@ -70,14 +85,16 @@ final class MemberTasks {
     }
 
     /// Returns where other nodes are expected. An address of the plan counts until a cluster is
-    /// known, and then while a member has that name, since all of them may have moved.
-    private static Set<Address> addresses(KnownPeers knownPeers, List<Contact> acceptedPeers) {
-        Set<Address> addresses = new HashSet<>();
+    /// known, and then while a member has that name, since all of them may have moved. A node that has
+    /// lost all contacts calls where it did at first.
+private static Set<Address> addresses(KnownPeers knownPeers, List<Contact> acceptedPeers, Entrance entrance) { Set<Address> addresses = new HashSet<>();
+boolean hasLostContacts = knownPeers.others().isEmpty() && knownPeers.committed().stream().flatMap(committed -> committed.members().all().stream()).anyMatch(member -> knownPeers.contact(member).isEmpty());
+if (hasLostContacts && entrance instanceof Entrance.Invited invited) { addresses.addAll(invited.members()); }
         Stream.concat(knownPeers.others().stream(), acceptedPeers.stream())
                 .forEach(other -> addresses.add(other.address()));
         knownPeers.plan().stream()
                 .flatMap(plan -> plan.beside(knownPeers.self().name()).stream())
-                .filter(place -> knownPeers.committed().isEmpty()
+                .filter(place -> knownPeers.committed().isEmpty() || hasLostContacts
                         || knownPeers.member(place.name()).isPresent())
                 .forEach(place -> addresses.add(place.address()));
         addresses.remove(knownPeers.self().address());

@@ -23,7 +23,10 @@ record PeerTls(Optional<Authority> authority, SslContext client, Optional<SslCon
     /// The name of the authority that signs the certificate of a [#newcomer], and nothing else.
     static final String NEWCOMER = "Longboat newcomer";
 
-    private static final Duration RENEWAL = Duration.ofDays(30);
+    /// The name of the authority that a founder makes.
+static final String AUTHORITY = "Longboat authority";
+
+private static final Duration RENEWAL = Duration.ofDays(30);
 
     /// Returns the TLS of a node that has only the [ClusterSecret]. It encrypts, but authenticates
     /// nobody: that is left to the [SecretHandshake].
@@ -44,7 +47,7 @@ record PeerTls(Optional<Authority> authority, SslContext client, Optional<SslCon
 
     /// Makes the authority of a new cluster.
     static Authority newAuthority(Clock clock) {
-        return Authority.create("Longboat authority", Instant.ofEpochMilli(clock.wallMillis()));
+        return Authority.create(AUTHORITY, Instant.ofEpochMilli(clock.wallMillis()));
     }
 
     /// Makes a certificate for a node, and returns the TLS that shows it.

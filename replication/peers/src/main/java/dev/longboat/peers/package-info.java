@@ -19,6 +19,7 @@
 /// - *Health.* [NodeHealth] and [ClusterHealth] report the state, and the [StatusLog] logs changes.
 /// - *Damage.* [DamageRules] say what a damaged node may do. A [ReplicaCheck] compares the stores:
 ///   each [ReplicaHasher] hashes one, the [HashTally] judges, and a [DifferenceFile] remembers.
+///   [StartupRepair] makes up for a lost `NODE` or `PEERS`.
 ///
 /// **Files.** `PEERS`, `PEERS.lock`, `DUPLICATE`, `DIFFERS` and the certificate authority (CA) in
 /// `tls`, in the node's directory. They are described in `docs/formats/node.md`, with the frames.
