@@ -3,6 +3,7 @@ package dev.longboat.peers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longboat.api.Key;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.raft.Node;
 import java.io.IOException;
@@ -113,7 +114,28 @@ final class StartupRepairTest extends MemberFixture {
         assertThat(folder.resolve("n1/tls/authority.key")).hasSameTextualContentAs(folder.resolve("n2/tls/authority.key"));
     }
 
-    private Member withSecret(String name) throws IOException {
+    /// A lack of disk space holds up the repair.
+@Test
+void whileANodeRepairs_noOtherIsRemoved() throws IOException {
+List<Member> three = three();
+Member n1 = three.getFirst();
+change(n1, asking().setTransfer("n1"));
+n1.node().join().store().put(Key.of("key"), new byte[32 << 20]);
+three.get(2).close();
+spoil("n3/store-1/IDENTITY", true);
+freeBytes.put("n3", 16L << 20);
+Member n3 = listed("n3", "n3", false);
+await(() -> n1.status().join().getVerdict().startsWith("Degraded: n3 cannot open its damaged store"));
+
+assertRefused(n1, asking().setRemove("n2"), "n2 may have the last good copy");
+
+freeBytes.remove("n3");
+assertBack(n3);
+await(() -> n1.status().join().getVerdict().equals(HEALTHY));
+assertThat(change(n1, asking().setRemove("n2")).getMessage()).startsWith("n2 has been removed");
+}
+
+private Member withSecret(String name) throws IOException {
         return open(name, new Entrance.Listed(name, plan, true), Optional.empty(), PeerOptions.DEFAULTS.withSecret(ClusterSecret.of("q3Zt8Lw1Xv7Rk2Nc9Hb4Jm6Pd0Fs5GyAeUiOoTt1234=")));
     }
 
