@@ -83,13 +83,15 @@ final class AddressBook implements Closeable {
     }
 
     /// Writes the file anew if it is damaged or missing, and returns whether it was.
-synchronized boolean repair() throws IOException {
-if (closed || StartupRepair.soundPeers(disk).isPresent()) { return false; }
-write(knownPeers);
-return true;
-}
+    synchronized boolean repair() throws IOException {
+        if (closed || StartupRepair.soundPeers(disk).isPresent()) {
+            return false;
+        }
+        write(knownPeers);
+        return true;
+    }
 
-private void write(KnownPeers next) throws IOException {
+    private void write(KnownPeers next) throws IOException {
         SealedText.write(disk, PeersFile.NAME, PeersFile.encode(next));
         disk.syncDirectory("");
     }

@@ -37,31 +37,39 @@ record ClusterJoin(
     /// @throws EntranceException when its ticket is refused
     Optional<String> step(Entrance entrance) throws IOException {
         if (book.knownPeers().committed().isPresent()) {
-            return transport.isNewcomer() ? regainAuthority() : Optional.empty(); } return switch (entrance) {
+            return transport.isNewcomer() ? regainAuthority() : Optional.empty();
+        }
+        return switch (entrance) {
             case Entrance.Listed listed -> foundOrJoin(listed);
             case Entrance.Invited invited -> claimAtAny(invited);
         };
     }
 
     /// Only nodes of its own cluster are connected to a member, so any of them has the right one.
-private Optional<String> regainAuthority() throws IOException {
-for (ConnectedPeers.ConnectedPeer peer : connectedPeers.all()) {
-Optional<Welcome> welcome = claimBySecret(peer).filter(it -> !it.getAuthority().isEmpty());
-if (welcome.isPresent() && peer.peerHello().committed().isPresent()) {
-adopt(authority(welcome.get()));
-return Optional.empty();
-}
-}
-return Optional.of(book.knownPeers().self().name() + " has lost the cluster's certificate authority, and waits for a node that has it.");
-}
+    private Optional<String> regainAuthority() throws IOException {
+        for (ConnectedPeers.ConnectedPeer peer : connectedPeers.all()) {
+            Optional<Welcome> welcome =
+                    claimBySecret(peer).filter(it -> !it.getAuthority().isEmpty());
+            if (welcome.isPresent() && peer.peerHello().committed().isPresent()) {
+                adopt(authority(welcome.get()));
+                return Optional.empty();
+            }
+        }
+        return Optional.of(book.knownPeers().self().name()
+                + " has lost the cluster's certificate authority, and waits for a node that has it.");
+    }
 
-private Optional<Welcome> claimBySecret(ConnectedPeers.ConnectedPeer peer) {
-try { return Optional.of(peer.outbound().ask(claimWith(""))).filter(Answer::hasWelcome).map(Answer::getWelcome); }
-catch (IOException _) { return Optional.empty(); // Its dialer connects again.
-}
-}
+    private Optional<Welcome> claimBySecret(ConnectedPeers.ConnectedPeer peer) {
+        try {
+            return Optional.of(peer.outbound().ask(claimWith("")))
+                    .filter(Answer::hasWelcome)
+                    .map(Answer::getWelcome);
+        } catch (IOException _) {
+            return Optional.empty(); // Its dialer connects again.
+        }
+    }
 
-private Optional<String> foundOrJoin(Entrance.Listed listed) throws IOException {
+    private Optional<String> foundOrJoin(Entrance.Listed listed) throws IOException {
         if (ClusterBootstrap.foundsAlone(listed, transport.secret().isPresent())) {
             return found(listed, List.of()); // The start has made sure that no other node runs.
         }
@@ -139,7 +147,8 @@ private Optional<String> foundOrJoin(Entrance.Listed listed) throws IOException 
                 continue;
             }
             Optional<Welcome> welcome = claimBySecret(peer);
-if (welcome.isPresent()) { enter(welcome.get());
+            if (welcome.isPresent()) {
+                enter(welcome.get());
                 return;
             }
         }

@@ -8,38 +8,47 @@ import java.util.List;
 /// What the damage of a node means for its place in the cluster. Immutable; holds no state.
 final class DamageRules {
     /// Each hello carries the description, and keys can be long.
-private static final int DESCRIPTION_CHARS_MAX = 2000;
+    private static final int DESCRIPTION_CHARS_MAX = 2000;
 
-private DamageRules() {}
+    private DamageRules() {}
 
     /// Translates what a node knows of itself.
     ///
     /// @param others the last hellos of the nodes that answer
     /// @param isOtherwiseReady whether nothing else keeps the node from serving
-static NodeDamage of(DamageReport report, List<PeerHello> others, boolean isOtherwiseReady) {
-boolean othersServe = false;
-boolean isAnyLost = report.lostValues() > 0;
-for (PeerHello other : others) {
-NodeState state = other.state();
-othersServe |= state.getVoter() && state.getReady() && !state.getDamage().getFailsCalls();
-isAnyLost |= state.getDamage().getLostValues() > 0;
-}
-String description = report.description();
-return NodeDamage.newBuilder()
-.setState(switch (report.state()) {
-case NONE -> NodeDamage.State.NONE;
-case REPAIRING_VALUES -> NodeDamage.State.REPAIRING_VALUES;
-case VALUES_LOST -> NodeDamage.State.VALUES_LOST;
-case NEEDS_STORE -> NodeDamage.State.NEEDS_STORE;
-case NO_SOUND_STORE -> NodeDamage.State.NO_SOUND_STORE;
-case DISK_FAILING -> NodeDamage.State.DISK_FAILING;
-})
-.setDescription(description.length() > DESCRIPTION_CHARS_MAX ? description.substring(0, DESCRIPTION_CHARS_MAX) + "…" : description)
-.setLostValues(report.lostValues()).setFailsCalls(report.failsCalls())
-.setFailsOver(othersServe && (report.failsCalls() || !isAnyLost))
-.setSidelined(othersServe && report.failsCalls() && isOtherwiseReady)
-.setValuesRepaired(report.valuesRepaired()).setFilesRepaired(report.filesRepaired()).setStoresRepaired(report.storesRepaired()).build();
-}
+    static NodeDamage of(DamageReport report, List<PeerHello> others, boolean isOtherwiseReady) {
+        boolean othersServe = false;
+        boolean isAnyLost = report.lostValues() > 0;
+        for (PeerHello other : others) {
+            NodeState state = other.state();
+            othersServe |=
+                    state.getVoter() && state.getReady() && !state.getDamage().getFailsCalls();
+            isAnyLost |= state.getDamage().getLostValues() > 0;
+        }
+        String description = report.description();
+        return NodeDamage.newBuilder()
+                .setState(
+                        switch (report.state()) {
+                            case NONE -> NodeDamage.State.NONE;
+                            case REPAIRING_VALUES -> NodeDamage.State.REPAIRING_VALUES;
+                            case VALUES_LOST -> NodeDamage.State.VALUES_LOST;
+                            case NEEDS_STORE -> NodeDamage.State.NEEDS_STORE;
+                            case NO_SOUND_STORE -> NodeDamage.State.NO_SOUND_STORE;
+                            case DISK_FAILING -> NodeDamage.State.DISK_FAILING;
+                        })
+                .setDescription(
+                        description.length() > DESCRIPTION_CHARS_MAX
+                                ? description.substring(0, DESCRIPTION_CHARS_MAX) + "…"
+                                : description)
+                .setLostValues(report.lostValues())
+                .setFailsCalls(report.failsCalls())
+                .setFailsOver(othersServe && (report.failsCalls() || !isAnyLost))
+                .setSidelined(othersServe && report.failsCalls() && isOtherwiseReady)
+                .setValuesRepaired(report.valuesRepaired())
+                .setFilesRepaired(report.filesRepaired())
+                .setStoresRepaired(report.storesRepaired())
+                .build();
+    }
 
     static boolean isDamaged(NodeState node) {
         return node.getDamage().getState() != NodeDamage.State.NONE;

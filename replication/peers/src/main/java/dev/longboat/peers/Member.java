@@ -142,7 +142,10 @@ public final class Member implements Membership, Closeable {
     public static boolean hasCluster(Path directory) throws IOException {
         LinuxDisk disk = LinuxDisk.at(directory);
         return disk.exists()
-                && (StartupRepair.soundPeers(disk).flatMap(KnownPeers::committed).isPresent() || Node.clusterAt(disk).isPresent());
+                && (StartupRepair.soundPeers(disk)
+                                .flatMap(KnownPeers::committed)
+                                .isPresent()
+                        || Node.clusterAt(disk).isPresent());
     }
 
     /// Lets tests give a member another clock, and another view of its disk.
@@ -203,9 +206,13 @@ public final class Member implements Membership, Closeable {
         NodePorts ports = new NodePorts(
                 memberDirectory.disk(), memberDirectory.clock(), memberDirectory.randomness(), connectedPeers);
         CommittedMembers known = book.knownPeers().committed().orElseThrow();
-Node opened = known.members().voters().equals(List.of(memberDirectory.id())) ? Node.open(known.cluster(), ports, options.node()) : Node.openOrRepair(known.cluster(), ports, options.node());
-if (memberDirectory.wasRepaired().get()) { opened.noteFileRepaired(); }
-nodeHealth.opened(opened);
+        Node opened = known.members().voters().equals(List.of(memberDirectory.id()))
+                ? Node.open(known.cluster(), ports, options.node())
+                : Node.openOrRepair(known.cluster(), ports, options.node());
+        if (memberDirectory.wasRepaired().get()) {
+            opened.noteFileRepaired();
+        }
+        nodeHealth.opened(opened);
         node.complete(opened);
         return opened;
     }
@@ -222,7 +229,9 @@ nodeHealth.opened(opened);
             try {
                 memberTasks.step(options.entrance());
                 leaderTasks.step(opened);
-                if (scrubFollowUp.step(opened)) { memberTasks.repairFiles(opened); }
+                if (scrubFollowUp.step(opened)) {
+                    memberTasks.repairFiles(opened);
+                }
                 statusLog.note(nodeHealth.state());
             } catch (IOException e) {
                 statusLog.note("What is known of the other nodes cannot be kept: " + e.getMessage());
@@ -273,11 +282,12 @@ nodeHealth.opened(opened);
     public boolean isOnlyMember() {
         KnownPeers knownPeers = book.knownPeers();
         return knownPeers
-                .committed()
-                .map(committed -> committed.members().all())
-                .equals(Optional.of(List.of(knownPeers.self().id())))
-// Peers that were just rebuilt know only the founders.
-&& nodeHealth.node().stream().allMatch(open -> open.status().members().all().size() == 1);
+                        .committed()
+                        .map(committed -> committed.members().all())
+                        .equals(Optional.of(List.of(knownPeers.self().id())))
+                // Peers that were just rebuilt know only the founders.
+                && nodeHealth.node().stream()
+                        .allMatch(open -> open.status().members().all().size() == 1);
     }
 
     /// Issues tickets for the other nodes of the plan while this node is alone, and returns the

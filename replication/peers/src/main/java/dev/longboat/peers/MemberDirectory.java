@@ -35,7 +35,9 @@ record MemberDirectory(
         Closeable lock,
         Closeable spareHandles,
         Clock clock,
-        Randomness randomness, AtomicBoolean wasRepaired) implements Closeable {
+        Randomness randomness,
+        AtomicBoolean wasRepaired)
+        implements Closeable {
     private static final String LOCK = PeersFile.NAME + ".lock";
 
     /// Opens the directory of a node, or makes a new node in an empty one.
@@ -56,20 +58,27 @@ record MemberDirectory(
                     + " its place. Give the node an empty directory, and name this one with --found-from");
         }
         Optional<String> fault = StartupRepair.faultOfVote(disk);
-if (fault.isPresent()) {
-try (Closeable _ = disk.lock(LOCK)) {
-DuplicateShutdown.checkDirectory(disk);
-StartupRepair.renewId(disk, fault.get(), randomness);
-}
-}
-NodeId id = entrance.isFront() ? Node.prepareFront(disk, randomness) : Node.prepare(disk, randomness);
+        if (fault.isPresent()) {
+            try (Closeable _ = disk.lock(LOCK)) {
+                DuplicateShutdown.checkDirectory(disk);
+                StartupRepair.renewId(disk, fault.get(), randomness);
+            }
+        }
+        NodeId id = entrance.isFront() ? Node.prepareFront(disk, randomness) : Node.prepare(disk, randomness);
         if (id.isFront() != entrance.isFront()) {
             throw new EntranceException(
                     "the directory " + root + " belongs to a node that is " + (id.isFront() ? "a" : "not a")
                             + " front server: start it as it was started at first, or use an empty directory");
         }
         return new MemberDirectory(
-                disk, diskView.apply(disk), id, disk.lock(LOCK), disk.holdSpareHandles(), clock, randomness, new AtomicBoolean(fault.isPresent()));
+                disk,
+                diskView.apply(disk),
+                id,
+                disk.lock(LOCK),
+                disk.holdSpareHandles(),
+                clock,
+                randomness,
+                new AtomicBoolean(fault.isPresent()));
     }
 
     /// Returns where the directory is now. It may have been moved since it was opened.
@@ -80,31 +89,44 @@ NodeId id = entrance.isFront() ? Node.prepareFront(disk, randomness) : Node.prep
     /// Returns the authority of the cluster.
     ///
     /// @throws DamagedFileException when its files are missing, or cannot be used
-Authority authority() throws DamagedFileException {
-String fault;
-try {
-Optional<Authority> found = Authority.find(root().resolve(DataDirectory.TLS));
-if (found.isPresent()) { return checked(found.get()); }
-fault = "is missing";
-} catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
-fault = "cannot be used (" + e.getMessage() + ")";
-}
-throw new DamagedFileException(DataDirectory.TLS, 0, "the cluster's certificate authority " + fault + ": copy tls/authority.crt and tls/authority.key from another node");
-}
+    Authority authority() throws DamagedFileException {
+        String fault;
+        try {
+            Optional<Authority> found = Authority.find(root().resolve(DataDirectory.TLS));
+            if (found.isPresent()) {
+                return checked(found.get());
+            }
+            fault = "is missing";
+        } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
+            fault = "cannot be used (" + e.getMessage() + ")";
+        }
+        throw new DamagedFileException(
+                DataDirectory.TLS,
+                0,
+                "the cluster's certificate authority " + fault
+                        + ": copy tls/authority.crt and tls/authority.key from another node");
+    }
 
     /// A changed byte may leave a certificate readable. One that a founder has made signs itself.
-private static Authority checked(Authority authority) throws GeneralSecurityException {
-X509Certificate own = authority.own().certificate();
-if (Stream.of(own.getSubjectX500Principal(), own.getIssuerX500Principal()).anyMatch(name -> name.getName().contains(PeerTls.AUTHORITY))) {
-own.verify(own.getPublicKey());
-}
-return authority;
-}
+    private static Authority checked(Authority authority) throws GeneralSecurityException {
+        X509Certificate own = authority.own().certificate();
+        if (Stream.of(own.getSubjectX500Principal(), own.getIssuerX500Principal())
+                .anyMatch(name -> name.getName().contains(PeerTls.AUTHORITY))) {
+            own.verify(own.getPublicKey());
+        }
+        return authority;
+    }
 
     /// Writes the authority anew if its files are damaged or missing, and returns whether they were.
-boolean repair(Authority inUse) throws IOException {
-try { var _ = authority(); return false; } catch (DamagedFileException _) { keep(inUse); return true; }
-}
+    boolean repair(Authority inUse) throws IOException {
+        try {
+            var _ = authority();
+            return false;
+        } catch (DamagedFileException _) {
+            keep(inUse);
+            return true;
+        }
+    }
 
     void keep(Authority authority) throws IOException {
         real.syncDirectory(""); // This is refused if the directory is lost.

@@ -27,7 +27,7 @@ final class MemberStartup {
     private final Optional<KnownPeers> settled;
 
     /// The cluster of the last run, which is known even if its peers are lost.
-private final Optional<Cluster> cluster;
+    private final Optional<Cluster> cluster;
 
     /// @throws EntranceException when the directory belongs to a node that was started otherwise
     MemberStartup(MemberDirectory memberDirectory, MemberOptions options, PeerOptions peerOptions) throws IOException {
@@ -38,7 +38,7 @@ private final Optional<Cluster> cluster;
         this.settled = StartupRepair.soundPeers(memberDirectory.disk())
                 .filter(knownPeers -> knownPeers.committed().isPresent());
         this.cluster = settled.isPresent() ? settled.get().cluster() : Node.clusterAt(memberDirectory.disk());
-if (settled.isPresent()) {
+        if (settled.isPresent()) {
             check(settled.get());
         }
     }
@@ -82,7 +82,9 @@ if (settled.isPresent()) {
         if (!isSecure()) {
             return Optional.empty();
         }
-        if (cluster.isPresent()) { return Optional.of(keptTls()); }
+        if (cluster.isPresent()) {
+            return Optional.of(keptTls());
+        }
         Clock clock = memberDirectory.clock();
         return Optional.of(
                 switch (entrance) {
@@ -96,17 +98,24 @@ if (settled.isPresent()) {
     }
 
     /// With the secret, a node can fetch a lost authority as it did at first.
-private PeerTls keptTls() throws IOException {
-try { return PeerTls.of(keptAuthority(), entrance.name(), memberDirectory.clock()); }
-catch (DamagedFileException e) {
-if (!hasSecret() || settled.filter(known -> known.others().isEmpty()).isPresent()) { throw e; }
-LOGGER.log(System.Logger.Level.WARNING, "the cluster's certificate authority is damaged or missing, and is fetched from another node");
-memberDirectory.wasRepaired().set(true);
-return PeerTls.newcomer(entrance.name(), memberDirectory.clock());
-}
-}
+    private PeerTls keptTls() throws IOException {
+        try {
+            return PeerTls.of(keptAuthority(), entrance.name(), memberDirectory.clock());
+        } catch (DamagedFileException e) {
+            if (!hasSecret()
+                    || settled.filter(known -> known.others().isEmpty()).isPresent()) {
+                throw e;
+            }
+            LOGGER.log(
+                    System.Logger.Level.WARNING,
+                    "the cluster's certificate authority is damaged or missing, and is fetched from another node");
+            memberDirectory.wasRepaired().set(true);
+            return PeerTls.newcomer(entrance.name(), memberDirectory.clock());
+        }
+    }
 
-private Authority keptAuthority() throws IOException { Authority authority = memberDirectory.authority();
+    private Authority keptAuthority() throws IOException {
+        Authority authority = memberDirectory.authority();
         if (entrance instanceof Entrance.Invited invited
                 && invited.isSecure()
                 && !invited.ticket().fingerprint().equals(Optional.of(authority.fingerprint()))) {
@@ -143,10 +152,11 @@ private Authority keptAuthority() throws IOException { Authority authority = mem
                 .orElseGet(() -> KnownPeers.of(
                         new Contact(memberDirectory.id(), entrance.name(), address, 1, false), isSecure(), plan()));
         if (settled.isEmpty() && cluster.isPresent()) {
-memberDirectory.wasRepaired().set(true);
-knownPeers = StartupRepair.rebuiltPeers(knownPeers, cluster.get(), memberDirectory.clock());
-}
-if (cluster.isEmpty() && entrance instanceof Entrance.Listed listed
+            memberDirectory.wasRepaired().set(true);
+            knownPeers = StartupRepair.rebuiltPeers(knownPeers, cluster.get(), memberDirectory.clock());
+        }
+        if (cluster.isEmpty()
+                && entrance instanceof Entrance.Listed listed
                 && ClusterBootstrap.foundsAlone(listed, hasSecret())) {
             for (Plan.Place other : others) {
                 checkAbsent(other, transport);

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /// What a member does ten times a second to stay connected. Confined to the one `peers-N` thread
 /// that runs them.
 final class MemberTasks {
-private static final System.Logger LOGGER = System.getLogger(MemberTasks.class.getName());
+    private static final System.Logger LOGGER = System.getLogger(MemberTasks.class.getName());
 
     private final MemberDirectory memberDirectory;
     private final AddressBook book;
@@ -63,16 +63,20 @@ private static final System.Logger LOGGER = System.getLogger(MemberTasks.class.g
     }
 
     /// Writes `PEERS` and the authority anew from memory, if they are damaged or missing.
-void repairFiles(Node node) throws IOException {
-if (book.repair()) { noteRepair(node, PeersFile.NAME); }
-Optional<Authority> authority = transport.tls().flatMap(PeerTls::authority);
-if (authority.isPresent() && memberDirectory.repair(authority.get())) { noteRepair(node, "the cluster's certificate authority"); }
-}
+    void repairFiles(Node node) throws IOException {
+        if (book.repair()) {
+            noteRepair(node, PeersFile.NAME);
+        }
+        Optional<Authority> authority = transport.tls().flatMap(PeerTls::authority);
+        if (authority.isPresent() && memberDirectory.repair(authority.get())) {
+            noteRepair(node, "the cluster's certificate authority");
+        }
+    }
 
-private static void noteRepair(Node node, String what) {
-LOGGER.log(System.Logger.Level.WARNING, what + " was damaged or missing, and has been written anew");
-node.noteFileRepaired();
-}
+    private static void noteRepair(Node node, String what) {
+        LOGGER.log(System.Logger.Level.WARNING, what + " was damaged or missing, and has been written anew");
+        node.noteFileRepaired();
+    }
 
     /// Says hello early when there is news.
     private void announce() {
@@ -87,14 +91,21 @@ node.noteFileRepaired();
     /// Returns where other nodes are expected. An address of the plan counts until a cluster is
     /// known, and then while a member has that name, since all of them may have moved. A node that has
     /// lost all contacts calls where it did at first.
-private static Set<Address> addresses(KnownPeers knownPeers, List<Contact> acceptedPeers, Entrance entrance) { Set<Address> addresses = new HashSet<>();
-boolean hasLostContacts = knownPeers.others().isEmpty() && knownPeers.committed().stream().flatMap(committed -> committed.members().all().stream()).anyMatch(member -> knownPeers.contact(member).isEmpty());
-if (hasLostContacts && entrance instanceof Entrance.Invited invited) { addresses.addAll(invited.members()); }
+    private static Set<Address> addresses(KnownPeers knownPeers, List<Contact> acceptedPeers, Entrance entrance) {
+        Set<Address> addresses = new HashSet<>();
+        boolean hasLostContacts = knownPeers.others().isEmpty()
+                && knownPeers.committed().stream()
+                        .flatMap(committed -> committed.members().all().stream())
+                        .anyMatch(member -> knownPeers.contact(member).isEmpty());
+        if (hasLostContacts && entrance instanceof Entrance.Invited invited) {
+            addresses.addAll(invited.members());
+        }
         Stream.concat(knownPeers.others().stream(), acceptedPeers.stream())
                 .forEach(other -> addresses.add(other.address()));
         knownPeers.plan().stream()
                 .flatMap(plan -> plan.beside(knownPeers.self().name()).stream())
-                .filter(place -> knownPeers.committed().isEmpty() || hasLostContacts
+                .filter(place -> knownPeers.committed().isEmpty()
+                        || hasLostContacts
                         || knownPeers.member(place.name()).isPresent())
                 .forEach(place -> addresses.add(place.address()));
         addresses.remove(knownPeers.self().address());

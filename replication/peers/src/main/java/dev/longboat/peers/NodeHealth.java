@@ -125,11 +125,12 @@ final class NodeHealth {
         NodeStatus status = open.get().status();
         Optional<String> trouble = trouble(knownPeers, status).or(() -> closedDoors(status));
         NodeDamage damage = DamageRules.of(open.get().damage(), connectedPeers.peerHellos(), trouble.isEmpty());
-if (damage.getSidelined()) { // Anybody may read the trouble, so it names neither files nor keys.
-trouble = Optional.of("has a damaged store, and leaves the calls to the sound nodes");
-}
-return state.setRole(role(knownPeers, status, state.getVoter()))
-                .setReady(trouble.isEmpty()).setDamage(damage)
+        if (damage.getSidelined()) { // Anybody may read the trouble, so it names neither files nor keys.
+            trouble = Optional.of("has a damaged store, and leaves the calls to the sound nodes");
+        }
+        return state.setRole(role(knownPeers, status, state.getVoter()))
+                .setReady(trouble.isEmpty())
+                .setDamage(damage)
                 .setTrouble(
                         trouble.map(what -> state.getName() + " " + what + ".").orElse(""))
                 .setFull(status.room() != NodeStatus.Room.ENOUGH)
@@ -168,9 +169,10 @@ return state.setRole(role(knownPeers, status, state.getVoter()))
             return Optional.of("waits for a leader to add it" + silence(knownPeers));
         }
         if (node.filter(open -> open.isSetBack() && open.damage().failsCalls()).isPresent()) {
-return Optional.of("has a damaged store, and " + copying(status).orElse("waits for a node that has the data" + silence(knownPeers)));
-}
-if (node.filter(Node::isSetBack).isPresent()) {
+            return Optional.of("has a damaged store, and "
+                    + copying(status).orElse("waits for a node that has the data" + silence(knownPeers)));
+        }
+        if (node.filter(Node::isSetBack).isPresent()) {
             return Optional.of("has less than it has confirmed, because its directory is an old copy or its disk has"
                     + " lost writes. It does not vote until it has fetched a snapshot. It "
                     + copying(status).orElse("waits for a node that has the data" + silence(knownPeers)));

@@ -24,9 +24,9 @@ record PeerTls(Optional<Authority> authority, SslContext client, Optional<SslCon
     static final String NEWCOMER = "Longboat newcomer";
 
     /// The name of the authority that a founder makes.
-static final String AUTHORITY = "Longboat authority";
+    static final String AUTHORITY = "Longboat authority";
 
-private static final Duration RENEWAL = Duration.ofDays(30);
+    private static final Duration RENEWAL = Duration.ofDays(30);
 
     /// Returns the TLS of a node that has only the [ClusterSecret]. It encrypts, but authenticates
     /// nobody: that is left to the [SecretHandshake].

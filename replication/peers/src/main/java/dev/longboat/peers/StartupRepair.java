@@ -28,7 +28,9 @@ final class StartupRepair {
     /// Whether a failure to read a file is the fault of its bytes or of the disk, and not of rights,
     /// limits or a later format.
     static boolean isDamage(IOException failure) {
-        return !(failure instanceof ExhaustedException || failure instanceof AccessDeniedException || failure instanceof ForeignFormatException);
+        return !(failure instanceof ExhaustedException
+                || failure instanceof AccessDeniedException
+                || failure instanceof ForeignFormatException);
     }
 
     /// Returns the known peers in a directory; empty if they are damaged or missing.
@@ -66,19 +68,30 @@ final class StartupRepair {
     static void renewId(Disk disk, String fault, Randomness randomness) throws IOException {
         KnownPeers known = soundPeers(disk)
                 .filter(peers -> peers.committed().isPresent() && !peers.isDismissed())
-                .orElseThrow(() -> new DamagedFileException(NodeLayout.NODE, 0, fault + ", and " + PeersFile.NAME + " names no cluster to rejoin"));
+                .orElseThrow(() -> new DamagedFileException(
+                        NodeLayout.NODE, 0, fault + ", and " + PeersFile.NAME + " names no cluster to rejoin"));
         Members members = known.committed().orElseThrow().members();
         Contact former = known.self();
         boolean wasVoter = members.voters().contains(former.id());
         if (wasVoter && members.voters().size() - 1 < members.majority()) {
-            throw new DamagedFileException(NodeLayout.NODE, 0, fault + ", and without its vote there is no majority that could admit this node anew");
+            throw new DamagedFileException(
+                    NodeLayout.NODE,
+                    0,
+                    fault + ", and without its vote there is no majority that could admit this node anew");
         }
         long drawn = randomness.nextLong() | 3;
         NodeId id = new NodeId(former.id().isFront() ? drawn - 1 : drawn);
         Contact self = new Contact(id, former.name(), former.address(), 1, former.staysLearner() && !wasVoter);
-        AddressBook.open(disk, known.with(self, known.plan()).counting(known.committed().orElseThrow(), List.of(former))).close();
+        AddressBook.open(
+                        disk,
+                        known.with(self, known.plan())
+                                .counting(known.committed().orElseThrow(), List.of(former)))
+                .close();
         Node.renew(disk, known.cluster().orElseThrow(), id);
-        LOGGER.log(System.Logger.Level.WARNING, NodeLayout.NODE + " cannot be used (" + fault + "), so " + self.name() + " rejoins under the new id " + id);
+        LOGGER.log(
+                System.Logger.Level.WARNING,
+                NodeLayout.NODE + " cannot be used (" + fault + "), so " + self.name() + " rejoins under the new id "
+                        + id);
     }
 
     /// Returns what a node knows whose `PEERS` is lost. Its store and the hellos tell it the rest.
@@ -88,8 +101,17 @@ final class StartupRepair {
     static KnownPeers rebuiltPeers(KnownPeers fresh, Cluster cluster, Clock clock) {
         Contact self = fresh.self();
         int edition = Math.toIntExact(TimeUnit.MILLISECONDS.toMinutes(clock.wallMillis()));
-        LOGGER.log(System.Logger.Level.WARNING, PeersFile.NAME + " is damaged or missing, and is rebuilt from what the other nodes say");
-        return fresh.with(new Contact(self.id(), self.name(), self.address(), edition, fresh.plan().isEmpty()), fresh.plan())
+        LOGGER.log(
+                System.Logger.Level.WARNING,
+                PeersFile.NAME + " is damaged or missing, and is rebuilt from what the other nodes say");
+        return fresh.with(
+                        new Contact(
+                                self.id(),
+                                self.name(),
+                                self.address(),
+                                edition,
+                                fresh.plan().isEmpty()),
+                        fresh.plan())
                 .counting(CommittedMembers.founding(cluster), List.of());
     }
 }

@@ -10,12 +10,16 @@ import static dev.longboat.peers.Samples.fresh;
 import static dev.longboat.peers.Samples.peerHello;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longboat.proto.v1.NodeDamage;
+import dev.longboat.proto.v1.NodeState;
 import dev.longboat.raft.NodeId;
 import dev.longboat.raft.Reform;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Asks what the leader n1 would do about newcomers and clocks.
 final class AdmissionPolicyTest {
@@ -43,6 +47,19 @@ final class AdmissionPolicyTest {
         leader = leader.counting(committed(6, List.of(N1, N2), WIPED), List.of(WIPED));
         assertThat(due(leader, 0, N2, WIPED).reforms()).containsExactly(new Reform.Promote(WIPED.id()));
         assertThat(due(leader, 0, N2, WIPED.stayingLearner(true))).isEqualTo(NOTHING);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"REPAIRING_VALUES, 0", "NEEDS_STORE, 0", "DISK_FAILING, 0", "VALUES_LOST, 1", "NO_SOUND_STORE, 1"})
+    void damagedLearner_isPromotedOnlyIfNoBetterCopyExists(NodeDamage.State damage, int promotions) {
+        KnownPeers leader = founded(N1).counting(committed(6, List.of(N1, N2), WIPED), List.of(WIPED));
+        NodeState state = NodeState.newBuilder()
+                .setReady(true)
+                .setDamage(NodeDamage.newBuilder().setState(damage))
+                .build();
+        PeerHello learner = new PeerHello(WIPED, leader.plan(), leader.committed(), List.of(), state, false, 0, false);
+
+        assertThat(admissionPolicy.due(leader, List.of(learner), 0).reforms()).hasSize(promotions);
     }
 
     @Test

@@ -111,32 +111,37 @@ final class StartupRepairTest extends MemberFixture {
         spoil("n1/tls/authority.key", true);
         assertThatThrownBy(() -> listed("n1", "n1", true)).hasMessageContaining("authority.key from another node");
         assertBack(withSecret("n1"));
-        assertThat(folder.resolve("n1/tls/authority.key")).hasSameTextualContentAs(folder.resolve("n2/tls/authority.key"));
+        assertThat(folder.resolve("n1/tls/authority.key"))
+                .hasSameTextualContentAs(folder.resolve("n2/tls/authority.key"));
     }
 
     /// A lack of disk space holds up the repair.
-@Test
-void whileANodeRepairs_noOtherIsRemoved() throws IOException {
-List<Member> three = three();
-Member n1 = three.getFirst();
-change(n1, asking().setTransfer("n1"));
-n1.node().join().store().put(Key.of("key"), new byte[32 << 20]);
-three.get(2).close();
-spoil("n3/store-1/IDENTITY", true);
-freeBytes.put("n3", 16L << 20);
-Member n3 = listed("n3", "n3", false);
-await(() -> n1.status().join().getVerdict().startsWith("Degraded: n3 cannot open its damaged store"));
+    @Test
+    void whileANodeRepairs_noOtherIsRemoved() throws IOException {
+        List<Member> three = three();
+        Member n1 = three.getFirst();
+        change(n1, asking().setTransfer("n1"));
+        n1.node().join().store().put(Key.of("key"), new byte[32 << 20]);
+        three.get(2).close();
+        spoil("n3/store-1/IDENTITY", true);
+        freeBytes.put("n3", 16L << 20);
+        Member n3 = listed("n3", "n3", false);
+        await(() -> n1.status().join().getVerdict().startsWith("Degraded: n3 cannot open its damaged store"));
 
-assertRefused(n1, asking().setRemove("n2"), "n2 may have the last good copy");
+        assertRefused(n1, asking().setRemove("n2"), "n2 may have the last good copy");
 
-freeBytes.remove("n3");
-assertBack(n3);
-await(() -> n1.status().join().getVerdict().equals(HEALTHY));
-assertThat(change(n1, asking().setRemove("n2")).getMessage()).startsWith("n2 has been removed");
-}
+        freeBytes.remove("n3");
+        assertBack(n3);
+        await(() -> n1.status().join().getVerdict().equals(HEALTHY));
+        assertThat(change(n1, asking().setRemove("n2")).getMessage()).startsWith("n2 has been removed");
+    }
 
-private Member withSecret(String name) throws IOException {
-        return open(name, new Entrance.Listed(name, plan, true), Optional.empty(), PeerOptions.DEFAULTS.withSecret(ClusterSecret.of("q3Zt8Lw1Xv7Rk2Nc9Hb4Jm6Pd0Fs5GyAeUiOoTt1234=")));
+    private Member withSecret(String name) throws IOException {
+        return open(
+                name,
+                new Entrance.Listed(name, plan, true),
+                Optional.empty(),
+                PeerOptions.DEFAULTS.withSecret(ClusterSecret.of("q3Zt8Lw1Xv7Rk2Nc9Hb4Jm6Pd0Fs5GyAeUiOoTt1234=")));
     }
 
     @Test
@@ -147,7 +152,9 @@ private Member withSecret(String name) throws IOException {
         spoil("n1/NODE", false);
         byte[] peers = Files.readAllBytes(folder.resolve("n1/PEERS"));
 
-        assertThatThrownBy(() -> listed("n1", "n1", true)).isInstanceOf(DamagedFileException.class).hasMessageContaining("no majority");
+        assertThatThrownBy(() -> listed("n1", "n1", true))
+                .isInstanceOf(DamagedFileException.class)
+                .hasMessageContaining("no majority");
         assertThat(folder.resolve("n1/PEERS")).hasBinaryContent(peers);
         spoil("n1/PEERS", false);
         assertThatThrownBy(() -> listed("n1", "n1", true)).hasMessageContaining("names no cluster");

@@ -109,7 +109,11 @@ final class DamagedNodesTest {
         rotTable("n1");
         start("n1");
         // The start may find the damage first, and the transfer is then refused.
-        var _ = node("n2").member().change(ClusterChange.newBuilder().setTransfer("n1").build()).exceptionally(_ -> null).join();
+        var _ = node("n2")
+                .member()
+                .change(ClusterChange.newBuilder().setTransfer("n1").build())
+                .exceptionally(_ -> null)
+                .join();
 
         try (LongboatClient client = TestClients.connect(endpoint("n2"))) {
             for (int i = 0; i < KEYS; i += 20) {
@@ -128,7 +132,10 @@ final class DamagedNodesTest {
         found();
         node("n1").close();
         rotTable("n1");
-        Files.write(folder.resolve("n1/REPAIRS"), SealedText.of("Longboat repairs\nformat 1\nvalues 0 files 0 stores 0\nseries 1000 until " + System.currentTimeMillis() + "\n"));
+        Files.write(
+                folder.resolve("n1/REPAIRS"),
+                SealedText.of("Longboat repairs\nformat 1\nvalues 0 files 0 stores 0\nseries 1000 until "
+                        + System.currentTimeMillis() + "\n"));
         start("n1");
         node("n1").server().store().scrub().start();
         await().until(() -> node("n1").member().here().getDamage().getSidelined());
@@ -136,12 +143,15 @@ final class DamagedNodesTest {
 
         assertThat(status("n2").getVerdict()).startsWith("Degraded: n1 has damage in tables/");
         assertThat(visit("n1", "/health/ready")).startsWith("HTTP/1.1 503").doesNotContain("tables/");
-        assertThat(visit("n1", "/metrics")).contains("longboat_node_damage{state=\"disk_failing\"} 1", "longboat_cluster_degraded 1");
+        assertThat(visit("n1", "/metrics"))
+                .contains("longboat_node_damage{state=\"disk_failing\"} 1", "longboat_cluster_degraded 1");
         assertThat(visit("n2", "/api/v1/cluster")).contains("\"degraded\"", "\"damaged\":true", "n1 has damage in");
         assertThat(etcdList(node("n1").server()).getCode()).isEqualTo(Status.Code.UNAVAILABLE);
         assertAllValuesAt(endpoint("n1") + "," + endpoint("n2"));
         try (LongboatClient client = TestClients.connect(endpoint("n1"))) {
-            assertThatThrownBy(() -> IntStream.range(0, KEYS).forEach(i -> client.get(key(i)))).isInstanceOf(LongboatException.Unavailable.class).hasMessageContaining("tables/");
+            assertThatThrownBy(() -> IntStream.range(0, KEYS).forEach(i -> client.get(key(i))))
+                    .isInstanceOf(LongboatException.Unavailable.class)
+                    .hasMessageContaining("tables/");
             var _ = status("n3"); // Whoever leads has heard of the damage now.
             assertThatThrownBy(() -> client.cluster().transfer("n1")).hasMessageContaining("n1 cannot lead");
         }
@@ -157,7 +167,8 @@ final class DamagedNodesTest {
         start("n1", "n2", "n3");
         NAMES.forEach(name -> node(name).server().store().scrub().start());
 
-        await().untilAsserted(() -> assertThat(status("n1").getNodesList()).allMatch(node -> node.getReady() && node.getDamage().getState() == NodeDamage.State.NO_SOUND_STORE));
+        await().untilAsserted(() -> assertThat(status("n1").getNodesList())
+                .allMatch(node -> node.getReady() && node.getDamage().getState() == NodeDamage.State.NO_SOUND_STORE));
         assertThat(etcdList(node("n1").server()).getCode()).isEqualTo(Status.Code.DATA_LOSS);
         try (LongboatClient client = TestClients.connect(endpoint("n1") + "," + endpoint("n2"))) {
             client.put("other", "value");
@@ -176,14 +187,18 @@ final class DamagedNodesTest {
 
         assertThat(status("n1").getVerdict()).startsWith("Down.").contains("n1 cannot open its damaged store");
         try (LongboatClient client = LongboatClient.connect(endpoint("n1"), TestClients.OPTIONS.retryAttemptsMax(1))) {
-            assertThatThrownBy(() -> client.reading(Freshness.within(Duration.ofDays(1))).get(key(0))).isInstanceOf(LongboatException.Unavailable.class);
+            assertThatThrownBy(() ->
+                            client.reading(Freshness.within(Duration.ofDays(1))).get(key(0)))
+                    .isInstanceOf(LongboatException.Unavailable.class);
         }
-        assertThat(files("", "")).noneMatch(file -> file.startsWith(folder.resolve("backups")) && file.toString().contains("index"));
+        assertThat(files("", "")).noneMatch(file -> file.startsWith(folder.resolve("backups/backups")));
 
         start("n2", "n3");
         awaitHealthy();
         assertAllValuesAt(endpoint("n1"));
-        assertThat(node("n1").server().store().scrub().status().bytesPerSecond()).isEqualTo(3 << 20);
+        await().ignoreExceptions().until(() -> !files("backups/backups", "").isEmpty());
+        assertThat(node("n1").server().store().scrub().status().bytesPerSecond())
+                .isEqualTo(3 << 20);
     }
 
     @Test
@@ -199,8 +214,11 @@ final class DamagedNodesTest {
             assertThat(status.getCode()).isEqualTo(Status.Code.DATA_LOSS);
             assertThat(status.getDescription()).contains("journal/");
         }
-        try (LongboatClient client = TestClients.connect("127.0.0.1:" + server.listening().port())) {
-            assertThat(client.cluster().status().verdict()).startsWith("Degraded:").contains("a damaged file");
+        try (LongboatClient client =
+                TestClients.connect("127.0.0.1:" + server.listening().port())) {
+            assertThat(client.cluster().status().verdict())
+                    .startsWith("Degraded:")
+                    .contains("a damaged file");
             assertThatThrownBy(() -> client.cluster().compare(1)).hasMessageContaining("no replica to compare");
         }
     }
@@ -222,7 +240,9 @@ final class DamagedNodesTest {
 
     private static void fill(Store store) {
         for (int first = 0; first < KEYS; first += 100) {
-            store.putAll(IntStream.range(first, first + 100).mapToObj(i -> Operation.put(Key.of(key(i)), Value.of(value(i)))).toList());
+            store.putAll(IntStream.range(first, first + 100)
+                    .mapToObj(i -> Operation.put(Key.of(key(i)), Value.of(value(i))))
+                    .toList());
         }
     }
 
@@ -248,37 +268,47 @@ final class DamagedNodesTest {
     }
 
     private void awaitHealthy() {
-        await().untilAsserted(() -> assertThat(NAMES).map(name -> status(name).getVerdict()).containsOnly(HEALTHY));
+        await().untilAsserted(() ->
+                assertThat(NAMES).map(name -> status(name).getVerdict()).containsOnly(HEALTHY));
     }
 
     private void lead(String name) {
         awaitHealthy();
         ClusterChange transfer = ClusterChange.newBuilder().setTransfer(name).build();
-        await().ignoreExceptions().until(() -> node(name).member().change(transfer).join().getLeader().equals(name));
+        await().ignoreExceptions()
+                .until(() ->
+                        node(name).member().change(transfer).join().getLeader().equals(name));
     }
 
     private List<Path> files(String directory, String ending) throws IOException {
         try (Stream<Path> all = Files.walk(folder.resolve(directory))) {
-            return all.filter(file -> Files.isRegularFile(file) && file.toString().endsWith(ending)).sorted().toList();
+            return all.filter(
+                            file -> Files.isRegularFile(file) && file.toString().endsWith(ending))
+                    .sorted()
+                    .toList();
         }
     }
 
     private void rotValue(String directory) throws IOException {
         for (Path segment : files(directory, ".seg")) {
             String bytes = Files.readString(segment, StandardCharsets.ISO_8859_1);
-            Files.writeString(segment, bytes.replaceFirst("<value " + ROTTEN, "<value rot!"), StandardCharsets.ISO_8859_1);
+            Files.writeString(
+                    segment, bytes.replaceFirst("<value " + ROTTEN, "<value rot!"), StandardCharsets.ISO_8859_1);
         }
     }
 
     private void rotTable(String directory) throws IOException {
-        Path table = Collections.max(files(directory, ".tbl"), Comparator.comparingLong(file -> file.toFile().length()));
+        Path table = Collections.max(
+                files(directory, ".tbl"),
+                Comparator.comparingLong(file -> file.toFile().length()));
         byte[] bytes = Files.readAllBytes(table);
         bytes[bytes.length / 3] ^= 1;
         Files.write(table, bytes);
     }
 
     private static void assertAllValuesAt(String endpoints) {
-        try (LongboatClient client = TestClients.connect(endpoints); RangeCursor pairs = client.prefix("key/")) {
+        try (LongboatClient client = TestClients.connect(endpoints);
+                RangeCursor pairs = client.prefix("key/")) {
             for (int i = 0; i < KEYS; i++) {
                 assertThat(pairs.next().value().text()).isEqualTo(value(i));
             }
@@ -287,8 +317,12 @@ final class DamagedNodesTest {
 
     private Status etcdList(RunningServer server) {
         try {
-            var _ = KVGrpc.newBlockingStub(servers.connect(server)).withMaxInboundMessageSize(Integer.MAX_VALUE)
-                    .range(RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("key/")).setRangeEnd(ByteString.copyFromUtf8("key0")).build());
+            var _ = KVGrpc.newBlockingStub(servers.connect(server))
+                    .withMaxInboundMessageSize(Integer.MAX_VALUE)
+                    .range(RangeRequest.newBuilder()
+                            .setKey(ByteString.copyFromUtf8("key/"))
+                            .setRangeEnd(ByteString.copyFromUtf8("key0"))
+                            .build());
             return Status.OK;
         } catch (StatusRuntimeException e) {
             return e.getStatus();
@@ -296,8 +330,12 @@ final class DamagedNodesTest {
     }
 
     private String visit(String name, String path) throws IOException {
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), node(name).server().web().orElseThrow().listening().port())) {
-            socket.getOutputStream().write(("GET " + path + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n").getBytes(UTF_8));
+        try (Socket socket = new Socket(
+                InetAddress.getLoopbackAddress(),
+                node(name).server().web().orElseThrow().listening().port())) {
+            socket.getOutputStream()
+                    .write(("GET " + path + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n")
+                            .getBytes(UTF_8));
             return new String(socket.getInputStream().readAllBytes(), UTF_8);
         }
     }

@@ -59,9 +59,11 @@ final class EtcdServers implements AutoCloseable {
     }
 
     /// Starts a node on a thread of its own, because it waits for the others.
-    CompletableFuture<RunningNode> startNode(String name, String plan) { return startNode(Map.of(Setting.NODE, name, Setting.CLUSTER, plan)); }
+    CompletableFuture<RunningNode> startNode(String name, String plan) {
+        return startNode(Map.of(Setting.NODE, name, Setting.CLUSTER, plan));
+    }
 
-CompletableFuture<RunningNode> startNode(Map<Setting, String> settings) {
+    CompletableFuture<RunningNode> startNode(Map<Setting, String> settings) {
         CompletableFuture<RunningNode> started = new CompletableFuture<>();
         Thread.ofPlatform().start(() -> {
             try {

@@ -57,12 +57,15 @@ final class RejoinExperiment implements Callable<Integer> {
     private int seconds = 15;
 
     @Option(names = "--damage", description = "Remove one table of the node, and not its whole directory.")
-private boolean damages;
+    private boolean damages;
 
-@Option(names = "--server", paramLabel = "PATH", description = "The lbserver of another build (default: that of this one).")
-private Path server = ServerSettings.ours();
+    @Option(
+            names = "--server",
+            paramLabel = "PATH",
+            description = "The lbserver of another build (default: that of this one).")
+    private Path server = ServerSettings.ours();
 
-private final LiveLine line = LiveLine.here();
+    private final LiveLine line = LiveLine.here();
 
     @Override
     public Integer call() throws Exception {
@@ -109,7 +112,12 @@ private final LiveLine line = LiveLine.here();
         double took = back.get().toMillis() / 1e3;
         List<String> after = row("after", run(clients, "after"), entry);
         line.end();
-        System.out.printf(Locale.ROOT, "%s was %s, and voted again %.1f s after its start.%n", node, damages ? "damaged" : "wiped", took);
+        System.out.printf(
+                Locale.ROOT,
+                "%s was %s, and voted again %.1f s after its start.%n",
+                node,
+                damages ? "damaged" : "wiped",
+                took);
         List<String> header =
                 List.of(workload.summary(), "operations", "repeated", "p50 us", "p99 us", "p99.9 us", "max us");
         new Grid(header, List.of(before, during, after)).print();
@@ -133,12 +141,14 @@ private final LiveLine line = LiveLine.here();
     }
 
     private static Path oldestTable(Node node) throws IOException {
-try (Stream<Path> files = Files.walk(node.directory())) {
-return files.filter(file -> file.toString().endsWith(".tbl")).min(Comparator.naturalOrder()).orElseThrow(() -> new IOException(node + " has no table yet: give more --gigabytes"));
-}
-}
+        try (Stream<Path> files = Files.walk(node.directory())) {
+            return files.filter(file -> file.toString().endsWith(".tbl"))
+                    .min(Comparator.naturalOrder())
+                    .orElseThrow(() -> new IOException(node + " has no table yet: give more --gigabytes"));
+        }
+    }
 
-private Measured run(Clients clients, String title) throws InterruptedException {
+    private Measured run(Clients clients, String title) throws InterruptedException {
         line.begin(title);
         return clients.run(Duration.ofSeconds(seconds), line);
     }

@@ -50,7 +50,8 @@ import picocli.CommandLine.Option;
             CounterDemo.class,
             Check.class,
             HostileLab.class,
-            ClusterLab.class, DamageLab.class,
+            ClusterLab.class,
+            DamageLab.class,
             SitesLab.class
         })
 public final class Labs {

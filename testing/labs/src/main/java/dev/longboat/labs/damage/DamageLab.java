@@ -24,13 +24,19 @@ import picocli.CommandLine.Option;
 
 /// Damages one file after another in a loaded cluster, then replaces every node, and at last reads
 /// every acknowledged version at every node. Confined to the main thread.
-@Command(name = "damage", mixinStandardHelpOptions = true, sortOptions = false,
+@Command(
+        name = "damage",
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
         description = "Damages files of a loaded cluster, replaces every node, and reads every version at each.")
 public final class DamageLab implements Callable<Integer> {
     /// A disk that needs many more repairs counts as failing, and gets none.
     private static final int ROUNDS_PER_STORE = 30;
 
-    @Option(names = "--rounds", paramLabel = "N", description = "Damages; a new cluster begins after 30 (default ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--rounds",
+            paramLabel = "N",
+            description = "Damages; a new cluster begins after 30 (default ${DEFAULT-VALUE}).")
     private int rounds = ROUNDS_PER_STORE;
 
     @Option(names = "--rate", paramLabel = "N", description = "Calls in a second (default ${DEFAULT-VALUE}).")
@@ -57,7 +63,10 @@ public final class DamageLab implements Callable<Integer> {
         return new Trial("A cluster of three with damaged files", plan).runAlone(Optional.empty(), _ -> {
             for (int first = 0; first < rounds && findings.isClean(); first += ROUNDS_PER_STORE) {
                 try (Scratch scratch = new Scratch()) {
-                    roundsOfAStore(scratch.directory(), damages.subList(first, Math.min(rounds, first + ROUNDS_PER_STORE)), random);
+                    roundsOfAStore(
+                            scratch.directory(),
+                            damages.subList(first, Math.min(rounds, first + ROUNDS_PER_STORE)),
+                            random);
                     if (keep || !findings.isClean()) {
                         scratch.keep();
                         System.err.println("The directories and logs stay in " + scratch.directory());
@@ -70,14 +79,19 @@ public final class DamageLab implements Callable<Integer> {
 
     private void roundsOfAStore(Path directory, List<FileDamage> damages, Random random) {
         findings.store();
-        try (Cluster cluster = Cluster.found(directory, (ServerSettings usual) -> new ServerSettings(usual.data(), usual.log(), Rack.FRUGAL, Rack.OPTIONS));
+        try (Cluster cluster = Cluster.found(
+                        directory,
+                        (ServerSettings usual) ->
+                                new ServerSettings(usual.data(), usual.log(), Rack.FRUGAL, Rack.OPTIONS));
                 VersionLoad load = new VersionLoad(cluster.endpoints(), findings.tally())) {
             load.fill();
             load.start(perSecond, new Random(random.nextLong()));
             for (FileDamage damage : damages) {
                 round(cluster, load, damage, random);
             }
-            List<DamageRound> everyNode = cluster.nodes().stream().map(node -> new DamageRound(cluster, load, node, findings)).toList();
+            List<DamageRound> everyNode = cluster.nodes().stream()
+                    .map(node -> new DamageRound(cluster, load, node, findings))
+                    .toList();
             for (DamageRound each : everyNode) {
                 each.replace();
                 report(each.node() + " is replaced", load);
@@ -99,7 +113,15 @@ public final class DamageLab implements Callable<Integer> {
         Node leader = cluster.awaitWhole();
         boolean atLeader = random.nextBoolean();
         Node victim = atLeader ? leader : cluster.others(leader).get(random.nextInt(Cluster.NODES - 1));
-        System.err.printf(Locale.ROOT, "%tT %d/%d %s %s, %s: ", LocalTime.now(ZoneOffset.UTC), findings.rounds(), rounds, atLeader ? "leader" : "follower", victim, damage);
+        System.err.printf(
+                Locale.ROOT,
+                "%tT %d/%d %s %s, %s: ",
+                LocalTime.now(ZoneOffset.UTC),
+                findings.rounds(),
+                rounds,
+                atLeader ? "leader" : "follower",
+                victim,
+                damage);
         report(new DamageRound(cluster, load, victim, findings).run(damage, random), load);
     }
 

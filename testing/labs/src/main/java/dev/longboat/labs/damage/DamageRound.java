@@ -60,7 +60,8 @@ record DamageRound(Cluster cluster, VersionLoad load, Node node, Findings findin
         awaitHealthy();
         String inTheEnd = remedy(before, node.state());
         findings.count("damages, " + inTheEnd, 1);
-        return node.directory().relativize(file) + ": " + remedy + ", Healthy after " + Durations.seconds(took) + (inTheEnd.equals(remedy) ? "" : "; after a scrub " + inTheEnd);
+        return node.directory().relativize(file) + ": " + remedy + ", Healthy after " + Durations.seconds(took)
+                + (inTheEnd.equals(remedy) ? "" : "; after a scrub " + inTheEnd);
     }
 
     private void resumeRole(NodeState before) throws IOException {
@@ -77,7 +78,9 @@ record DamageRound(Cluster cluster, VersionLoad load, Node node, Findings findin
         if (after.getDamage().getStoresRepaired() > before.getDamage().getStoresRepaired()) {
             return "store replaced";
         }
-        return after.getDamage().getFilesRepaired() > before.getDamage().getFilesRepaired() ? "file repaired" : "no repair counted";
+        return after.getDamage().getFilesRepaired() > before.getDamage().getFilesRepaired()
+                ? "file repaired"
+                : "no repair counted";
     }
 
     private void read(FileDamage damage, VersionLoad.Version version) throws IOException {
@@ -98,8 +101,14 @@ record DamageRound(Cluster cluster, VersionLoad load, Node node, Findings findin
     }
 
     private void scrub() throws IOException {
-        await("begin a scrub", client -> client.scrub(ScrubReport.Action.START, SCRUB_BYTES_PER_SECOND).state() != ScrubReport.State.PAUSED);
-        await("end its scrub", client -> client.scrub(ScrubReport.Action.STATUS, 0).state() == ScrubReport.State.IDLE);
+        await(
+                "begin a scrub",
+                client -> client.scrub(ScrubReport.Action.START, SCRUB_BYTES_PER_SECOND)
+                                .state()
+                        != ScrubReport.State.PAUSED);
+        await(
+                "end its scrub",
+                client -> client.scrub(ScrubReport.Action.STATUS, 0).state() == ScrubReport.State.IDLE);
     }
 
     /// Replaces the node as the guide says.

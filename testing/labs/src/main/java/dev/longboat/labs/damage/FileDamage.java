@@ -24,21 +24,42 @@ record FileDamage(Part part, Harm harm, Finder finder) {
     private static final int FOOTER_BYTES = 16;
 
     /// What is damaged.
-    enum Part { VALUE, OLD_SEGMENT, NEWEST_SEGMENT, TABLE_BLOCK, TABLE_FOOTER, MANIFEST, IDENTITY, NODE, PEERS }
+    enum Part {
+        VALUE,
+        OLD_SEGMENT,
+        NEWEST_SEGMENT,
+        TABLE_BLOCK,
+        TABLE_FOOTER,
+        MANIFEST,
+        IDENTITY,
+        NODE,
+        PEERS
+    }
 
     /// What is done to it.
-    enum Harm { CHANGED, CUT, REMOVED }
+    enum Harm {
+        CHANGED,
+        CUT,
+        REMOVED
+    }
 
     /// What meets it first.
-    enum Finder { READ, SCRUB, START }
+    enum Finder {
+        READ,
+        SCRUB,
+        START
+    }
 
     /// Returns so many damages. The parts take turns, and each goes through all that can befall it.
     static List<FileDamage> draw(int count, Random random) {
-        List<List<FileDamage>> kinds = Stream.of(Part.values()).map(part -> kindsOf(part, random)).toList();
-        return IntStream.range(0, count).mapToObj(i -> {
-            List<FileDamage> ofPart = kinds.get(i % kinds.size());
-            return ofPart.get(i / kinds.size() % ofPart.size());
-        }).toList();
+        List<List<FileDamage>> kinds =
+                Stream.of(Part.values()).map(part -> kindsOf(part, random)).toList();
+        return IntStream.range(0, count)
+                .mapToObj(i -> {
+                    List<FileDamage> ofPart = kinds.get(i % kinds.size());
+                    return ofPart.get(i / kinds.size() % ofPart.size());
+                })
+                .toList();
     }
 
     private static List<FileDamage> kindsOf(Part part, Random random) {
@@ -47,10 +68,13 @@ record FileDamage(Part part, Harm harm, Finder finder) {
             case OLD_SEGMENT, TABLE_BLOCK -> List.of(Finder.READ, Finder.SCRUB);
             case NEWEST_SEGMENT, TABLE_FOOTER, MANIFEST, IDENTITY, NODE, PEERS -> List.of(Finder.START, Finder.SCRUB);
         };
-        List<Harm> harms = part == Part.VALUE || part == Part.TABLE_BLOCK ? List.of(Harm.CHANGED) : List.of(Harm.values());
+        List<Harm> harms =
+                part == Part.VALUE || part == Part.TABLE_BLOCK ? List.of(Harm.CHANGED) : List.of(Harm.values());
         int count = harms.size() * finders.size(); // The two sizes are coprime, so every pair occurs.
         int first = random.nextInt(count);
-        return IntStream.range(first, first + count).mapToObj(i -> new FileDamage(part, harms.get(i % harms.size()), finders.get(i % finders.size()))).toList();
+        return IntStream.range(first, first + count)
+                .mapToObj(i -> new FileDamage(part, harms.get(i % harms.size()), finders.get(i % finders.size())))
+                .toList();
     }
 
     /// Does the damage.
@@ -63,7 +87,10 @@ record FileDamage(Part part, Harm harm, Finder finder) {
             case VALUE -> newestWith(store, bytes -> indexOf(bytes, value) >= 0);
             case OLD_SEGMENT -> files(store.resolve("journal"), ".seg").getFirst();
             case NEWEST_SEGMENT -> newestWith(store, bytes -> usedBytes(bytes) > Disk.BLOCK_BYTES);
-            case TABLE_BLOCK, TABLE_FOOTER -> Collections.max(files(store.resolve("tables"), ".tbl"), Comparator.comparingLong(table -> table.toFile().length()));
+            case TABLE_BLOCK, TABLE_FOOTER ->
+                Collections.max(
+                        files(store.resolve("tables"), ".tbl"),
+                        Comparator.comparingLong(table -> table.toFile().length()));
             case MANIFEST -> files(store.resolve("manifest"), "").getLast();
             case IDENTITY -> store.resolve(part.name());
             case NODE, PEERS -> node.resolve(part.name());
@@ -94,7 +121,10 @@ record FileDamage(Part part, Harm harm, Finder finder) {
             case OLD_SEGMENT, NEWEST_SEGMENT, MANIFEST, IDENTITY, NODE, PEERS -> random.nextInt(usedBytes(bytes));
         };
         int last = bytes.length - CHANGED_BYTES;
-        return IntStream.range(drawn, last).filter(i -> bytes[i] != 0).findFirst().orElse(last);
+        return IntStream.range(drawn, last)
+                .filter(i -> bytes[i] != 0)
+                .findFirst()
+                .orElse(last);
     }
 
     private static Path newestWith(Path store, Predicate<byte[]> isWanted) throws IOException {
@@ -108,7 +138,9 @@ record FileDamage(Part part, Harm harm, Finder finder) {
 
     private static List<Path> files(Path folder, String ending) throws IOException {
         try (Stream<Path> all = Files.list(folder)) {
-            List<Path> files = all.filter(file -> file.toString().endsWith(ending)).sorted().toList();
+            List<Path> files = all.filter(file -> file.toString().endsWith(ending))
+                    .sorted()
+                    .toList();
             if (files.isEmpty()) {
                 throw new IOException(folder + " has no file that could be damaged");
             }
@@ -125,11 +157,14 @@ record FileDamage(Part part, Harm harm, Finder finder) {
     }
 
     private static int indexOf(byte[] bytes, byte[] wanted) {
-        return new String(bytes, StandardCharsets.ISO_8859_1).lastIndexOf(new String(wanted, StandardCharsets.ISO_8859_1));
+        return new String(bytes, StandardCharsets.ISO_8859_1)
+                .lastIndexOf(new String(wanted, StandardCharsets.ISO_8859_1));
     }
 
     @Override
     public String toString() {
-        return (part + " " + harm + ", left to a " + finder).toLowerCase(Locale.ROOT).replace('_', ' ');
+        return (part + " " + harm + ", left to a " + finder)
+                .toLowerCase(Locale.ROOT)
+                .replace('_', ' ');
     }
 }

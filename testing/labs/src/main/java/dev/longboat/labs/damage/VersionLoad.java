@@ -64,8 +64,13 @@ final class VersionLoad implements AutoCloseable {
     /// Gives every key its first version.
     void fill() {
         for (int first = 0; first < KEYS; first += BATCH_KEYS) {
-            List<String> keys = IntStream.range(first, first + BATCH_KEYS).mapToObj(VersionLoad::key).toList();
-            long revision = client.putAll(keys.stream().map(key -> Operation.put(Key.of(key), StampedValue.ofLength(key, 0, VALUE_BYTES))).toList()).revision();
+            List<String> keys = IntStream.range(first, first + BATCH_KEYS)
+                    .mapToObj(VersionLoad::key)
+                    .toList();
+            long revision = client.putAll(keys.stream()
+                            .map(key -> Operation.put(Key.of(key), StampedValue.ofLength(key, 0, VALUE_BYTES)))
+                            .toList())
+                    .revision();
             keys.forEach(key -> versions.add(new Version(key, 0, revision)));
             tally.acknowledged(keys.size());
         }
@@ -100,7 +105,8 @@ final class VersionLoad implements AutoCloseable {
 
     private void put(String key) {
         long number = numbers.incrementAndGet();
-        long revision = client.put(Key.of(key), StampedValue.ofLength(key, number, VALUE_BYTES)).revision();
+        long revision = client.put(Key.of(key), StampedValue.ofLength(key, number, VALUE_BYTES))
+                .revision();
         versions.add(new Version(key, number, revision));
         tally.acknowledged(1);
     }
@@ -112,7 +118,8 @@ final class VersionLoad implements AutoCloseable {
 
     /// Reads a version, and compares it.
     void read(LongboatClient at, Version version) {
-        Optional<Value> found = at.get(Key.of(version.key()), View.at(version.revision())).map(KeyValue::value);
+        Optional<Value> found =
+                at.get(Key.of(version.key()), View.at(version.revision())).map(KeyValue::value);
         tally.compared(found.equals(Optional.of(version.value())), () -> version + " is missing or wrong");
     }
 
@@ -130,7 +137,9 @@ final class VersionLoad implements AutoCloseable {
 
     private static boolean isWhole(KeyValue pair) {
         String key = pair.key().text();
-        return pair.value().equals(StampedValue.ofLength(key, StampedValue.number(key, pair.value()).orElse(0), VALUE_BYTES));
+        return pair.value()
+                .equals(StampedValue.ofLength(
+                        key, StampedValue.number(key, pair.value()).orElse(0), VALUE_BYTES));
     }
 
     /// Returns why calls have failed since this was asked last.
