@@ -46,6 +46,11 @@ final class FollowerRole implements Closeable {
 
     private boolean lacksRoom;
 
+    /// The node whose snapshot is not fetched again until `avoidance` is over.
+    private Optional<NodeId> avoided = Optional.empty();
+
+    private final Interval avoidance;
+
     /// Until when the warning of a full disk is not repeated.
     private long quietUntil = Long.MIN_VALUE;
 
@@ -94,6 +99,7 @@ final class FollowerRole implements Closeable {
         this.directory = directory;
         this.delay = delay;
         this.forwarding = forwarding;
+        this.avoidance = new Interval(sender, QUIET_MILLIS);
     }
 
     void take(NodeId leader, Message.AppendEntries append) throws IOException {
@@ -221,7 +227,8 @@ final class FollowerRole implements Closeable {
     }
 
     private void fetchSnapshotFrom(NodeId leader) throws IOException {
-        if (snapshotFetch != null || !delay.isOver() || !repairs.tryAllowFetchFrom(leader)) {
+        boolean isAvoided = avoided.equals(Optional.of(leader)) && !avoidance.isOver();
+        if (snapshotFetch != null || !delay.isOver() || isAvoided || !repairs.tryAllowFetchFrom(leader)) {
             return;
         }
         delay.noteTry();
@@ -331,18 +338,25 @@ final class FollowerRole implements Closeable {
         }
     }
 
-    /// A damaged table is taken only if its sender stays the leader, because no sound node can lead.
+    /// A damaged table is taken only as the last resort. If its sender does not find it damaged, this
+    /// node's disk may be at fault, or the sender is of an earlier release. Neither changes soon.
     private boolean isUnwanted(SnapshotFetch fetch) {
-        return repairs.wouldSpreadDamage(fetch.source())
-                || (fetch.hasDamagedTable()
-                        && raft.leader()
-                                .filter(leader -> !leader.equals(fetch.source()))
-                                .isPresent());
+        NodeId source = fetch.source();
+        if (!fetch.hasDamagedTable() || repairs.wouldSpreadDamage(source)) {
+            return repairs.wouldSpreadDamage(source);
+        }
+        if (fetch.isDamageOld() && !repairs.isLastResort(source)) {
+            avoided = Optional.of(source);
+            avoidance.restart();
+            return true;
+        }
+        return raft.leader().filter(leader -> !leader.equals(source)).isPresent();
     }
 
     /// The snapshot that is ready to take the place of the store.
     Optional<SnapshotFetch> wholeCopy() {
-        return copy().filter(fetch -> fetch.isWhole() && (!fetch.hasDamagedTable() || fetch.isDamageOld()));
+        return copy().filter(
+                        fetch -> fetch.isWhole() && (!fetch.hasDamagedTable() || repairs.isLastResort(fetch.source())));
     }
 
     /// The snapshot that is being fetched, or is whole.

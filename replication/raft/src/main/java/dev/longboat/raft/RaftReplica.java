@@ -161,9 +161,7 @@ final class RaftReplica implements Closeable {
     /// node that is away, which would otherwise have to fetch a snapshot for want of a few entries.
     /// A follower does not, because it needs as much room as its leader.
     private void shortenBacklog() {
-        long neededAfter = Math.min(
-                raft.followers().slowestIndex(snapshotSources::isBorrower),
-                repairs.storeRepair().neededAfter());
+        long neededAfter = Math.min(raft.followers().slowestIndex(snapshotSources::isBorrower), repairs.neededAfter());
         log.dropUnwanted(neededAfter);
         if (replica.isPressed()) {
             long keptBytes = backlogBytes / PRESSED_SHARE;

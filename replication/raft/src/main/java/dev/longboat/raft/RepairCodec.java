@@ -29,7 +29,7 @@ final class RepairCodec {
                 target.put(PIECES_REPLY).put(question).put(copies, each -> pack(each, target));
             case RepairMessage.DamageFound(var files) ->
                 target.put(DAMAGE_FOUND).put(files, target::put);
-            case RepairMessage.Unsound(var lacksMajority) -> target.put(UNSOUND).put(lacksMajority);
+            case RepairMessage.Unsound(var advice) -> target.put(UNSOUND).put(advice);
             case RepairMessage.LogEndRequest(var question) ->
                 target.put(LOG_END_REQUEST).put(question);
             case RepairMessage.LogEndReply(var question, var last, var voters) ->
@@ -66,7 +66,7 @@ final class RepairCodec {
             case PIECES_REQUEST -> new RepairMessage.PiecesRequest(source.u64(), source.list(() -> pieceQuery(source)));
             case PIECES_REPLY -> new RepairMessage.PiecesReply(source.u64(), source.list(() -> copy(source)));
             case DAMAGE_FOUND -> new RepairMessage.DamageFound(source.list(source::text));
-            case UNSOUND -> new RepairMessage.Unsound(source.flag());
+            case UNSOUND -> new RepairMessage.Unsound(source.oneOf(RepairMessage.Advice.values()));
             case LOG_END_REQUEST -> new RepairMessage.LogEndRequest(source.u64());
             case LOG_END_REPLY ->
                 new RepairMessage.LogEndReply(

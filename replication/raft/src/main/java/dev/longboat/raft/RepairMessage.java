@@ -22,9 +22,17 @@ sealed interface RepairMessage {
     record DamageFound(List<String> files) implements RepairMessage {}
 
     /// Says that the sender has a damaged table. It is repeated for as long as that is so.
-    ///
-    /// @param lacksMajority whether nothing can be committed unless another node catches up
-    record Unsound(boolean lacksMajority) implements RepairMessage {}
+    record Unsound(Advice advice) implements RepairMessage {}
+
+    /// What the receiver of an [Unsound] is to do if it needs the sender's snapshot.
+    enum Advice {
+        /// A sound voter may still come back and take over, so nothing damaged is copied.
+        WAIT,
+        /// No sound voter can lead. The receiver takes the snapshot unless it has a sound store.
+        TAKE_UNLESS_SOUND,
+        /// No sound voter can lead, and nothing can be committed unless the receiver catches up.
+        TAKE
+    }
 
     /// Asks where the log of a node ends.
     ///

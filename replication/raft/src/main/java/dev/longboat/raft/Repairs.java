@@ -258,6 +258,9 @@ final class Repairs implements Closeable {
         if (!isUnsound || leads) {
             storeRepair.giveUp();
         }
+        if (!isUnsound || (!leads && !isLeaderUnsound && raft.lead().isPresent())) {
+            unsound.noteSoundStore();
+        }
         if (!isUnsound) {
             return;
         }
@@ -296,10 +299,26 @@ final class Repairs implements Closeable {
         return true;
     }
 
-    /// Whether a snapshot of this node would replace sound tables by damaged ones, although the
-    /// cluster works without that.
+    /// Whether a node has a damaged table, and there is a better way than to copy it.
     boolean wouldSpreadDamage(NodeId source) {
-        return unsound.doesWithoutHelp(source) && !isUnsound && replica.appliedIndex() > 0;
+        return unsound.adviceOf(source)
+                .map(advice -> switch (advice) {
+                    case WAIT -> true;
+                    case TAKE_UNLESS_SOUND -> !isUnsound && replica.appliedIndex() > 0;
+                    case TAKE -> false;
+                })
+                .orElse(false);
+    }
+
+    /// Whether a node has said that its damaged table is the best there is.
+    boolean isLastResort(NodeId source) {
+        return unsound.contains(source) && !wouldSpreadDamage(source);
+    }
+
+    /// The entries above this index must stay in the backlog. Under an unsound leader all stay, so
+    /// that a sound node can catch up without a snapshot.
+    long neededAfter() {
+        return isUnsound && isLeaderUnsound ? 0 : storeRepair.neededAfter();
     }
 
     /// Whether a snapshot with this last entry has all that a marked node may have confirmed.

@@ -86,7 +86,7 @@ final class SnapshotFetch implements Closeable {
         return damaged.stream().flatMap(List::stream).anyMatch(ReplicaDamage::isTable);
     }
 
-    /// Whether the sender has had the time to find that damage too, and to hand over.
+    /// Whether the sender has had the time to find that damage too.
     boolean isDamageOld() {
         return sender.millis() - checkedMillis >= MessageSender.PATIENCE_MILLIS;
     }

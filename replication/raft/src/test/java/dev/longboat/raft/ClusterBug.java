@@ -72,6 +72,11 @@ enum ClusterBug implements Runnable {
     WIPED_NODE_TAKES_OLD_LETTERS(Mutation.replaced("raft.Node", "take", "MessageSender.isReceiver")),
     START_FORGETS_THE_MEMBERS(Mutation.replaced("raft.RaftLog", "<init>", "Replica.appliedNote")),
 
+    // Damage
+    SNAPSHOT_IS_NOT_CHECKED(Mutation.dropped("raft.SnapshotCheck", "check", "StoppedStore.isDamaged")),
+    RESTART_FORGETS_THE_DAMAGE(Mutation.dropped("engine.internal.repair.ReplicaDamage", "save", "DamageFile.write")),
+    NODE_THAT_HAS_LOST_ITS_STORE_VOTES(Mutation.dropped("raft.Node", "mark", "NodeDirectory.mark")),
+
     // Copied directories
     CLONE_TAKES_THE_PLACE_OF_A_MEMBER(Mutation.dropped("raft.DuplicateIdResolver", "judge", "Optional.isPresent")),
     OLD_SNAPSHOT_IS_NOT_NOTICED(Mutation.dropped("raft.RaftReplica", "read", "RollbackDetector.check")),

@@ -43,8 +43,37 @@ final class Rot {
         return hasStruck;
     }
 
-    /// Lets no read meet damage any more: every version must be there at every member (RA15).
+    /// Damages every segment of all members but one, which then has the last copy of many values.
+    void strikeAllButOne() {
+        Machine keeper = world.anyOf(simulation.members().toList());
+        hasStruck = true;
+        world.note("last copies", keeper);
+        for (Machine machine :
+                simulation.members().filter(other -> !other.equals(keeper)).toList()) {
+            machine.stop(); // This empties its caches.
+            machine.start();
+            AtRest disk = machine.disk().atRest();
+            for (String file : disk.files()) {
+                for (int i = 0; i < 20 && file.endsWith(".seg"); i++) {
+                    flipContent(disk, file);
+                }
+            }
+            var _ = machine.scrub();
+        }
+        simulation.callWithin(10, 1000);
+        world.pass(1000);
+        world.runUntil("all members have healed", () -> simulation.members().allMatch(Rot::saysSound));
+    }
+
+    /// Checks that no damage has spread, and lets no read meet any from now on. So every version must
+    /// be there at every member (RA15).
     void retire() {
+        if (hasStruck) {
+            simulation
+                    .members()
+                    .forEach(member ->
+                            world.require(member.scrub() && saysSound(member), () -> "damage has spread to " + member));
+        }
         hasStruck = false;
     }
 
@@ -75,7 +104,8 @@ final class Rot {
         String file = world.anyOf(files);
         victim = Optional.of(machine);
         hasStruck = true;
-        if (samples.oneIn(5)) {
+        if (samples.oneIn(5) && !kind.equals("DAMAGE")) { // Nobody could miss that one.
+
             world.note("files removed", machine + " " + file);
             disk.remove(file);
         } else {

@@ -328,6 +328,14 @@ final class Simulation {
         succeed("the cluster answers a read", clients::readWaiting);
         world.runUntil("all calls are answered", () -> clients.areAnswered() && operator.isAnswered());
         awaitMembers();
+        rot.retire();
+        if (damagesFiles && operator.canSpareOne()) {
+            world.pass(2 * MessageSender.PATIENCE_MILLIS); // Late letters and restarts may still come.
+            rot.strikeAllButOne();
+            succeed("the cluster takes a write", store -> store.put("last", "after damage"));
+            world.runUntil("all calls are answered", clients::areAnswered);
+            awaitMembers();
+        }
         if (operator.canSpareOne() && (restoresMember || clonesMember)) {
             world.pass(2 * MessageSender.PATIENCE_MILLIS); // Late letters and restarts may still come.
             copyDirectory();

@@ -15,12 +15,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A node with other damage than in values fetches a sound store (RA16, RA17).
+@Tag("ci")
 final class StoreRepairTest {
     private final Damage damage = Damage.withOldValues();
     private final Trio trio = damage.trio();
@@ -80,6 +82,30 @@ final class StoreRepairTest {
 
         assertThat(damage.report(learner).state()).isEqualTo(DamageReport.State.NONE);
         damage.assertHeals(Damage.KEYS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void laggingNode_takesADamagedTable_onlyIfTheSoundVoterStaysAway(boolean comesBack) {
+        trio.cutOnly(one);
+        trio.pass(Duration.ofSeconds(6));
+        IntStream.range(Damage.KEYS, Damage.KEYS + 12).forEach(damage::put);
+        damage.ofTable(leader);
+
+        trio.cutOnly(other);
+        trio.pass(Duration.ofSeconds(30));
+
+        assertThat(damage.report(one).state()).isEqualTo(DamageReport.State.NONE);
+        if (comesBack) {
+            trio.cutOnly();
+            damage.assertHeals(Damage.KEYS + 12);
+        } else {
+            for (long millis = 0; millis < UnsoundNodes.AWAITED_MILLIS; millis += 30_000) {
+                trio.pass(Duration.ofSeconds(30));
+            }
+            damage.put(Damage.KEYS + 12);
+            assertThat(damage.files(one, "former-")).isNotEmpty();
+        }
     }
 
     @Test

@@ -4,6 +4,7 @@ import dev.longboat.api.CorruptionException;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyValue;
+import dev.longboat.api.ResourceExhaustedException;
 import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.StoreException;
 import dev.longboat.disk.ExhaustedException;
@@ -99,7 +100,12 @@ public final class ValueReader {
         if (value instanceof Stored.Scattered scattered && isDamaged(storedKey, revision, scattered.map())) {
             return List.of(new DamagedPiece(key, revision, value, DamagedPiece.MAP, scattered.map()));
         }
-        List<Piece> pieces = piecesOf(value, this::pieces);
+        List<Piece> pieces;
+        try {
+            pieces = piecesOf(value, this::pieces);
+        } catch (CorruptionException | ResourceExhaustedException _) {
+            return List.of(); // The disk has failed just now, which the next attempt will report.
+        }
         return IntStream.range(0, pieces.size())
                 .mapToObj(number -> new DamagedPiece(
                         key, revision, value, number, pieces.get(number).pointer()))

@@ -54,7 +54,7 @@ public final class ReplicaDamage {
     private volatile boolean closed;
 
     /// What the [DamageFile] has; empty if that is not known.
-    private Optional<List<String>> saved = Optional.empty();
+    private volatile Optional<List<String>> saved = Optional.empty();
 
     public ReplicaDamage(
             StoreFiles store, ValueReader values, EntryLog log, WantedPieces wanted, Evacuation evacuation) {
@@ -111,10 +111,11 @@ public final class ReplicaDamage {
         return store.directory().disk();
     }
 
-    /// The names of the damaged files that the store still needs.
+    /// The names of the damaged files that the store still needs. While their list is unreadable,
+    /// there is always one.
     public List<String> files() {
         if (store.damaged().isEmpty()) {
-            return missedAtOpening;
+            return saved.isEmpty() && missedAtOpening.isEmpty() ? List.of(DamageFile.NAME) : missedAtOpening;
         }
         return Stream.concat(store.damaged().list().stream().map(ScrubFinding::file), missedAtOpening.stream())
                 .filter(file -> !file.isEmpty())
