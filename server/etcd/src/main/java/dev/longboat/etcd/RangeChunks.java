@@ -74,7 +74,8 @@ final class RangeChunks implements ReplySource {
             bytes += message.getSerializedSize();
             chunk.addKvs(message);
         }
-        return chunk;
+        // A client whose page is full reads no further chunk, so this one must have the header.
+        return sent == limit ? last(chunk, pinned.count(rest)) : chunk;
     }
 
     private dev.longboat.etcdproto.KeyValue message(KeyValue pair) {

@@ -22,6 +22,8 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Goal: Range, RangeStream and Compact answer as etcd does, and an answer is whole or refused
 /// (KV1). Method: calls by gRPC.
@@ -136,6 +138,29 @@ final class RangeTest {
                         .rangeStream(request.setMinModRevision(1).build())
                         .next())
                 .hasMessage("UNIMPLEMENTED: RangeStream does not support revision filters");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 9000})
+    void stream_withAnyLimit_endsWithTheChunkThatReachesIt(int valueBytes) {
+        int keys = 70;
+        for (int i = 0; i < keys; i++) {
+            etcd.store.put("k" + i, "v".repeat(valueBytes));
+        }
+        for (int limit = 1; limit <= keys; limit++) {
+            List<RangeResponse> chunks = new ArrayList<>();
+            etcd.kv
+                    .rangeStream(range("k", "l").setLimit(limit).build())
+                    .forEachRemaining(chunk -> chunks.add(chunk.getRangeResponse()));
+
+            RangeResponse last = chunks.getLast();
+            assertThat(last.getKvsCount()).as("limit %d", limit).isPositive();
+            assertThat(chunks.stream().mapToInt(RangeResponse::getKvsCount).sum())
+                    .isEqualTo(limit);
+            assertThat(last.getHeader().getRevision()).isEqualTo(etcd.store.revision());
+            assertThat(last.getCount()).isEqualTo(keys);
+            assertThat(last.getMore()).isEqualTo(limit < keys);
+        }
     }
 
     @Test
