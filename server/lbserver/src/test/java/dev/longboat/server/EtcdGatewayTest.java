@@ -224,6 +224,21 @@ final class EtcdGatewayTest {
     }
 
     @Test
+    void callsThatWaitByDesign_areCountedButNotTimed() throws Exception {
+        RunningServer server = servers.start(Map.of());
+
+        post(server, "/v3/kv/put", PUT);
+        post(server, "/v3/lock/lock", "{\"name\": \"YQ==\"}");
+        post(server, "/v3/election/campaign", "{\"name\": \"Yg==\"}");
+
+        assertThat(get(server, "/metrics"))
+                .containsPattern("started_total\\{grpc_method=\"Lock\".* 1")
+                .containsPattern("started_total\\{grpc_method=\"Campaign\".* 1")
+                .containsPattern("handling_seconds.*\"Put\"")
+                .doesNotContainPattern("handling_seconds.*\"(Lock|Campaign)\"");
+    }
+
+    @Test
     void metricsOfEtcd_countWhatHappened() throws Exception {
         RunningServer server = servers.start(Map.of(Setting.QUOTA, "1GiB", Setting.ETCD_VERSION, "3.6.5"));
         String put = "grpc_method=\"Put\",grpc_service=\"etcdserverpb.KV\",grpc_type=\"unary\"} ";

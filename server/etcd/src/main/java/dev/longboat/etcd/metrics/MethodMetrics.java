@@ -24,6 +24,11 @@ final class MethodMetrics {
             Code.DATA_LOSS,
             Code.DEADLINE_EXCEEDED);
 
+    /// These wait for other clients by design. Their times would set off etcd's alert for slow
+    /// requests, which looks at every unary method.
+    private static final Set<String> WAITING = Set.of("v3lockpb.Lock/Lock", "v3electionpb.Election/Campaign");
+
+    private final boolean isTimed;
     private final String labels;
     private final LongAdder started = new LongAdder();
     private final AtomicLongArray handled = new AtomicLongArray(Code.values().length);
@@ -31,6 +36,7 @@ final class MethodMetrics {
 
     MethodMetrics(MethodDescriptor<?, ?> method) {
         String type = method.getType().name().toLowerCase(Locale.ROOT).replace("streaming", "stream");
+        this.isTimed = !WAITING.contains(method.getFullMethodName());
         this.labels = "grpc_method=\"%s\",grpc_service=\"%s\",grpc_type=\"%s\""
                 .formatted(method.getBareMethodName(), method.getServiceName(), type);
     }
@@ -62,7 +68,7 @@ final class MethodMetrics {
             }
         }
         out.counter("grpc_server_started_total{" + labels + "}", started.sum());
-        if (started.sum() > 0) {
+        if (isTimed && started.sum() > 0) {
             out.histogram("grpc_server_handling_seconds", labels, times);
         }
     }
