@@ -58,6 +58,9 @@ public final class WatchSource implements ReplySource {
     /// Whether the last message ended within a revision. One without events would seem to end it.
     private boolean partial;
 
+    /// Whether the caller has yet to hear that a watch of the past has reached the present.
+    private boolean isCatchingUp;
+
     public WatchSource(
             CallResources resources,
             GuardedStore store,
@@ -86,6 +89,7 @@ public final class WatchSource implements ReplySource {
                         !request.getNoPuts(),
                         !request.getNoDeletes()),
                 signal);
+        this.isCatchingUp = request.getFromRevision() != 0;
         watch.belongsTo(budget.caller());
         draining.add(signal);
         statistics.watches().increment();
@@ -120,6 +124,10 @@ public final class WatchSource implements ReplySource {
             batchBytes = batchBytesMax;
             batch = left;
             next = 0;
+        }
+        if (isCatchingUp && !left.more()) {
+            isCatchingUp = false;
+            progressDue = true;
         }
         if (!left.events().isEmpty()) {
             return Optional.of(begun || request.getFromRevision() != 0 ? message(left) : beginning(left));

@@ -9,6 +9,7 @@ import dev.longboat.engine.StoreOptions;
 import dev.longboat.engine.Watch;
 import dev.longboat.proto.v1.WatchRequest;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -82,6 +83,20 @@ final class WatchSourceTest {
 
             assertThat(watch.next()).isEmpty();
             assertThat(signals).hasValue(1);
+        }
+    }
+
+    @Test
+    void watchOfThePast_saysWhenItHasCaughtUp() {
+        try (StillService service = new StillService(StoreOptions.defaults().withMemoryBytes(32 << 20));
+                WatchSource watch = watch(service, "no_puts:true from_revision:2")) {
+            for (int i = 0; i < 4100; i++) {
+                service.store.put("k" + i, "");
+            }
+
+            assertThat(Stream.generate(watch::next).limit(10).flatMap(Optional::stream))
+                    .as("its start, and the present")
+                    .hasSize(2);
         }
     }
 
