@@ -304,6 +304,20 @@ final class FollowEtcdTest {
     }
 
     @Test
+    void repeatedFinish_allowsForLeasesThatEnd_ifEtcdListsNoLeases() {
+        source.commit(Transaction.of(new Operation.Put(Key.of("master"), NewValue.of(new byte[1]), 78, 0)));
+        etcd.omitListedLeases();
+        caughtUp(start()).close();
+        assertThat(finish()).describedAs(served.err()).isZero();
+        assertThat(version("master").lease()).isEqualTo(78);
+
+        source.revoke(78);
+        assertThat(finish()).describedAs(served.err()).isZero();
+        source.delete("other");
+        assertThat(finish()).isEqualTo(4);
+    }
+
+    @Test
     void finish_thatBrokeOffAfterTheLeasesBegan_losesNoKeyToThem() {
         lock("lock/a", 78);
         caughtUp(start()).close();

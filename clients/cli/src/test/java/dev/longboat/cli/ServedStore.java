@@ -6,6 +6,7 @@ import dev.longboat.calls.CallResources;
 import dev.longboat.calls.CallStatistics;
 import dev.longboat.calls.Draining;
 import dev.longboat.calls.ReaderPool;
+import dev.longboat.calls.Reply;
 import dev.longboat.calls.SessionHeader;
 import dev.longboat.calls.SingleServer;
 import dev.longboat.calls.StreamControl;
@@ -17,6 +18,7 @@ import dev.longboat.engine.StoreOptions;
 import dev.longboat.etcd.EtcdOptions;
 import dev.longboat.etcd.EtcdServices;
 import dev.longboat.etcd.LocalMember;
+import dev.longboat.etcdproto.KVGrpc;
 import dev.longboat.grpc.Failure;
 import dev.longboat.grpc.method.GrpcSetup;
 import dev.longboat.grpc.server.AccessService;
@@ -67,6 +69,7 @@ final class ServedStore {
     private final AtomicReference<Runnable> afterTransaction = new AtomicReference<>(() -> {});
     private final Map<String, Runnable> beforeCalls = new ConcurrentHashMap<>();
     private volatile Failure refusal = Failure.of(ErrorReason.DISK_FULL, "the disk is full");
+    private volatile boolean omitsLeases;
     private String out = "";
     private String err = "";
     private byte[] input = {};
@@ -169,8 +172,32 @@ final class ServedStore {
             if (method.equals(LongboatGrpc.getTransactMethod().getFullMethodName())) {
                 return next.startCall(answeringLate(call), headers);
             }
-            return next.startCall(call, headers);
+            return next.startCall(omitsLeases ? withoutListedLeases(call) : call, headers);
         }
+    }
+
+    /// Makes the etcd API leave the leases out of lists without values, as etcd 3.7 does.
+    void omitListedLeases() {
+        omitsLeases = true;
+    }
+
+    private static <A, B> ServerCall<A, B> withoutListedLeases(ServerCall<A, B> call) {
+        return new SimpleForwardingServerCall<>(call) {
+            @Override
+            @SuppressWarnings("unchecked") // The server sends every response as a Reply.
+            public void sendMessage(B response) {
+                MethodDescriptor<A, B> method = call.getMethodDescriptor();
+                if (!method.getFullMethodName().equals("etcdserverpb.KV/Range")) {
+                    super.sendMessage(response);
+                    return;
+                }
+                var range = KVGrpc.getRangeMethod().parseResponse(method.streamResponse(response)).toBuilder();
+                range.getKvsBuilderList().stream()
+                        .filter(pair -> pair.getValue().isEmpty())
+                        .forEach(pair -> pair.clearLease());
+                super.sendMessage((B) Reply.of(range.build()));
+            }
+        };
     }
 
     private <A, B> ServerCall<A, B> answeringLate(ServerCall<A, B> call) {

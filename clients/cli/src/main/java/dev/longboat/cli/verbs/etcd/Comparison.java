@@ -155,6 +155,18 @@ final class Comparison {
         return entries;
     }
 
+    /// Returns the lease of each of etcd's keys. Those that the server lacks are read for this.
+    List<Long> leases() {
+        List<ByteString> unread = entries.stream()
+                .filter(entry -> entry.twin().isEmpty())
+                .map(Entry::key)
+                .toList();
+        Map<ByteString, Long> read = sides.etcd().leasesOf(unread, revision);
+        return entries.stream()
+                .map(entry -> read.getOrDefault(entry.key(), entry.lease()))
+                .toList();
+    }
+
     List<KeyVersion> onlyAtServer() {
         return onlyAtServer;
     }

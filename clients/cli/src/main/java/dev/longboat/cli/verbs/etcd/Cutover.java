@@ -11,14 +11,12 @@ import dev.longboat.client.KeyValue;
 import dev.longboat.client.LongboatException;
 import dev.longboat.client.View;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /// Implements `import --finish`, after which the server can take etcd's place. Confined to the main
 /// thread.
@@ -110,16 +108,17 @@ final class Cutover {
 
     /// A repeated command changes nothing, and finds writers that have stayed with etcd.
     private Facts finishedBefore(Checkpoint checkpoint) {
-        Map<ByteString, Long> copied = new HashMap<>();
+        Set<ByteString> copied = new HashSet<>();
         try {
             if (checkpoint.requireSource(sides) > checkpoint.revision()) {
-                sides.listEtcd(checkpoint.revision(), listed -> copied.put(listed.getKey(), listed.getLease()));
+                sides.listEtcd(checkpoint.revision(), listed -> copied.add(listed.getKey()));
             }
         } catch (EtcdException.Compacted _) {
             sides.call().say("etcd was compacted after the import, so deletes since then cannot be found");
         }
         requireOnlyExpiries(
                 copied,
+                checkpoint.revision(),
                 checkpoint.revision(),
                 key -> Phrase.of("'%s' was written to etcd after the import was finished, and is not copied", key));
         sides.call().say("the import is finished");
@@ -144,12 +143,7 @@ final class Cutover {
 
     private Facts finish(LiveCopy copy, Comparison comparison) {
         // A lease without keys belongs to no prefix, but its holder may be about to use it.
-        leases.copyAll(
-                sides.prefix().size() == 0
-                        ? sides.etcd().leases()
-                        : comparison.entries().stream()
-                                .map(Comparison.Entry::lease)
-                                .toList());
+        leases.copyAll(sides.prefix().size() == 0 ? sides.etcd().leases() : comparison.leases());
         new Resync(sides, copy, comparison, lease -> {
                     leases.keepAlive();
                     return leases.copy(lease);
@@ -171,7 +165,8 @@ final class Cutover {
 
     private List<Key> requireOnlyExpiries(Comparison comparison, long since) {
         return requireOnlyExpiries(
-                comparison.entries().stream().collect(Collectors.toMap(Comparison.Entry::key, Comparison.Entry::lease)),
+                comparison.entries().stream().map(Comparison.Entry::key).toList(),
+                comparison.revision(),
                 since,
                 key -> Phrase.of(
                         "etcd is still written to, for example '%s'; stop its writers, and repeat --finish", key));
@@ -180,14 +175,15 @@ final class Cutover {
     /// Fails if a client has changed etcd's keys after a revision. Leases go on ending when all
     /// clients have stopped, so this returns the keys that have gone with theirs.
     ///
-    /// @param before  the keys that etcd had, with their leases
+    /// @param before  the keys that etcd had at the revision `listedAt`
     /// @param refusal gives the message for a key that was changed
-    private List<Key> requireOnlyExpiries(Map<ByteString, Long> before, long since, Function<String, Phrase> refusal) {
+    private List<Key> requireOnlyExpiries(
+            Collection<ByteString> before, long listedAt, long since, Function<String, Phrase> refusal) {
         long newest = sides.etcdRevision();
         if (newest == since) {
             return List.of();
         }
-        Map<ByteString, Long> gone = new HashMap<>(before);
+        Set<ByteString> gone = new HashSet<>(before);
         sides.listEtcd(newest, listed -> {
             if (listed.getModRevision() > since) {
                 throw EtcdException.refused(refusal.apply(ShownText.of(Sides.key(listed.getKey()))));
@@ -196,12 +192,12 @@ final class Cutover {
             leases.keepAlive();
         });
         Set<Long> asked = new HashSet<>();
-        gone.forEach((key, lease) -> {
+        sides.etcd().leasesOf(List.copyOf(gone), listedAt).forEach((key, lease) -> {
             if (lease == 0
                     || (asked.add(lease) && sides.etcd().timeToLive(lease).isPresent())) {
                 throw EtcdException.refused(refusal.apply(ShownText.of(Sides.key(key))));
             }
         });
-        return gone.keySet().stream().map(Sides::key).toList();
+        return gone.stream().map(Sides::key).toList();
     }
 }

@@ -18,9 +18,13 @@ import dev.longboat.etcdproto.TxnResponse;
 import dev.longboat.etcdproto.WatchCreateRequest;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
 /// Reads a running etcd. An import has nothing else of it, and so cannot write to it. Safe for
 /// concurrent use.
@@ -63,6 +67,7 @@ final class EtcdSource implements CopiedLeases.Origin {
     }
 
     /// Lists the keys that had a prefix at a revision, in their order and without their values.
+    /// From 3.7 on, etcd leaves out their leases too.
     void list(ByteString prefix, long revision, Consumer<KeyValue> each) {
         RangeRequest.Builder request =
                 range(prefix).setRevision(revision).setKeysOnly(true).setLimit(PAGE_KEYS);
@@ -104,6 +109,25 @@ final class EtcdSource implements CopiedLeases.Origin {
         return response.getResponsesList().stream()
                 .flatMap(each -> each.getResponseRange().getKvsList().stream())
                 .toList();
+    }
+
+    /// Returns the leases that keys had at a revision, which are 0 for none.
+    Map<ByteString, Long> leasesOf(List<ByteString> keys, long revision) {
+        return keys.stream()
+                .gather(Gatherers.windowFixed(VALUES_MAX))
+                .flatMap(some -> read(some, revision).stream())
+                .collect(Collectors.toMap(KeyValue::getKey, KeyValue::getLease));
+    }
+
+    /// Returns the newest keys with a prefix, with their values. They are read page by page.
+    Stream<KeyValue> scan(ByteString prefix) {
+        RangeRequest.Builder request = range(prefix).setLimit(VALUES_MAX);
+        return Stream.iterate(
+                        call(request).getKvsList(),
+                        page -> !page.isEmpty(),
+                        page -> call(request.setKey(page.getLast().getKey().concat(ZERO_BYTE)))
+                                .getKvsList())
+                .flatMap(List::stream);
     }
 
     /// Returns two keys and all between them, with their values at a revision.
