@@ -81,6 +81,67 @@ final class KubeVerbTest {
     }
 
     @Test
+    void edit_isListed_andTakenBackByItsBurst() {
+        assertThat(kube(0, "changes --after-rev 3"))
+                .startsWith("4\t")
+                .contains("edited\tconfigmap\tdefault\tshop\t\tdata.currency");
+        assertThat(kube(0, "changes --after-rev 3 -n default -o table"))
+                .contains("burst 4 (edited: 1)", "undo --burst ID --namespace default");
+        assertThat(kube(0, "undo --burst 4 --dry-run")).contains("revert\tconfigmap");
+        assertThat(kube(0, "undo --after-rev 3 --deleted-only --yes")).contains("nothing is left");
+        assertThat(served.store().revision()).isEqualTo(4);
+
+        served.typing("yes\n");
+        assertThat(kube(0, "undo --burst 4")).contains("1 of 1");
+
+        assertThat(kube(0, "get cm shop")).contains("USD");
+    }
+
+    @Test
+    void deleted_listsWhatIsTerminatingOrReplaced() {
+        String object = "{\"apiVersion\": \"v1\", \"kind\": \"ConfigMap\", \"metadata\": {%s}}";
+        served.store().put(MAP, object.formatted("\"uid\": \"1\", \"deletionTimestamp\": \"now\""));
+        assertThat(kube(0, "deleted")).contains("shop\tterminating");
+
+        served.store().delete(MAP);
+        served.store().put(MAP, object.formatted("\"uid\": \"2\""));
+
+        assertThat(kube(0, "deleted")).contains("shop\treplaced");
+        assertThat(kube(5, "undo --after-rev 4 --yes")).contains("not as it was: configmap default/shop", "--replace");
+    }
+
+    @Test
+    void questionBeyondHistory_saysWhereThatBegins() {
+        served.store().delete(MAP);
+        served.store().trimTo(served.store().put("other", "").revision());
+
+        assertThat(List.of(
+                        kube(0, "deleted secrets --since 4d"),
+                        kube(0, "changes"),
+                        kube(5, "undo --since 4d"),
+                        kube(4, "undo --burst 5"),
+                        kube(3, "restore cm never"),
+                        kube(4, "restore cm shop --rev 4"),
+                        kube(4, "restore cm shop --as-of 4d")))
+                .allSatisfy(said -> assertThat(said)
+                        .contains("history begins", "revision 6", "backups")
+                        .doesNotContain("nothing", "since then"));
+    }
+
+    @Test
+    void wrongUndo_changesNothing() {
+        assertThat(kube(2, "undo --yes")).contains("give one of");
+        assertThat(kube(2, "undo --after-rev 3 --until-rev 2 --yes")).contains("ends before");
+        assertThat(kube(2, "undo --after-rev 3 --namespace= --yes")).contains("empty");
+        assertThat(kube(2, "undo cm/ --after-rev 3 --yes")).contains("missing: NAME");
+        assertThat(kube(2, "undo --after-rev 3 -l a=(b --yes")).contains("not a selector");
+        assertThat(kube(3, "undo --burst 4-99 --yes")).contains("no burst");
+        assertThat(kube(4, "undo --after-rev 99 --yes")).contains("future");
+        assertThat(kube(0, "changes --etcd-prefix /other")).contains("no key below /other/");
+        assertThat(served.store().revision()).isEqualTo(4);
+    }
+
+    @Test
     void wrongRequest_isExplained() {
         assertThat(kube(2, "get nothing shop")).contains("no kind");
         assertThat(kube(2, "get cm")).contains("missing: NAME");

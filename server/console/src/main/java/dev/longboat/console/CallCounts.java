@@ -35,6 +35,7 @@ record CallCounts(CallStatistics statistics) {
             "POST /revert",
             "POST /undo",
             "POST /kube/restore",
+            "POST /kube/undo",
             "POST /conflicts/bring-back",
             "POST /lease",
             "POST /lease/renew",

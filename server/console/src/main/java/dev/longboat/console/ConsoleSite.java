@@ -28,12 +28,23 @@ final class ConsoleSite implements Site {
             Set.of("PUT /value", "PUT /value/raw", "POST /transaction", "POST /import", "POST /import/preview");
 
     /// The reads that always look at every key of a folder or a file.
-    private static final Set<String> LONG_READS =
-            Set.of("GET /revert", "GET /undo", "GET /kube/restore", "GET /export/preview", "POST /import/preview");
+    private static final Set<String> LONG_READS = Set.of(
+            "GET /revert",
+            "GET /undo",
+            "GET /kube/restore",
+            "GET /kube/changes",
+            "GET /kube/undo",
+            "GET /export/preview",
+            "POST /import/preview");
 
     /// The calls that may change every key of a folder, or copy a value of any length.
-    private static final Set<String> REVERTS =
-            Set.of("POST /revert", "POST /undo", "POST /kube/restore", "POST /conflicts/bring-back", "POST /import");
+    private static final Set<String> REVERTS = Set.of(
+            "POST /revert",
+            "POST /undo",
+            "POST /kube/restore",
+            "POST /kube/undo",
+            "POST /conflicts/bring-back",
+            "POST /import");
 
     /// The calls with which the page shows how the nodes are, even if this one cannot serve.
     private static final Set<String> ABOUT_NODES = Set.of("GET /session", "GET /cluster", "GET /openapi.yaml");
@@ -85,8 +96,11 @@ final class ConsoleSite implements Site {
                 route("POST /undo", sessions.changing(RevertCalls::undo)),
                 route("GET /undo", Call.stored(start, RevertCalls::undoPlan)),
                 route("GET /kube/object", Call.live(KubeCalls::object)),
-                route("GET /kube/restore", Call.live(kube::plan)),
+                route("GET /kube/restore", Call.live(kube::restorePlan)),
                 route("POST /kube/restore", sessions.changing(kube::restore)),
+                route("GET /kube/changes", Call.live(new KubeChangesCall(kube)::list)),
+                route("GET /kube/undo", Call.live(kube::undoPlan)),
+                route("POST /kube/undo", sessions.changing(kube::undo)),
                 route("GET /session", sessions::get),
                 route("POST /session", sessions::login),
                 route("DELETE /session", sessions::logout),

@@ -8,36 +8,55 @@ import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
 import dev.longboat.grpc.Failure;
 import dev.longboat.grpc.RefusedException;
+import dev.longboat.kube.CopyState;
 import dev.longboat.kube.KubeException;
 import dev.longboat.kube.KubeObject;
 import dev.longboat.kube.Notice;
+import dev.longboat.kube.Notice.Reason;
 import dev.longboat.kube.ObjectKey;
-import dev.longboat.kube.PauseDriver;
+import dev.longboat.kube.Observer;
+import dev.longboat.kube.Reach;
 import dev.longboat.kube.Rendering;
 import dev.longboat.kube.Restore;
 import dev.longboat.kube.RestorePlan;
+import dev.longboat.kube.Span;
 import dev.longboat.kube.Storage;
 import dev.longboat.proto.v1.ErrorReason;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-/// Shows the objects of Kubernetes, and restores deleted ones. Safe for concurrent use.
+/// Shows the objects of Kubernetes, and takes their changes back. Safe for concurrent use.
 record KubeCalls(CommitTimes times) {
     private static final int JSON_BYTES_MAX = 3 << 20;
     private static final int LISTED_MAX = 2000;
 
     /// A notice in English, and in the parts from which the page translates it.
-    private record Note(String reason, List<String> arguments, String message) {
+    record Note(String reason, List<String> arguments, String message) {
         static Note of(Notice notice) {
             return new Note(notice.reason().name(), notice.arguments(), notice.toString());
+        }
+
+        static Rows list(Stream<Notice> notices) {
+            return Rows.beside(notices.map(Note::of));
         }
     }
 
     private record Shown(String yaml, boolean masked, Optional<Note> note) {}
 
-    private record Item(String object, boolean restored, Optional<Note> note) {}
+    private record Item(String object, boolean restored, String action, List<String> fields, Optional<Note> note) {
+        static Item of(RestorePlan.Item item) {
+            return new Item(
+                    item.key().toString(),
+                    item.isRestored(),
+                    item.action().name().toLowerCase(Locale.ROOT),
+                    item.fields(),
+                    item.notice().map(Note::of));
+        }
+    }
 
     private record Plan(
             String kind,
@@ -48,18 +67,20 @@ record KubeCalls(CommitTimes times) {
             int count,
             int unlisted,
             Rows items,
-            List<Note> warnings) {}
+            Rows warnings,
+            Rows elsewhere,
+            Optional<Note> refusal) {}
 
-    private record Restored(int restored, List<String> skipped) {}
+    private record Restored(int restored, List<String> skipped, Rows incomplete, Rows elsewhere) {}
 
     /// The object that a question names by its key.
-    private record Target(Storage storage, ObjectKey key) {
-        static Target of(Question question) {
+    private record Named(KubeStorage storage, ObjectKey key) {
+        static Named of(Question question) {
             String key = new String(question.key().bytes(), UTF_8);
             int start = key.indexOf(Storage.USUAL_PREFIX);
             int end = start + Storage.USUAL_PREFIX.length();
             Optional<ObjectKey> object = start < 0 ? Optional.empty() : ObjectKey.parse(key.substring(end));
-            return object.map(it -> new Target(new KubeStorage(question, key.substring(0, end)), it))
+            return object.map(it -> new Named(new KubeStorage(question, key.substring(0, end)), it))
                     .orElseThrow(() -> Json.malformed("the key of an object is /registry/KIND/[NAMESPACE/]NAME"));
         }
     }
@@ -94,16 +115,48 @@ record KubeCalls(CommitTimes times) {
                 Failure.of(ErrorReason.VALUE_TOO_LARGE, key + " is too large for the console; use lbclient kube"));
     }
 
-    Object plan(Question question) {
-        Target target = Target.of(question);
-        RestorePlan plan = translating(() -> planOf(question, target));
-        Rows items = Rows.main();
-        boolean _ = plan.items().stream()
-                .limit(LISTED_MAX)
-                .map(item -> new Item(
-                        item.key().toString(), item.isRestored(), item.notice().map(Note::of)))
-                .allMatch(items::add);
-        ObjectKey key = target.key();
+    Object restorePlan(Question question) {
+        Named named = Named.of(question);
+        return shown(named.storage(), named.key(), planOf(question, named));
+    }
+
+    Object restore(Question question) {
+        Named named = Named.of(question);
+        question.store().requireAllowed(Transaction.of(new Operation.Put(question.key(), NewValue.of(new byte[0]))));
+        return carryOut(named.storage(), () -> planOf(question, named));
+    }
+
+    Object undoPlan(Question question) {
+        KubeStorage storage = KubeStorage.of(question);
+        return shown(storage, new ObjectKey("", question.text("namespace").orElse(""), ""), undoOf(storage));
+    }
+
+    Object undo(Question question) {
+        KubeStorage storage = KubeStorage.of(question);
+        return carryOut(storage, () -> undoOf(storage));
+    }
+
+    private RestorePlan planOf(Question question, Named named) {
+        return translating(named.storage(), () -> restoreIn(named.storage()).plan(named.key(), question.at(), now()));
+    }
+
+    private RestorePlan undoOf(KubeStorage storage) {
+        String burst = storage.question().text("burst").orElseThrow(() -> Json.malformed("the burst is missing"));
+        return translating(
+                storage,
+                () -> restoreIn(storage).plan(Span.ofBurst(storage, burst, storage.selection(), true, now()), now()));
+    }
+
+    private static Restore restoreIn(KubeStorage storage) {
+        return new Restore(
+                storage,
+                storage,
+                new Restore.Options(storage.question().flag("replace"), false, false),
+                Observer.SILENT);
+    }
+
+    private static Plan shown(Storage storage, ObjectKey key, RestorePlan plan) {
+        Rows items = Rows.beside(plan.items().stream().limit(LISTED_MAX).map(Item::of));
         return new Plan(
                 key.kind(),
                 key.namespace(),
@@ -113,39 +166,53 @@ record KubeCalls(CommitTimes times) {
                 plan.count(),
                 plan.items().size() - items.size(),
                 items,
-                plan.warnings().stream().map(Note::of).toList());
+                Note.list(plan.warnings().stream()),
+                Note.list(plan.elsewhere().stream()),
+                CopyState.isLive(storage) ? Optional.of(Note.of(Reason.LIVE_COPY.of())) : Optional.empty());
     }
 
-    Object restore(Question question) {
-        Target target = Target.of(question);
-        question.store().requireAllowed(Transaction.of(new Operation.Put(question.key(), NewValue.of(new byte[0]))));
-        RestorePlan plan = translating(() -> planOf(question, target));
-        if (question.has("plan") && !question.text("plan").equals(Optional.of(plan.fingerprint()))) {
-            throw new RefusedException(
-                    Failure.of(ErrorReason.CONFLICT, "the plan has changed meanwhile; nothing was done"));
+    private Restored carryOut(KubeStorage storage, Supplier<RestorePlan> planner) {
+        Question question = storage.question();
+        if (CopyState.isLive(storage)) {
+            throw conflict(Reason.LIVE_COPY.sentence());
         }
-        Restore.Result result = translating(() -> new Restore(target.storage(), PauseDriver::pause).run(plan, _ -> {}));
+        RestorePlan plan = planner.get();
+        if (question.has("plan") && !question.text("plan").equals(Optional.of(plan.fingerprint()))) {
+            throw conflict("the plan has changed meanwhile; nothing was done");
+        }
+        Restore.Result result = translating(storage, () -> restoreIn(storage).run(plan));
         return new Restored(
                 result.restored(),
                 result.skipped().stream()
                         .limit(LISTED_MAX)
-                        .map(ObjectKey::toString)
-                        .toList());
+                        .map(item -> item.key().toString())
+                        .toList(),
+                Rows.beside(result.incomplete().stream().map(Item::of)),
+                Note.list(result.plan().elsewhere().stream()));
     }
 
-    private RestorePlan planOf(Question question, Target target) {
-        return new Restore(target.storage(), PauseDriver::pause)
-                .plan(target.key(), question.at(), Instant.ofEpochMilli(times.nowMillis()));
+    Instant now() {
+        return Instant.ofEpochMilli(times.nowMillis());
     }
 
-    private static <T> T translating(Supplier<T> work) {
+    /// Turns the failures of some work into refusals.
+    <T> T translating(Storage storage, Supplier<T> work) {
         try {
             return work.get();
         } catch (KubeException e) {
-            String message = e.notice().toString();
-            throw e.notice().reason() == Notice.Reason.BEING_DELETED
-                    ? new RefusedException(Failure.of(ErrorReason.CONFLICT, message))
-                    : new NotFoundException(message);
+            Optional<Notice> limit = e.notice().dependsOnHistory()
+                    ? Reach.toRevision(storage, 0, now()).limit()
+                    : Optional.empty();
+            String message = e.notice() + limit.map(it -> "; " + it).orElse("");
+            throw switch (e.notice().reason()) {
+                case BEING_DELETED -> conflict(message);
+                case TOO_MANY, FUTURE -> Json.malformed(message);
+                default -> new NotFoundException(message);
+            };
         }
+    }
+
+    private static RefusedException conflict(String message) {
+        return new RefusedException(Failure.of(ErrorReason.CONFLICT, message));
     }
 }

@@ -3,6 +3,7 @@ package dev.longboat.console;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.longboat.access.GuardedSnapshot;
+import dev.longboat.access.Right;
 import dev.longboat.api.Condition;
 import dev.longboat.api.EventCursor;
 import dev.longboat.api.Key;
@@ -14,14 +15,22 @@ import dev.longboat.api.KeyVersion;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Order;
+import dev.longboat.api.RevisionException;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
 import dev.longboat.engine.Cancellation;
+import dev.longboat.kube.Selection;
 import dev.longboat.kube.Storage;
+import dev.longboat.kube.Target;
 import dev.longboat.kube.Version;
+import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -29,9 +38,61 @@ import java.util.stream.Stream;
 /// The keys of Kubernetes, as the caller of a question may use them. Safe for concurrent use.
 ///
 /// @param prefix with a slash at the end
-record KubeStorage(Question question, String prefix) implements Storage {
+record KubeStorage(Question question, String prefix) implements Storage, Target {
     /// Kubernetes stores nothing that is longer, and the server's memory must be spared.
     private static final long VALUE_BYTES_MAX = 4 << 20;
+
+    /// Returns the keys below the `etcd_prefix` of a question.
+    static KubeStorage of(Question question) {
+        return new KubeStorage(
+                question, Storage.normalized(question.text("etcd_prefix").orElse(USUAL_PREFIX)));
+    }
+
+    /// Returns the objects to which the question is narrowed.
+    Selection selection() {
+        return Selection.parse(this, question.text("namespace").orElse(""), "", "", "");
+    }
+
+    @Override
+    public Storage root() {
+        return new KubeStorage(question, "");
+    }
+
+    @Override
+    public long revision() {
+        try (GuardedSnapshot now = question.store().snapshot()) {
+            return now.revision();
+        }
+    }
+
+    @Override
+    public long oldestRevision() {
+        return question.store().oldestRevision();
+    }
+
+    @Override
+    public OptionalLong revisionAt(Instant time) {
+        try {
+            return OptionalLong.of(question.store().revisionAt(time));
+        } catch (RevisionException e) {
+            if (e.reason() == RevisionException.Reason.TRIMMED) {
+                return OptionalLong.empty();
+            }
+            throw e;
+        }
+    }
+
+    @Override
+    public boolean mayRead(String folder) {
+        return question.store().principal().rights().allow(Right.READ, KeyRange.prefix(prefix + folder));
+    }
+
+    @Override
+    public boolean hasKeyWithoutLease(String folder) {
+        try (Stream<KeyValue> pairs = pairs(folder, 0)) {
+            return pairs.anyMatch(pair -> pair.version().lease() == 0);
+        }
+    }
 
     @Override
     public Optional<Version> get(String key, long revision) {
@@ -40,11 +101,15 @@ record KubeStorage(Question question, String prefix) implements Storage {
 
     @Override
     public Stream<Version> range(String folder, long revision, boolean withValues) {
+        return pairs(folder, revision).map(pair -> version(pair, withValues));
+    }
+
+    private Stream<KeyValue> pairs(String folder, long revision) {
         try (GuardedSnapshot snapshot = question.store().snapshot(View.at(revision))) {
             KeyCursor cursor = snapshot.keys(KeyRange.prefix(prefix + folder), Order.ASCENDING);
             return Stream.generate(cursor::next)
                     .takeWhile(isThere -> isThere)
-                    .map(_ -> version(cursor.current(), withValues))
+                    .map(_ -> cursor.current())
                     .onClose(cursor::close);
         }
     }
@@ -71,8 +136,41 @@ record KubeStorage(Question question, String prefix) implements Storage {
         }
     }
 
+    /// The cursor has the newest event of a key first. Values are read only while they are shown.
     @Override
-    public boolean commit(List<Write> writes) {
+    public void forEachWrite(
+            String from, String to, long after, long until, BiConsumer<Optional<Version>, Version> visitor) {
+        try (GuardedSnapshot end = question.store().snapshot(View.at(until));
+                EventCursor events = end.events(KeyRange.between(prefix + from, prefix + to), after)) {
+            for (boolean hasMore = events.next(); hasMore; ) {
+                Key key = events.current().key();
+                Deque<KeyEvent> writes = new ArrayDeque<>();
+                for (; hasMore && events.current().key().equals(key); hasMore = events.next()) {
+                    writes.addFirst(events.current());
+                }
+                Optional<Version> previous =
+                        end.history(key, after + 1, 1).stream().findFirst().map(event -> change(event, true));
+                for (KeyEvent write : writes) {
+                    Version version = change(write, true);
+                    visitor.accept(previous.filter(it -> !it.isDelete()), version);
+                    previous = Optional.of(version);
+                }
+            }
+        }
+    }
+
+    @Override
+    public List<Version> current(List<String> keys) {
+        return keys.stream().flatMap(key -> get(key, 0).stream()).toList();
+    }
+
+    @Override
+    public Stream<Version> currentIn(String folder) {
+        return range(folder, 0, true);
+    }
+
+    @Override
+    public Target.Outcome commit(List<Write> writes) {
         List<Condition> conditions = new ArrayList<>();
         List<Operation> puts = new ArrayList<>();
         for (Write write : writes) {
@@ -81,8 +179,10 @@ record KubeStorage(Question question, String prefix) implements Storage {
             puts.add(new Operation.Put(key, NewValue.of(write.value())));
         }
         return question.renewed()
-                .commit(new Transaction(conditions, puts, List.of()))
-                .succeeded();
+                        .commit(new Transaction(conditions, puts, List.of()))
+                        .succeeded()
+                ? Target.Outcome.COMMITTED
+                : Target.Outcome.CONFLICT;
     }
 
     private String relative(Key key) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import dev.longboat.api.Key;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import tools.jackson.databind.util.RawValue;
 
 /// A list in a document. Its rows become JSON one by one, and it ends when they are too long
@@ -33,9 +34,14 @@ final class Rows {
 
     /// Returns the names of some keys, or of the first ones if they are too long.
     static Rows names(List<Key> keys) {
-        Rows names = new Rows(NAMES_BYTES_MAX);
-        boolean _ = keys.stream().map(KeyName::of).allMatch(names::add);
-        return names;
+        return beside(keys.stream().map(KeyName::of));
+    }
+
+    /// Returns one of several lists of an answer, or its first rows if they are too long.
+    static Rows beside(Stream<?> rows) {
+        Rows list = new Rows(NAMES_BYTES_MAX);
+        boolean _ = rows.allMatch(list::add);
+        return list;
     }
 
     /// Adds a row.

@@ -537,6 +537,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/key'
         - {name: at, in: query, description: The moment to go back to; default that before the deletion., schema: {type: string}}
+        - {name: replace, in: query, description: Also overwrites what was made anew or edited later., schema: {type: boolean}}
       responses:
         '200':
           description: the plan
@@ -556,7 +557,58 @@ paths:
               properties:
                 key: {type: string}
                 at: {type: string}
+                replace: {type: boolean}
                 plan: {type: string, description: 'That of a preview. If the plan is another now, the answer is 409.'}
+      responses:
+        '200':
+          description: what was done
+          content: {application/json: {schema: {$ref: '#/components/schemas/KubeRestored'}}}
+        default: {$ref: '#/components/responses/Refusal'}
+
+  /kube/changes:
+    get:
+      summary: Lists what was made, edited and deleted in Kubernetes, in bursts, the newest first.
+      parameters:
+        - {name: since, in: query, description: How far to look back; default 1h., schema: {type: string}}
+        - {name: namespace, in: query, description: Only this namespace and its objects., schema: {type: string}}
+        - {name: etcd_prefix, in: query, description: As at the API server; default /registry., schema: {type: string}}
+        - {name: limit, in: query, description: The most changes of a burst; default 50., schema: {type: integer}}
+      responses:
+        '200':
+          description: the bursts
+          content: {application/json: {schema: {$ref: '#/components/schemas/KubeChanges'}}}
+        default: {$ref: '#/components/responses/Refusal'}
+
+  /kube/undo:
+    get:
+      summary: Tells what it would do to take a burst back. The plan's kind and name are empty.
+      parameters:
+        - {name: burst, in: query, required: true, description: Its id., schema: {type: string}}
+        - {name: namespace, in: query, description: Only this namespace and its objects., schema: {type: string}}
+        - {name: etcd_prefix, in: query, description: As at the API server; default /registry., schema: {type: string}}
+        - {name: replace, in: query, description: Also overwrites what was made anew or edited later., schema: {type: boolean}}
+      responses:
+        '200':
+          description: the plan
+          content: {application/json: {schema: {$ref: '#/components/schemas/KubePlan'}}}
+        default: {$ref: '#/components/responses/Refusal'}
+    post:
+      summary: Takes it back, like a restore. In a live copy of an etcd, the answer of both is 409.
+      parameters:
+        - $ref: '#/components/parameters/own'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [burst]
+              properties:
+                burst: {type: string}
+                namespace: {type: string}
+                etcd_prefix: {type: string}
+                replace: {type: boolean}
+                plan: {type: string, description: That of a preview.}
       responses:
         '200':
           description: what was done
@@ -1263,16 +1315,54 @@ components:
         plan: {type: string, description: Tells this plan from others.}
         count: {type: integer, description: How many objects would be written.}
         unlisted: {type: integer, description: How many items follow those that are listed.}
-        items:
+        items: {type: array, items: {$ref: '#/components/schemas/KubeItem'}}
+        warnings: {type: array, items: {$ref: '#/components/schemas/KubeNote'}}
+        elsewhere: {type: array, items: {$ref: '#/components/schemas/KubeNote'}, description: What is lost beyond this plan.}
+        refusal: {$ref: '#/components/schemas/KubeNote'}
+
+    KubeItem:
+      type: object
+      required: [object, restored, action, fields]
+      properties:
+        object: {type: string}
+        restored: {type: boolean}
+        action: {type: string, enum: [restore, revert, replace, skip]}
+        fields: {type: array, items: {type: string}}
+        note: {$ref: '#/components/schemas/KubeNote'}
+
+    KubeChanges:
+      type: object
+      required: [kubernetes, missing, edits, unlisted, bursts, notes]
+      properties:
+        kubernetes: {type: boolean, description: Whether there are keys of Kubernetes and the caller may read them all.}
+        missing: {type: integer, description: How many objects were deleted and are not back.}
+        edits: {type: integer}
+        unlisted: {type: integer, description: How many bursts follow those that are listed.}
+        notes: {type: array, items: {$ref: '#/components/schemas/KubeNote'}, description: Where history does not reach.}
+        bursts:
           type: array
           items:
             type: object
-            required: [object, restored]
+            required: [id, stamp_ms, counts, undoable, unlisted, changes]
             properties:
-              object: {type: string}
-              restored: {type: boolean}
-              note: {$ref: '#/components/schemas/KubeNote'}
-        warnings: {type: array, items: {$ref: '#/components/schemas/KubeNote'}}
+              id: {type: string}
+              stamp_ms: {type: integer}
+              counts: {type: array, items: {type: object, properties: {change: {type: string}, objects: {type: integer}}}}
+              undoable: {type: boolean}
+              unlisted: {type: integer}
+              changes: {type: array, items: {$ref: '#/components/schemas/KubeChange'}}
+
+    KubeChange:
+      type: object
+      required: [key, object, change, revision, manager, fields]
+      properties:
+        key: {type: string}
+        object: {type: string}
+        change: {type: string, enum: [made, edited, deleted, replaced, terminating, restored]}
+        revision: {type: integer}
+        previous_revision: {type: integer, description: That of the version before the change.}
+        manager: {type: string, description: The field manager; empty if Kubernetes has recorded none.}
+        fields: {type: array, items: {type: string}}
 
     KubeRestored:
       type: object
@@ -1280,6 +1370,8 @@ components:
       properties:
         restored: {type: integer}
         skipped: {type: array, items: {type: string}, description: The objects that somebody else has written meanwhile.}
+        incomplete: {type: array, items: {$ref: '#/components/schemas/KubeItem'}, description: The objects that are not as they were.}
+        elsewhere: {type: array, items: {$ref: '#/components/schemas/KubeNote'}}
 
     UndoPlan:
       type: object

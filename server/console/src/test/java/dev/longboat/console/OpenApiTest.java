@@ -202,6 +202,22 @@ final class OpenApiTest {
                 .isInstanceOf(DeniedException.class);
         assertThat(send(root, "POST", "/kube/restore", "key", key, "plan", plan).number("/restored"))
                 .isEqualTo(1);
+
+        console.store.delete(key);
+        String burst = Long.toString(console.store.revision());
+        assertThat(get(root, "/kube/changes", "since", "1h").number("/missing")).isEqualTo(1);
+        put(".longboat/import/checkpoint", "stage=following revision=7 ");
+        assertThatThrownBy(() -> root.send("POST", "/kube/restore", "key", key)).hasMessageContaining("--into");
+        assertThatThrownBy(() -> root.send("POST", "/kube/undo", "burst", burst))
+                .hasMessageContaining("--into");
+        assertThat(get(root, "/kube/restore", "key", key).document().has("refusal"))
+                .isTrue();
+        console.store.delete(".longboat/import/checkpoint");
+        assertThatThrownBy(() -> console.anybody().send("POST", "/kube/undo", "burst", burst))
+                .isInstanceOf(DeniedException.class);
+        assertThat(get(root, "/kube/undo", "burst", burst).number("/count")).isEqualTo(1);
+        assertThat(send(root, "POST", "/kube/undo", "burst", burst).number("/restored"))
+                .isEqualTo(1);
     }
 
     /// Uses the routes that are made for programs.

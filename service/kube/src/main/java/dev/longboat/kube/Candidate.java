@@ -20,6 +20,9 @@ record Candidate(
         boolean isDerived,
         int valueBytes,
         Optional<byte[]> value) {
+    /// How many bytes of values a search keeps. The others are read again when they are needed.
+    static final long KEPT_BYTES_MAX = 16 << 20;
+
     /// An owner reference.
     ///
     /// @param key empty if the kind is not stored here
@@ -32,26 +35,13 @@ record Candidate(
 
     static Candidate of(ObjectKey key, Version version, KubeObject object, Kinds kinds, boolean keepsValue) {
         List<Owner> owners = new ArrayList<>();
-        boolean hasController = false;
         for (JsonNode owner : object.tree().at("/metadata/ownerReferences")) {
             Optional<Kind> kind = kinds.of(
                     owner.path("apiVersion").asString(""), owner.path("kind").asString(""));
             owners.add(new Owner(
                     kind.map(it -> it.key(key.namespace(), owner.path("name").asString(""))),
                     owner.path("uid").asString("")));
-            hasController |= owner.path("controller").asBoolean(false);
         }
-        boolean isDerived = switch (key.folder()) {
-            case ObjectKey.EVENTS -> true;
-            case "pods" -> hasController;
-            case "endpointslices" ->
-                object.text("/metadata/labels/endpointslice.kubernetes.io~1managed-by")
-                        .endsWith("-controller.k8s.io");
-            case "services/endpoints" ->
-                object.text("/metadata/labels/endpoints.kubernetes.io~1managed-by")
-                        .equals("endpoint-controller");
-            default -> false;
-        };
         return new Candidate(
                 key,
                 version.revision(),
@@ -59,9 +49,34 @@ record Candidate(
                 version.ordinal(),
                 object.uid(),
                 List.copyOf(owners),
-                isDerived,
+                isDerived(key, object),
                 version.value().length,
                 keepsValue ? Optional.of(version.value()) : Optional.empty());
+    }
+
+    static boolean isDerived(ObjectKey key, KubeObject object) {
+        return switch (key.folder()) {
+            case ObjectKey.EVENTS -> true;
+            case "pods" -> object.hasController();
+            case "endpointslices" ->
+                object.text("/metadata/labels/endpointslice.kubernetes.io~1managed-by")
+                        .endsWith("-controller.k8s.io");
+            case "services/endpoints" ->
+                object.text("/metadata/labels/endpoints.kubernetes.io~1managed-by")
+                        .equals("endpoint-controller");
+            case "apiregistration.k8s.io/apiservices" ->
+                !object.text("/metadata/labels/kube-aggregator.kubernetes.io~1automanaged")
+                        .isEmpty();
+            default -> false;
+        };
+    }
+
+    Version version(Storage storage, long moment) {
+        return holding(read(storage, moment));
+    }
+
+    Version holding(byte[] bytes) {
+        return new Version(key.key(), revision, createRevision, ordinal, 0, bytes);
     }
 
     /// Returns the original bytes.

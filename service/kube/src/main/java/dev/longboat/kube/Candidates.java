@@ -11,14 +11,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// The objects that a deletion may have taken: its root, and those within its reach that existed at
 /// the moment and have been written or deleted since. Objects that were being deleted already are
 /// not among them. Confined to one thread.
 final class Candidates {
-    /// How many bytes of values are kept. The others are read again when they are written.
-    private static final long KEPT_BYTES_MAX = 16 << 20;
 
     private final Storage storage;
     private final Deletion deletion;
@@ -59,8 +58,8 @@ final class Candidates {
         return changes;
     }
 
-    /// Returns the last version of the same object that is known to have no `deletionTimestamp`.
-    Candidate lastIntact(Candidate then) {
+    /// Returns the last version of the same object that passes a test.
+    Candidate last(Candidate then, Predicate<KubeObject> isWanted) {
         if (lastChange(then.key())
                 .filter(last -> last.ordinal() == then.ordinal())
                 .isPresent()) {
@@ -69,8 +68,10 @@ final class Candidates {
         return storage.history(then.key().key(), Long.MAX_VALUE)
                 .takeWhile(version -> version.revision() > then.revision())
                 .flatMap(version -> Stream.of(KubeObject.of(version))
-                        .filter(object ->
-                                object.isReadable() && object.uid().equals(then.uid()) && !object.isTerminating())
+                        .filter(object -> isWanted.test(object)
+                                && ((object.isReadable() && !then.uid().isEmpty())
+                                        ? object.uid().equals(then.uid())
+                                        : version.createRevision() == then.createRevision()))
                         .map(object -> Candidate.of(then.key(), version, object, kinds, false)))
                 .findFirst()
                 .orElse(then);
@@ -131,7 +132,7 @@ final class Candidates {
     private void add(ObjectKey key, Version version) {
         KubeObject object = KubeObject.of(version);
         if (!object.isTerminating()) {
-            boolean keepsValue = missing.contains(key) && keptBytes < KEPT_BYTES_MAX;
+            boolean keepsValue = missing.contains(key) && keptBytes < Candidate.KEPT_BYTES_MAX;
             keptBytes += keepsValue ? version.value().length : 0;
             found.put(key, Candidate.of(key, version, object, kinds, keepsValue));
         }

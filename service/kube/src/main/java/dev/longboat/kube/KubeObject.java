@@ -25,7 +25,7 @@ public final class KubeObject {
     /// Stands for an object that does not exist.
     public static final KubeObject ABSENT = new KubeObject(MissingNode.getInstance(), Optional.empty());
 
-    private static final ByteString PROTOBUF = ByteString.copyFromUtf8("k8s\0");
+    static final ByteString PROTOBUF = ByteString.copyFromUtf8("k8s\0");
     private static final Pattern ENCRYPTED = Pattern.compile("k8s:enc:(\\w*)");
     private static final int HEADER_BYTES = 32;
 
@@ -77,9 +77,7 @@ public final class KubeObject {
             return unreadable(Reason.MALFORMED.of());
         }
         Optional<Descriptor> schema = Schemas.BUNDLED.ofKind(apiVersion, kind);
-        // Every kind has its metadata in the first field, and a restore needs no more than that.
-        Descriptor known = schema.or(() -> Schemas.BUNDLED.find("meta.v1", "PartialObjectMetadata"))
-                .orElseThrow();
+        Descriptor known = schema.orElseGet(Schemas.BUNDLED::ofAnyKind);
         ProtobufTree decoder = new ProtobufTree();
         ObjectNode tree = decoder.object(DynamicMessage.parseFrom(known, raw))
                 .put("apiVersion", apiVersion)
@@ -108,9 +106,17 @@ public final class KubeObject {
         return notice;
     }
 
-    /// Whether Kubernetes has begun to delete it.
+    /// Whether Kubernetes has begun to delete it, or Helm to uninstall the release that it records.
     public boolean isTerminating() {
-        return tree.path("metadata").hasNonNull("deletionTimestamp");
+        return tree.path("metadata").hasNonNull("deletionTimestamp")
+                || (text("/metadata/labels/owner").equals("helm")
+                        && text("/metadata/labels/status").startsWith("uninstall"));
+    }
+
+    boolean hasController() {
+        return tree.at("/metadata/ownerReferences")
+                .valueStream()
+                .anyMatch(owner -> owner.path("controller").asBoolean(false));
     }
 
     /// Whether it has values that are masked until they are asked for.
@@ -127,6 +133,25 @@ public final class KubeObject {
         }
         paths.removeIf(path -> path.matches("metadata\\.(resourceVersion|generation|managedFields.*)"));
         return paths;
+    }
+
+    /// Names the paths in which it differs from another version, and within lists their fields.
+    List<String> fieldsAt(List<List<String>> paths, KubeObject other) {
+        List<String> fields = new ArrayList<>();
+        for (List<String> path : paths) {
+            JsonNode ours = tree;
+            JsonNode theirs = other.tree;
+            for (String name : path) {
+                ours = ours.path(name);
+                theirs = theirs.path(name);
+            }
+            if (ours.equals(theirs)) { // The difference is in fields that the schema lacks.
+                fields.add(String.join(".", path));
+            } else {
+                compare(String.join(".", path), theirs, ours, fields);
+            }
+        }
+        return fields;
     }
 
     private static void compare(String path, JsonNode before, JsonNode after, List<String> paths) {

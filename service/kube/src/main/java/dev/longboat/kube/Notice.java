@@ -1,12 +1,16 @@
 package dev.longboat.kube;
 
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// Something that people are told, in a form that can be translated. Immutable.
 ///
 /// @param arguments one for each placeholder of the sentence
 public record Notice(Reason reason, List<String> arguments) {
+    /// What an argument begins with that is a command to run next.
+    public static final String COMMAND = "lbclient kube ";
+
     /// What there is to tell.
     public enum Reason {
         UNKNOWN_KIND("no kind of object is called '%s'"),
@@ -35,7 +39,51 @@ public record Notice(Reason reason, List<String> arguments) {
         PORT_TAKEN("the node port %s of %s now belongs to %s"),
         UNCHECKED("some Services cannot be read, so their cluster IPs and node ports were not compared"),
         CREDENTIALS("credentials and rights become valid again: %s"),
-        VOLUMES("no volume's contents come back, only these objects: %s");
+        VOLUMES("no volume's contents come back, only these objects: %s"),
+        BAD_SELECTOR("'%s' is not a selector of labels, such as app=web"),
+        NO_BURST("there is no burst '%s'; lbclient kube changes lists them"),
+        FUTURE("revision %s is in the future; the revisions here are those of Longboat"),
+        TOO_MANY("more than %s changes were made since then, which are too many to look at"),
+        HISTORY_BEGINS("history begins at %s, with revision %s; what happened before that is only in backups"),
+        HISTORY_ENDS("the live copy has had no change since %s; check that import --follow runs"),
+        LIVE_COPY("this is a live copy, which Kubernetes does not read; write to the etcd that it"
+                + " follows with lbclient's option --into etcd://HOST"),
+        OTHER_CLUSTER("the target is not the same Kubernetes: kube-system has the UID %s there, and %s here"),
+        MADE("it was made then, and stays"),
+        DIFFERS("another object of this name was made since, and differs; --replace overwrites it"),
+        MAY_DIFFER("another object of this name was made since, and cannot be compared; --replace overwrites it"),
+        EDITED_AFTER("it was edited again later; --replace takes that back too"),
+        EDITED_BEFORE("it comes back with the edits before its deletion; to take those back, then run: %s"),
+        EDIT_FORGOTTEN("what it was before the edit is no longer kept"),
+        DELETED_AFTER("it was deleted later; to bring it back, run: %s"),
+        DELETED_BEFORE("its deletion began earlier; to bring it back, run: %s"),
+        SECRET_EDIT("the edit of a Secret is reverted only by name: %s"),
+        FIXED("these fields are never reverted: %s"),
+        NOT_COMPARABLE("its fields cannot be reverted, because it is encrypted or now stored in another version"),
+        UNREAD_LAST("unreadable; if it had finalizers, it comes back terminating"),
+        HAD_NEWER("it had a newer version, at revision %s"),
+        OUTDATED("these had newer versions: %s. To get them as they last were, run this instead: %s"),
+        ALSO_DELETED("also deleted, and still missing: %s. To bring them back, run: %s"),
+        ALSO_EDITED("also edited, and not in this plan: %s. To take that back, run: %s"),
+        FIRST("repeat the command after this one: %s"),
+        FINISHED("it has finished since, and comes back finished; --rerun-finished runs it again"),
+        MAY_RERUN("it might run finished work again; --rerun-finished restores it anyway"),
+        FORMAT_RETIRED("it is stored as %s, and its kind has moved on to %s, so the API server can probably"
+                + " not read it; --allow-unreadable writes it anyway"),
+        VERSION_DROPPED("its CRD no longer has the version %s; add that again, or give --allow-unreadable"),
+        DAMAGED("its value is malformed; --allow-unreadable writes it anyway"),
+        RECLAIMED("it was released with the policy Delete, so its storage is gone"),
+        VOLUME_DELETED("it is Lost until its volume %s is back; run: %s"),
+        CLAIM_LOST("its volume %s is gone or taken, so it will be Lost; delete the claim, create it"
+                + " anew, and fill it from a backup"),
+        CLAIM_MADE_ANEW("its volume %s is gone or taken; its StatefulSet makes an empty claim, to fill from a backup"),
+        NOT_RETAINED("the volume %s is not retained, so data could be deleted; set its"
+                + " persistentVolumeReclaimPolicy to Retain first"),
+        RESTART("restart the Pods that use these afterwards: %s"),
+        GRANTS("%s gives %s to: %s"),
+        ALLOWS("%s allows: %s"),
+        WRITTEN_MEANWHILE("it, or an object that it needs, was written meanwhile; repeat the command for a new plan"),
+        TOO_LARGE("it is too large for the target; raise etcd's --max-request-bytes");
 
         private final String sentence;
 
@@ -52,6 +100,26 @@ public record Notice(Reason reason, List<String> arguments) {
         public Notice of(Object... arguments) {
             return new Notice(this, Stream.of(arguments).map(Object::toString).toList());
         }
+    }
+
+    /// Returns a word as a shell takes it.
+    public static String quoted(String word) {
+        return word.matches("[\\w./:@,=-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+    }
+
+    /// Returns this notice with further options at the end of each command.
+    public Notice withOptions(String options) {
+        return new Notice(
+                reason,
+                arguments.stream()
+                        .map(it -> it.startsWith(COMMAND) ? it + options : it)
+                        .toList());
+    }
+
+    /// Whether the answer might be another if history reached further back.
+    public boolean dependsOnHistory() {
+        return Set.of(Reason.NOT_FOUND, Reason.NOT_FOUND_THEN, Reason.NOT_DELETED, Reason.FORGOTTEN)
+                .contains(reason);
     }
 
     @Override

@@ -17,6 +17,12 @@ public record ObjectKey(String folder, String namespace, String name) {
     static final String DEFINITIONS = "apiextensions.k8s.io/customresourcedefinitions";
     static final String SERVICES = "services/specs";
     static final String EVENTS = "events";
+    static final String SECRETS = "secrets";
+    static final String NODES = "minions";
+    static final String CLAIMS = "persistentvolumeclaims";
+    static final String VOLUMES = "persistentvolumes";
+
+    private static final int NAMED_MAX = 20;
 
     /// The folders in which the API server keeps notes of its own.
     private static final Set<String> INTERNAL = Set.of("masterleases", "peerserverleases", "ranges");
@@ -69,10 +75,35 @@ public record ObjectKey(String folder, String namespace, String name) {
         if (!namespace.isEmpty()) {
             containers.add(new ObjectKey(NAMESPACES, "", namespace));
         }
-        if (folder.contains(".") && !BUILT_IN.containsKey(folder)) {
-            containers.add(new ObjectKey(DEFINITIONS, "", kind()));
-        }
+        definition().ifPresent(containers::add);
         return containers;
+    }
+
+    /// Returns the definition of its kind, if it is a custom resource.
+    Optional<ObjectKey> definition() {
+        return folder.contains(".") && !BUILT_IN.containsKey(folder)
+                ? Optional.of(new ObjectKey(DEFINITIONS, "", kind()))
+                : Optional.empty();
+    }
+
+    /// Whether its kind has neither a status nor a generation, and no controller of its own.
+    boolean isPlainData() {
+        return isIn(SECRETS, "configmaps");
+    }
+
+    /// Returns the words that name it on a command line.
+    String arguments() {
+        return Notice.quoted(kind() + "/" + name) + (namespace.isEmpty() ? "" : " -n " + Notice.quoted(namespace));
+    }
+
+    String command(String action) {
+        return Notice.COMMAND + action + " " + arguments();
+    }
+
+    /// Names the first of some objects, and counts the others.
+    public static String names(List<ObjectKey> keys) {
+        String first = keys.stream().limit(NAMED_MAX).map(ObjectKey::toString).collect(Collectors.joining(", "));
+        return keys.size() > NAMED_MAX ? first + ", +" + (keys.size() - NAMED_MAX) : first;
     }
 
     @Override

@@ -62,7 +62,7 @@ final class ProtobufTree {
     }
 
     /// Other releases of Kubernetes also write those of their fields that are not set.
-    private static boolean hasContent(UnknownFieldSet.Field field) {
+    static boolean hasContent(UnknownFieldSet.Field field) {
         return field.getVarintList().stream().anyMatch(number -> number != 0)
                 || field.getLengthDelimitedList().stream().anyMatch(bytes -> !bytes.isEmpty());
     }

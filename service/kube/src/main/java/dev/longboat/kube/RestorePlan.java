@@ -1,36 +1,73 @@
 package dev.longboat.kube;
 
+import dev.longboat.kube.Notice.Reason;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// What a [Restore] would write, what it would leave out, and what to know first. Immutable.
 public final class RestorePlan {
-    /// An object that the deletion took.
+    /// The reasons to leave an object alone after which nothing is missing.
+    private static final Set<Reason> HARMLESS = Set.of(Reason.MADE, Reason.MADE_ANEW, Reason.MADE_SINCE);
+
+    /// The remarks on a written object after which something still is.
+    private static final Set<Reason> PARTIAL =
+            Set.of(Reason.FIXED, Reason.CLAIM_LOST, Reason.VOLUME_DELETED, Reason.EDITED_BEFORE);
+
+    /// What is done with an object.
+    public enum Action {
+        RESTORE,
+        REVERT,
+        REPLACE,
+        SKIP
+    }
+
+    /// An object of the plan.
     ///
+    /// @param fields those that are written or, if it is left out, those that differ
     /// @param notice why it is left out, or what is special about it
-    public record Item(ObjectKey key, boolean isRestored, Optional<Notice> notice) {}
+    public record Item(ObjectKey key, Action action, List<String> fields, Optional<Notice> notice) {
+        static Item left(ObjectKey key, Notice why) {
+            return new Item(key, Action.SKIP, List.of(), Optional.of(why));
+        }
 
-    /// An object to write.
-    ///
-    /// @param expectedRevision that of the terminating version which it replaces; 0 for none
-    record Step(Candidate object, long expectedRevision) {}
+        public boolean isRestored() {
+            return action != Action.SKIP;
+        }
 
-    private final Deletion deletion;
+        private boolean staysMissing() {
+            return notice.map(Notice::reason)
+                    .filter(why -> isRestored() ? PARTIAL.contains(why) : !HARMLESS.contains(why))
+                    .isPresent();
+        }
+    }
+
+    private final Supplier<Losses> search;
+    private final long moment;
     private final List<Step> steps;
     private final List<Item> items;
     private final List<Notice> warnings;
+    private final List<Notice> elsewhere;
 
-    RestorePlan(Deletion deletion, List<Step> steps, List<Item> items, List<Notice> warnings) {
-        this.deletion = deletion;
-        this.steps = List.copyOf(steps);
-        this.items = List.copyOf(items);
-        this.warnings = List.copyOf(warnings);
+    /// @param search finds the losses again
+    RestorePlan(Supplier<Losses> search, Losses losses, Draft draft) {
+        this.search = search;
+        this.moment = losses.moment;
+        this.steps = draft.steps();
+        this.items = draft.items().toList();
+        this.warnings = Stream.concat(RestoreWarnings.of(draft).stream(), losses.warnings.stream())
+                .toList();
+        this.elsewhere = List.copyOf(losses.elsewhere);
     }
 
-    /// The revision whose objects come back.
+    /// The revision after which the changes are taken back.
     public long moment() {
-        return deletion.moment();
+        return moment;
     }
 
     /// The objects, without Events and without those that are still there or back already.
@@ -47,23 +84,42 @@ public final class RestorePlan {
         return warnings;
     }
 
-    /// Says why the object that was asked for is itself left out, if it is.
-    public Optional<Notice> obstacle() {
+    /// The objects of the plan that will not be as they were.
+    public List<Item> incomplete() {
+        return items.stream().filter(Item::staysMissing).toList();
+    }
+
+    /// Says what is lost beyond this plan, and how to go on.
+    public List<Notice> elsewhere() {
+        List<Notice> notices = new ArrayList<>(elsewhere);
+        Set<ObjectKey> known = items.stream().map(Item::key).collect(Collectors.toSet());
+        for (Item item : incomplete()) {
+            item.key().containers().stream()
+                    .filter(above ->
+                            item.notice().equals(Optional.of(Reason.NEEDS.of(above))) && !known.contains(above))
+                    .forEach(above -> notices.add(Reason.FIRST.of(above.command("restore"))));
+        }
+        return notices.stream().distinct().toList();
+    }
+
+    /// Says why an object is left out, if it is.
+    public Optional<Notice> obstacle(ObjectKey key) {
         return items.stream()
-                .filter(item -> item.key().equals(deletion.root()) && !item.isRestored())
+                .filter(item -> item.key().equals(key) && !item.isRestored())
                 .findFirst()
                 .flatMap(Item::notice);
     }
 
-    /// A short text that tells this plan from one with other objects or warnings.
+    /// A short text that tells this plan from one with other writes or warnings.
     public String fingerprint() {
-        List<String> keys =
-                steps.stream().map(step -> step.object().key().key()).toList();
-        return moment() + "-" + count() + "-" + Integer.toHexString(Objects.hash(keys, warnings.toString()));
+        List<String> writes = steps.stream()
+                .map(step -> step.item() + " " + step.object().revision() + step.expected())
+                .toList();
+        return moment + "-" + count() + "-" + Integer.toHexString(Objects.hash(writes, warnings.toString()));
     }
 
-    Deletion deletion() {
-        return deletion;
+    Supplier<Losses> search() {
+        return search;
     }
 
     List<Step> steps() {

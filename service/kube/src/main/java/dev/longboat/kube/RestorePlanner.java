@@ -1,195 +1,164 @@
 package dev.longboat.kube;
 
 import dev.longboat.kube.Notice.Reason;
+import dev.longboat.kube.RestorePlan.Action;
 import dev.longboat.kube.RestorePlan.Item;
-import dev.longboat.kube.RestorePlan.Step;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Deque;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/// Decides which of the [Candidates] a deletion took, and which of these can come back and stay.
-/// Confined to one thread.
+/// Judges [Losses] against the target: which objects can come back, stay, and do no harm. Confined
+/// to one thread.
 final class RestorePlanner {
-    private final Storage storage;
-    private final Deletion deletion;
-    private final Candidates candidates;
-    private final Map<ObjectKey, Step> steps = new LinkedHashMap<>();
-    private final Map<ObjectKey, Notice> leftOut = new LinkedHashMap<>();
-    private final Map<ObjectKey, Optional<String>> livingUids = new HashMap<>();
+    private static final int READ_TOGETHER = 32;
 
-    private RestorePlanner(Storage storage, Deletion deletion) {
-        this.storage = storage;
-        this.deletion = deletion;
-        this.candidates = new Candidates(storage, deletion);
+    private final Draft draft;
+    private final Restore.Options options;
+
+    private RestorePlanner(Draft draft, Restore.Options options) {
+        this.draft = draft;
+        this.options = options;
     }
 
-    static RestorePlan plan(Storage storage, Deletion deletion) {
-        RestorePlanner planner = new RestorePlanner(storage, deletion);
-        Map<ObjectKey, Candidate> members = planner.members();
-        members.values().forEach(planner::decide);
+    static Draft plan(Storage source, Target target, Losses losses, Restore.Options options, Observer observer) {
+        Draft draft = new Draft(source, target, losses.moment);
+        RestorePlanner planner = new RestorePlanner(draft, options);
+        int total = losses.wanted.size();
+        for (int from = 0; from < total; from += READ_TOGETHER) {
+            observer.planned(from, total);
+            planner.decide(losses.wanted.subList(from, Math.min(total, from + READ_TOGETHER)));
+        }
+        if (!options.writesUnreadable()) {
+            new Readability(draft).check();
+        }
         planner.leaveOutOrphans();
-        planner.nameUnreadableNeighbours(members.keySet());
-        List<Step> steps = List.copyOf(planner.steps.values());
-        return new RestorePlan(deletion, steps, planner.items(), RestoreWarnings.of(storage, deletion.moment(), steps));
+        new Volumes(draft).check();
+        planner.leaveOutOrphans();
+        losses.named.forEach(draft::leave);
+        return draft;
     }
 
-    /// Returns the root with all that it contained or owned, directly or not.
-    private Map<ObjectKey, Candidate> members() {
-        Map<ObjectKey, List<Candidate>> below = new HashMap<>();
-        for (Candidate each : candidates.byKey().values()) {
-            Stream.concat(each.key().containers().stream(), each.ownerKeys().stream())
-                    .forEach(above ->
-                            below.computeIfAbsent(above, _ -> new ArrayList<>()).add(each));
-        }
-        Candidate root = candidates.byKey().get(deletion.root());
-        if (root == null) {
-            throw new KubeException(Reason.FORGOTTEN.of(deletion.root()));
-        }
-        Map<ObjectKey, Candidate> members = new LinkedHashMap<>(Map.of(root.key(), root));
-        for (Deque<Candidate> open = new ArrayDeque<>(List.of(root)); !open.isEmpty(); ) {
-            Candidate above = open.removeFirst();
-            for (Candidate each : below.getOrDefault(above.key(), List.of())) {
-                if (!members.containsKey(each.key())
-                        && (each.key().containers().contains(above.key()) || staysOwned(each, above))) {
-                    members.put(each.key(), each);
-                    open.add(each);
-                }
+    private void decide(List<Losses.Loss> some) {
+        Map<String, Version> present = draft.target.currentByKey(
+                some.stream().map(loss -> loss.object().key()));
+        for (Losses.Loss loss : some) {
+            ObjectKey key = loss.object().key();
+            Optional<Version> now = Optional.ofNullable(present.get(key.key()));
+            switch (loss) {
+                case Losses.Deleted deleted -> deleted(deleted, now);
+                case Losses.Edited edited ->
+                    now.map(it -> new Difference(draft, edited.object(), it))
+                            .filter(difference -> !difference.present().isTerminating())
+                            .ifPresentOrElse(
+                                    difference -> edited(edited, difference),
+                                    () -> draft.leave(key, Reason.DELETED_AFTER.of(key.command("restore"))));
             }
         }
-        return members;
     }
 
-    /// Whether an object had this owner to the last. If it was orphaned, its end had another cause.
-    private boolean staysOwned(Candidate dependent, Candidate owner) {
-        if (dependent.owners().stream().noneMatch(reference -> reference.accepts(owner.uid()))) {
-            return false;
-        }
-        return dependent.isDerived()
-                || owner.uid().isEmpty()
-                || storage.history(dependent.key().key(), Long.MAX_VALUE)
-                        .filter(version -> version.createRevision() == dependent.createRevision())
-                        .limit(1)
-                        .anyMatch(last -> KubeObject.of(last)
-                                .tree()
-                                .at("/metadata/ownerReferences")
-                                .findValuesAsString("uid")
-                                .contains(owner.uid()));
-    }
-
-    private void decide(Candidate member) {
-        ObjectKey key = member.key();
-        Optional<Version> now = current(key);
-        KubeObject present = now.map(KubeObject::of).orElse(KubeObject.ABSENT);
-        boolean isSame = now.isPresent() && isSameObject(member, now.get(), present);
-        if (isSame && !present.isTerminating()) {
-            if (!present.isReadable()
-                    && !Arrays.equals(now.orElseThrow().value(), member.read(storage, deletion.moment()))) {
-                leftOut.put(key, Reason.MAYBE_TERMINATING.of());
-            }
+    private void deleted(Losses.Deleted loss, Optional<Version> now) {
+        Candidate object = loss.object();
+        if (now.isEmpty()) {
+            restore(
+                    loss,
+                    Optional.empty(),
+                    loss.remark()
+                            .or(() -> Optional.of(Reason.UNREAD.of())
+                                    .filter(_ -> object.uid().isEmpty())));
             return;
         }
-        if (member.isDerived()) {
-            leftOut.put(key, Reason.MADE_ANEW.of());
-        } else if (now.isPresent() && !isSame) {
-            leftOut.put(key, Reason.MADE_SINCE.of());
-        } else if (isDeletedLater(key)) {
-            leftOut.put(key, Reason.DELETED_LATER.of(deletion.moment()));
-        } else {
-            Candidate version = deletion.isChosen() && now.isEmpty() ? member : candidates.lastIntact(member);
-            steps.put(key, new Step(version, now.map(Version::revision).orElse(0L)));
+        Difference difference = new Difference(draft, object, now.get());
+        if (!difference.isSameObject()) {
+            madeAnew(object, difference);
+        } else if (difference.present().isTerminating()) {
+            restore(loss, Optional.of(StoredObject.digest(now.get().value())), Optional.of(Reason.TERMINATING.of()));
         }
     }
 
-    private boolean isSameObject(Candidate member, Version now, KubeObject present) {
-        return member.uid().isEmpty()
-                ? now.createRevision() == member.createRevision()
-                        || Arrays.equals(now.value(), member.read(storage, deletion.moment()))
-                : member.uid().equals(present.uid());
+    private void restore(Losses.Deleted loss, Optional<String> expected, Optional<Notice> remark) {
+        ObjectKey key = loss.object().key();
+        Step step = new Step(
+                loss.object(), new Item(key, Action.RESTORE, List.of(), remark), expected, List.of(), Optional.empty());
+        draft.add(step);
+        if (key.isIn(ObjectKey.VOLUMES) && Volumes.isReclaimed(draft.read(loss.last()))) {
+            draft.leave(key, Reason.RECLAIMED.of());
+        } else if (!options.rerunsFinished()) {
+            new FinishedWork(draft).check(step, loss.last());
+        }
     }
 
-    private boolean isDeletedLater(ObjectKey key) {
-        return deletion.end() != Deletion.OPEN
-                && candidates.lastChange(key).stream().anyMatch(last -> last.revision() > deletion.end());
+    /// A new object keeps its UID and gets the old content, because the garbage collector would not
+    /// notice that its dependents have lost their owner. Data and claims are replaced as a whole.
+    private void madeAnew(Candidate object, Difference difference) {
+        ObjectKey key = object.key();
+        boolean isWhole = key.isIn(ObjectKey.CLAIMS)
+                || (key.isPlainData() && object.owners().isEmpty());
+        if (difference.isNone()) {
+            draft.leave(key, Reason.MADE_SINCE.of());
+        } else if (difference.present().isTerminating()) {
+            draft.leave(key, Reason.BEING_DELETED.of(key));
+        } else if (!options.replaces()) {
+            difference.leave(difference.isReadable() ? Reason.DIFFERS.of() : Reason.MAY_DIFFER.of());
+        } else if (isWhole) {
+            difference.takeWhole(Action.REPLACE);
+        } else {
+            difference.takeFields(Action.REPLACE);
+        }
+    }
+
+    /// Other edits stand in the way only while they last, so bursts can be undone newest first.
+    private void edited(Losses.Edited loss, Difference difference) {
+        if (difference.isReadable() && !difference.isSameObject()) {
+            madeAnew(loss.object(), difference);
+            return;
+        }
+        if (!difference.hasChangedSince(loss.object(), loss.paths())) {
+            return;
+        }
+        Set<List<String>> all = new HashSet<>(loss.paths());
+        all.addAll(loss.otherPaths());
+        Set<List<String>> foreign = new HashSet<>(loss.otherPaths());
+        foreign.removeAll(loss.paths());
+        difference.narrowTo(all);
+        if (!options.replaces() && (difference.hasChangedSince(loss.edited(), all) || difference.isAt(foreign))) {
+            difference.leave(Reason.EDITED_AFTER.of());
+        } else if (!difference.isReadable() && loss.object().key().isPlainData()) {
+            difference.takeWhole(Action.REVERT);
+        } else {
+            difference.takeFields(Action.REVERT);
+        }
     }
 
     /// Leaves out what would lack its namespace or definition, or be collected for lack of owners.
     private void leaveOutOrphans() {
-        int before;
+        List<Step> before;
         do {
-            before = steps.size();
-            for (Step step : List.copyOf(steps.values())) {
-                lacking(step.object()).ifPresent(needed -> {
-                    steps.remove(step.object().key());
-                    leftOut.put(step.object().key(), Reason.NEEDS.of(needed));
-                });
-            }
-        } while (steps.size() < before);
+            before = draft.steps();
+            before.stream()
+                    .filter(Step::isWhole)
+                    .forEach(step -> lacking(step.object())
+                            .ifPresent(needed -> draft.leave(step.key(), whyNot(step.key(), needed))));
+        } while (draft.steps().size() < before.size());
+    }
+
+    /// What belongs to a Pod comes anew with the next one, except for the data of a claim.
+    private static Notice whyNot(ObjectKey key, ObjectKey needed) {
+        return needed.isIn("pods") && !key.isIn(ObjectKey.CLAIMS) ? Reason.MADE_ANEW.of() : Reason.NEEDS.of(needed);
     }
 
     private Optional<ObjectKey> lacking(Candidate object) {
         boolean hasOwner = object.owners().stream()
                 .anyMatch(owner -> owner.key().isEmpty()
-                        || uidAfterwards(owner.key().get())
+                        || draft.uidAfterwards(owner.key().get())
                                 .filter(owner::accepts)
                                 .isPresent());
         return object.key().containers().stream()
-                .filter(container -> uidAfterwards(container).isEmpty())
+                .filter(container -> draft.uidAfterwards(container).isEmpty())
                 .findFirst()
                 .or(() -> hasOwner
                         ? Optional.empty()
                         : object.ownerKeys().stream().findFirst());
-    }
-
-    /// Returns the UID that a key has after the restore; empty if it is missing or terminating.
-    private Optional<String> uidAfterwards(ObjectKey key) {
-        Step step = steps.get(key);
-        return step != null
-                ? Optional.of(step.object().uid())
-                : livingUids.computeIfAbsent(
-                        key,
-                        _ -> current(key)
-                                .map(KubeObject::of)
-                                .filter(object -> !object.isTerminating())
-                                .map(KubeObject::uid));
-    }
-
-    private Optional<Version> current(ObjectKey key) {
-        return candidates.isMissing(key) ? Optional.empty() : storage.get(key.key(), 0);
-    }
-
-    /// Names the encrypted objects that are gone from the same namespaces: they may be dependents.
-    private void nameUnreadableNeighbours(Set<ObjectKey> members) {
-        Set<String> namespaces = members.stream().map(ObjectKey::namespace).collect(Collectors.toSet());
-        candidates.byKey().forEach((key, each) -> {
-            if (each.uid().isEmpty()
-                    && candidates.isMissing(key)
-                    && !members.contains(key)
-                    && namespaces.contains(key.namespace())) {
-                leftOut.put(key, Reason.OWNER_UNKNOWN.of());
-            }
-        });
-    }
-
-    private List<Item> items() {
-        List<Item> items = new ArrayList<>();
-        steps.forEach((key, step) -> items.add(new Item(key, true, remark(step))));
-        leftOut.forEach((key, why) -> items.add(new Item(key, false, Optional.of(why))));
-        return items;
-    }
-
-    private static Optional<Notice> remark(Step step) {
-        if (step.expectedRevision() != 0) {
-            return Optional.of(Reason.TERMINATING.of());
-        }
-        return step.object().uid().isEmpty() ? Optional.of(Reason.UNREAD.of()) : Optional.empty();
     }
 }

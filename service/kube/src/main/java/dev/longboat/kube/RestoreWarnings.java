@@ -1,7 +1,7 @@
 package dev.longboat.kube;
 
 import dev.longboat.kube.Notice.Reason;
-import dev.longboat.kube.RestorePlan.Step;
+import dev.longboat.kube.RestorePlan.Action;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -11,70 +11,96 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /// Finds what Kubernetes' admission would have refused, and what else people must know before a
 /// restore. Immutable; holds nothing.
 final class RestoreWarnings {
-    private static final int NAMED_MAX = 20;
 
     /// A cluster IP or a node port, with what is said if it is taken.
     private record Address(Reason ifTaken, String value) {}
 
     private RestoreWarnings() {}
 
-    static List<Notice> of(Storage storage, long moment, List<Step> steps) {
+    static List<Notice> of(Draft draft) {
+        List<Step> steps = draft.steps();
         if (steps.isEmpty()) {
             return List.of();
         }
-        List<ObjectKey> keys = steps.stream().map(step -> step.object().key()).toList();
         Set<Notice> warnings = new LinkedHashSet<>(List.of(Reason.NO_ADMISSION.of()));
-        named(keys, "secrets", "serviceaccounts", "rolebindings", "clusterrolebindings")
+        named(steps, ObjectKey.SECRETS, "serviceaccounts", "rolebindings", "clusterrolebindings")
                 .ifPresent(names -> warnings.add(Reason.CREDENTIALS.of(names)));
-        named(keys, "persistentvolumeclaims", "persistentvolumes")
-                .ifPresent(names -> warnings.add(Reason.VOLUMES.of(names)));
-        addConflicts(
-                storage,
-                moment,
-                steps.stream()
-                        .map(Step::object)
-                        .filter(object -> object.key().isIn(ObjectKey.SERVICES))
-                        .toList(),
-                warnings);
+        for (Step step : draft.stepsIn("clusterrolebindings", "rolebindings", "clusterroles", "roles")) {
+            rights(step.key(), draft.afterwards(step.key()).tree()).ifPresent(warnings::add);
+        }
+        List<Step> whole = steps.stream().filter(Step::isWhole).toList();
+        named(whole, ObjectKey.CLAIMS, ObjectKey.VOLUMES).ifPresent(names -> warnings.add(Reason.VOLUMES.of(names)));
+        named(
+                        whole.stream()
+                                .filter(step -> step.item().action() == Action.REPLACE)
+                                .toList(),
+                        ObjectKey.CLAIMS,
+                        ObjectKey.SECRETS,
+                        "configmaps")
+                .ifPresent(names -> warnings.add(Reason.RESTART.of(names)));
+        addConflicts(draft, warnings);
         return List.copyOf(warnings);
     }
 
     /// Names the first objects of each of some kinds.
-    private static Optional<String> named(List<ObjectKey> keys, String... folders) {
+    private static Optional<String> named(List<Step> steps, String... folders) {
         return Stream.of(folders)
-                .flatMap(folder -> namedIn(keys, folder).stream())
+                .map(folder -> ObjectKey.names(steps.stream()
+                        .map(Step::key)
+                        .filter(key -> key.isIn(folder))
+                        .toList()))
+                .filter(names -> !names.isEmpty())
                 .reduce((one, other) -> one + ", " + other);
     }
 
-    private static Optional<String> namedIn(List<ObjectKey> keys, String folder) {
-        List<String> names = keys.stream()
-                .filter(key -> key.isIn(folder))
-                .map(ObjectKey::toString)
-                .toList();
-        String first = names.stream().limit(NAMED_MAX).collect(Collectors.joining(", "));
-        String more = names.size() > NAMED_MAX ? ", +" + (names.size() - NAMED_MAX) : "";
-        return names.isEmpty() ? Optional.empty() : Optional.of(first + more);
+    /// Says what a role allows, or who gets which role by a binding.
+    private static Optional<Notice> rights(ObjectKey key, JsonNode object) {
+        if (!object.path("subjects").isEmpty()) {
+            String subjects = object.path("subjects")
+                    .valueStream()
+                    .map(RestoreWarnings::reference)
+                    .collect(Collectors.joining(", "));
+            return Optional.of(Reason.GRANTS.of(key, reference(object.path("roleRef")), subjects));
+        }
+        return object.path("rules")
+                .valueStream()
+                .map(rule -> words(rule.path("verbs")) + " " + words(rule.path("resources"))
+                        + words(rule.path("nonResourceURLs"))
+                        + (rule.path("resourceNames").isEmpty() ? "" : " (" + words(rule.path("resourceNames")) + ")"))
+                .reduce((one, other) -> one + "; " + other)
+                .map(rules -> Reason.ALLOWS.of(key, rules));
     }
 
-    private static void addConflicts(Storage storage, long moment, List<Candidate> services, Set<Notice> warnings) {
+    private static String reference(JsonNode to) {
+        String namespace = to.path("namespace").asString("");
+        return to.path("kind").asString("") + " " + (namespace.isEmpty() ? "" : namespace + "/")
+                + to.path("name").asString("");
+    }
+
+    private static String words(JsonNode list) {
+        return list.valueStream().map(word -> word.asString("")).collect(Collectors.joining(","));
+    }
+
+    private static void addConflicts(Draft draft, Set<Notice> warnings) {
+        List<ObjectKey> services =
+                draft.stepsIn(ObjectKey.SERVICES).stream().map(Step::key).toList();
         if (services.isEmpty()) {
             return;
         }
         Map<Address, ObjectKey> holders = new HashMap<>();
-        try (Stream<Version> present = storage.range(ObjectKey.SERVICES + "/", 0, true)) {
+        try (Stream<Version> present = draft.target.currentIn(ObjectKey.SERVICES + "/")) {
             present.forEach(version -> ObjectKey.parse(version.key())
-                    .ifPresent(key -> addresses(version, warnings).forEach(address -> holders.put(address, key))));
+                    .ifPresent(key ->
+                            addresses(KubeObject.of(version), warnings).forEach(address -> holders.put(address, key))));
         }
-        for (Candidate object : services) {
-            ObjectKey service = object.key();
-            for (Address address : storage.get(service.key(), Math.max(moment, object.revision()))
-                    .map(old -> addresses(old, warnings))
-                    .orElse(List.of())) {
-                ObjectKey holder = holders.getOrDefault(address, service);
+        for (ObjectKey service : services) {
+            for (Address address : addresses(draft.afterwards(service), warnings)) {
+                ObjectKey holder = holders.computeIfAbsent(address, _ -> service);
                 if (!holder.equals(service)) {
                     warnings.add(address.ifTaken().of(address.value(), service, holder));
                 }
@@ -82,8 +108,7 @@ final class RestoreWarnings {
         }
     }
 
-    private static List<Address> addresses(Version version, Set<Notice> warnings) {
-        KubeObject service = KubeObject.of(version);
+    private static List<Address> addresses(KubeObject service, Set<Notice> warnings) {
         if (!service.isReadable()) {
             warnings.add(Reason.UNCHECKED.of());
         }

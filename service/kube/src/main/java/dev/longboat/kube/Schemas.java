@@ -5,7 +5,9 @@ import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.DescriptorValidationException;
 import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.TextFormat;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -14,6 +16,7 @@ import java.util.Optional;
 /// The protobuf messages of Kubernetes. Each file of them is built when it is first needed. Safe
 /// for concurrent use.
 final class Schemas {
+    static final String ANY_KIND = "PartialObjectMetadata";
     static final Schemas BUNDLED = new Schemas();
 
     /// Versions that Kubernetes stores and its artifact lacks, with the versions that they became.
@@ -24,7 +27,7 @@ final class Schemas {
 
     private Schemas() {
         try {
-            FileDescriptorSet.parseFrom(Resources.bytes("schemas.binpb"))
+            NewerFields.addedTo(FileDescriptorSet.parseFrom(Resources.bytes("schemas.binpb")))
                     .getFileList()
                     .forEach(file -> files.put(file.getName(), file));
         } catch (InvalidProtocolBufferException e) {
@@ -38,10 +41,27 @@ final class Schemas {
         return find(SAME_MESSAGES.getOrDefault(end, end), kind);
     }
 
+    /// Returns the message that reads the metadata of any kind, which is always the first field.
+    Descriptor ofAnyKind() {
+        return find("meta.v1", ANY_KIND).orElseThrow();
+    }
+
+    /// Returns a message that is written in protobuf's text format.
+    static DynamicMessage message(Descriptor type, String text) {
+        try {
+            DynamicMessage.Builder message = DynamicMessage.newBuilder(type);
+            TextFormat.merge(text, message);
+            return message.build();
+        } catch (TextFormat.ParseException e) {
+            throw new IllegalArgumentException(e);
+        }
+    }
+
     /// Returns a message by the last words of its package, and its name.
     synchronized Optional<Descriptor> find(String packageEnd, String name) {
+        String end = "." + packageEnd;
         return files.values().stream()
-                .filter(file -> file.getPackage().endsWith("." + packageEnd))
+                .filter(file -> file.getPackage().endsWith(end))
                 .findFirst()
                 .map(file -> build(file.getName()).findMessageTypeByName(name));
     }

@@ -1,7 +1,10 @@
 package dev.longboat.kube;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -13,8 +16,31 @@ public interface Storage {
     /// The default of the API server's `--etcd-prefix`.
     String USUAL_PREFIX = "/registry/";
 
-    /// A put that depends on the revision of its key, which is 0 if the key must not exist.
-    record Write(String key, long expectedRevision, byte[] value) {}
+    /// Returns an `--etcd-prefix` with one slash at each end.
+    static String normalized(String prefix) {
+        return ("/" + prefix + "/").replaceAll("/+", "/");
+    }
+
+    /// The common prefix of the keys.
+    String prefix();
+
+    /// Returns all keys of the same store, without a common prefix.
+    Storage root();
+
+    /// Returns the newest revision.
+    long revision();
+
+    /// Returns the oldest revision that can be read.
+    long oldestRevision();
+
+    /// Returns the revision at the start of the second of a time; empty if it is forgotten.
+    OptionalLong revisionAt(Instant time);
+
+    /// Whether the caller may read all keys of a folder.
+    boolean mayRead(String folder);
+
+    /// Whether a folder has a key that does not expire.
+    boolean hasKeyWithoutLease(String folder);
 
     /// Returns a key with its value.
     Optional<Version> get(String key, long revision);
@@ -31,8 +57,12 @@ public interface Storage {
     /// @param isWanted is asked about keys, and may be asked about subfolders to skip them
     void forEachLastChange(String folder, Predicate<String> isWanted, Consumer<Version> visitor);
 
-    /// Commits all writes in one revision; returns false and writes none if a key has changed.
-    boolean commit(List<Write> writes);
+    /// Shows a visitor the puts and deletes after one revision and up to another, each after the
+    /// value that it replaced. Those of one key come oldest first.
+    ///
+    /// @param from the first key
+    /// @param to the key after the last one
+    void forEachWrite(String from, String to, long after, long until, BiConsumer<Optional<Version>, Version> visitor);
 
     /// Returns the changes of a key below a revision, newest first. They are read page by page.
     default Stream<Version> history(String key, long before) {
@@ -42,5 +72,12 @@ public interface Storage {
                         page -> !page.isEmpty(),
                         page -> historyPage(key, page.getLast().revision(), limit))
                 .flatMap(List::stream);
+    }
+
+    /// Whether there is any key below the prefix.
+    default boolean hasKeys() {
+        try (Stream<Version> keys = range("", 0, false)) {
+            return keys.findAny().isPresent();
+        }
     }
 }

@@ -1,6 +1,5 @@
 package dev.longboat.kube;
 
-import dev.longboat.kube.RestorePlan.Step;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -15,6 +14,7 @@ import java.util.stream.Stream;
 ///   would make new dependents, and a dependent alone would be collected. Owners come first.
 /// - Secrets and unreadable objects follow the others. The token of a ServiceAccount is deleted
 ///   without it, and an encrypted object may have any owner.
+/// - A volume follows its claim, without which it would be released.
 /// - A namespace comes last. Until then Kubernetes lets nobody create anything in it, so no name is
 ///   taken, and no Pod starts before its policies are back.
 /// - A definition comes first, because the garbage collector must be able to look up its resources.
@@ -24,11 +24,13 @@ final class WriteOrder {
     /// A transaction may have 128 conditions and operations, and each object takes one of both.
     private static final int OBJECTS_MAX = 64;
 
-    private static final long BYTES_MAX = 2 << 20;
+    /// etcd takes requests of 1.5 MiB by default.
+    private static final long BYTES_MAX = 1 << 20;
 
     private enum Stage {
         PLAIN,
         SECRET,
+        VOLUME,
         NAMESPACE
     }
 
@@ -92,7 +94,10 @@ final class WriteOrder {
             return Stage.NAMESPACE;
         }
         Candidate first = family.getFirst().object();
-        return first.uid().isEmpty() || first.key().isIn("secrets") ? Stage.SECRET : Stage.PLAIN;
+        if (first.key().isIn(ObjectKey.VOLUMES)) {
+            return Stage.VOLUME;
+        }
+        return first.uid().isEmpty() || first.key().isIn(ObjectKey.SECRETS) ? Stage.SECRET : Stage.PLAIN;
     }
 
     private void add(List<Step> family) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.kube.Notice.Reason;
+import dev.longboat.kube.RestorePlan.Item;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +24,7 @@ final class RestoreTest {
     private static final String TERMINATING = ", 'deletionTimestamp': '1970-01-01T00:00:00Z'";
 
     private final MemoryStorage storage = new MemoryStorage();
-    private final Restore restore = new Restore(storage, _ -> {});
+    private final Restore restore = new Restore(storage, storage, Restore.Options.CAREFUL, _ -> {});
 
     RestoreTest() {
         put(SHOP, "shop", "", "");
@@ -63,7 +64,7 @@ final class RestoreTest {
 
     private List<String> written(RestorePlan plan) {
         long before = storage.revision();
-        restore.run(plan, _ -> {});
+        restore.run(plan);
         return storage.writtenAfter(before);
     }
 
@@ -86,10 +87,12 @@ final class RestoreTest {
                 IntStream.range(0, 200).mapToObj(i -> "configmaps/shop/" + i).toArray(String[]::new);
         Stream.of(maps).forEach(key -> put(key, key, "", ""));
         deleteShop(maps);
-        assertThatThrownBy(() -> restore.run(plan(SHOP, 0), _ -> {
-                    throw new CancellationException();
-                }))
-                .isInstanceOf(CancellationException.class);
+        storage.commitBy(writes -> {
+            storage.apply(writes);
+            throw new CancellationException();
+        });
+        assertThatThrownBy(() -> restore.run(plan(SHOP, 0))).isInstanceOf(CancellationException.class);
+        storage.commitBy(storage::apply);
 
         assertThat(written(plan(SHOP, 0))).hasSize(204 - 64);
         storage.delete(SECRET);
@@ -109,16 +112,17 @@ final class RestoreTest {
         put(WEB, "new web", "", "");
 
         assertThat(plan(SHOP, 0).count()).isEqualTo(1);
-        assertThat(plan(WEB, 0).obstacle()).contains(Reason.MADE_SINCE.of());
-        assertThat(restore.run(early, _ -> {})).isEqualTo(new Restore.Result(1, List.of(key(WEB), key(SET))));
+        assertThat(plan(WEB, 0).obstacle(key(WEB))).contains(Reason.MADE_SINCE.of());
+        Restore.Result result = restore.run(early);
+        assertThat(result.restored()).isEqualTo(1);
+        assertThat(result.skipped()).map(Item::key).containsExactly(key(WEB), key(SET));
     }
 
     @Test
     void deployment_bringsItsDependents_butNoOrphanAndNoNeighbour() {
         storage.delete(WEB, SET, POD, SECRET);
-        assertThat(plan(SET, 0).obstacle()).contains(Reason.NEEDS.of(key(WEB)));
-        assertThat(plan(WEB, 0).items())
-                .contains(new RestorePlan.Item(key(SECRET), false, Optional.of(Reason.OWNER_UNKNOWN.of())));
+        assertThat(plan(SET, 0).obstacle(key(SET))).contains(Reason.NEEDS.of(key(WEB)));
+        assertThat(plan(WEB, 0).items()).contains(Item.left(key(SECRET), Reason.OWNER_UNKNOWN.of()));
         assertThat(written(plan(WEB, 0))).containsExactly(WEB, SET);
 
         put(WEB, "web", TERMINATING, "");
@@ -153,7 +157,7 @@ final class RestoreTest {
         put(WEB, "web", TERMINATING, "");
         assertThatThrownBy(() -> restore.plan(key(SHOP), 0, Instant.EPOCH)).hasMessageContaining("still deleting");
 
-        new Restore(storage, _ -> storage.delete(SECRET)).run(plan(SHOP, 0), _ -> {});
+        new Restore(storage, storage, Restore.Options.CAREFUL, _ -> storage.delete(SECRET)).run(plan(SHOP, 0));
 
         assertThat(storage.range("", 0, true))
                 .hasSize(5)
@@ -180,8 +184,7 @@ final class RestoreTest {
         put(WEB, "web", TERMINATING, "");
         storage.put(SECRET, "k8s:enc:aesgcm:v1:one:y".getBytes(UTF_8));
 
-        assertThat(plan(SHOP, then).items())
-                .contains(new RestorePlan.Item(key(SECRET), false, Optional.of(Reason.MAYBE_TERMINATING.of())));
+        assertThat(plan(SHOP, then).items()).contains(Item.left(key(SECRET), Reason.MAYBE_TERMINATING.of()));
         assertThat(written(plan(SHOP, then))).containsExactly(WEB);
         assertThat(KubeObject.of(storage.get(WEB, 0).orElseThrow()).text("/spec/replicas"))
                 .isEqualTo("7");

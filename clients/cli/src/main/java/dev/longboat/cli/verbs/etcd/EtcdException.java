@@ -40,6 +40,11 @@ sealed class EtcdException extends RuntimeException {
         return phrase.toString().contains(text);
     }
 
+    /// Whether a request had more bytes or operations than etcd takes.
+    boolean isTooLarge() {
+        return says("request is too large") || says("larger than max") || says("too many operations");
+    }
+
     /// etcd no longer has the revision that was asked for. Immutable.
     static final class Compacted extends EtcdException {
         private static final long serialVersionUID = 1L;

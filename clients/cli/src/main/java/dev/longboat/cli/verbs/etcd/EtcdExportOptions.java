@@ -3,11 +3,9 @@ package dev.longboat.cli.verbs.etcd;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
-import dev.longboat.cli.verbs.access.PasswordOption;
 import dev.longboat.client.Key;
 import dev.longboat.client.View;
 import java.io.IOException;
-import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -23,26 +21,13 @@ public final class EtcdExportOptions {
                     + " changed meanwhile.")
     private @Nullable String url;
 
-    @Option(names = "--target-ca", paramLabel = "FILE", description = "Use TLS, and trust this authority of etcd.")
-    private @Nullable Path authority;
-
-    @Option(names = "--target-cert", paramLabel = "FILE", description = "Use TLS, and show this certificate to etcd.")
-    private @Nullable Path certificate;
-
-    @Option(names = "--target-key", paramLabel = "FILE", description = "The private key of --target-cert.")
-    private @Nullable Path key;
-
     @Mixin
-    private PasswordOption password = new PasswordOption();
+    private TargetOptions target = new TargetOptions();
 
     public EtcdExportOptions() {}
 
     public boolean isGiven() {
-        return url != null || dialer().isGiven();
-    }
-
-    private EtcdDialer dialer() {
-        return new EtcdDialer("--target", authority, certificate, key, password);
+        return url != null || target.dialer().isGiven();
     }
 
     /// Exports the keys with a prefix.
@@ -52,7 +37,7 @@ public final class EtcdExportOptions {
         } else if (!view.equals(View.NEWEST)) {
             throw new UsageException("--to copies only the present, because leases have no history");
         }
-        try (EtcdConnection connection = dialer().connect(call, url)) {
+        try (EtcdConnection connection = target.dialer().connect(call, url)) {
             Sides sides = new Sides(call, new EtcdSource(connection), prefix);
             return new EtcdExport(sides, new EtcdTarget(connection)).run();
         } catch (EtcdException e) {

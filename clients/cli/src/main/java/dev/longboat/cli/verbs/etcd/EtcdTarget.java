@@ -31,7 +31,7 @@ final class EtcdTarget implements CopiedLeases.Destination {
                 connection.call(KVGrpc.getTxnMethod(), request.build());
             }
         } catch (EtcdException e) {
-            if (!e.says("request is too large") && !e.says("larger than max") && !e.says("too many operations")) {
+            if (!e.isTooLarge()) {
                 throw e;
             }
             if (puts.size() == 1) {

@@ -9,19 +9,30 @@ import dev.longboat.client.FolderQuery;
 import dev.longboat.client.HistoryQuery;
 import dev.longboat.client.Key;
 import dev.longboat.client.KeyEvent;
+import dev.longboat.client.KeyRange;
 import dev.longboat.client.KeyValue;
 import dev.longboat.client.KeyVersion;
 import dev.longboat.client.LongboatClient;
+import dev.longboat.client.LongboatException;
 import dev.longboat.client.Operation;
+import dev.longboat.client.RangeCursor;
 import dev.longboat.client.RangeQuery;
 import dev.longboat.client.Transaction;
 import dev.longboat.client.Value;
 import dev.longboat.client.View;
+import dev.longboat.client.Watch;
+import dev.longboat.client.WatchEvent;
+import dev.longboat.client.WatchQuery;
 import dev.longboat.kube.Storage;
+import dev.longboat.kube.Target;
 import dev.longboat.kube.Version;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletionException;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -29,7 +40,71 @@ import java.util.stream.Stream;
 /// The keys of Kubernetes at a server. Safe for concurrent use.
 ///
 /// @param prefix with a slash at the end
-record ClientStorage(LongboatClient client, String prefix) implements Storage {
+record ClientStorage(LongboatClient client, String prefix) implements Storage, Target {
+    static final String TRIMMED = "REVISION_TRIMMED";
+
+    @Override
+    public Storage root() {
+        return new ClientStorage(client, "");
+    }
+
+    /// A read tells the revision to whoever may read the prefix, and does not lag as statistics do.
+    @Override
+    public long revision() {
+        return probe(KeyRange.only(Key.of(prefix)), 0);
+    }
+
+    @Override
+    public long oldestRevision() {
+        try {
+            return probe(KeyRange.only(Key.of(prefix)), 1);
+        } catch (LongboatException.InvalidRequest e) {
+            String oldest = e.details().get(e.reason().equals(TRIMMED) ? "oldest" : "resumed");
+            if (oldest == null) {
+                throw e;
+            }
+            return Long.parseLong(oldest);
+        }
+    }
+
+    @Override
+    public OptionalLong revisionAt(Instant time) {
+        try {
+            return OptionalLong.of(client.revisionAt(time.isBefore(Instant.EPOCH) ? Instant.EPOCH : time));
+        } catch (LongboatException e) {
+            if (e.reason().equals(TRIMMED)) {
+                return OptionalLong.empty();
+            }
+            throw e;
+        }
+    }
+
+    @Override
+    public boolean mayRead(String folder) {
+        try {
+            probe(KeyRange.prefix(prefix + folder), 0);
+            return true;
+        } catch (LongboatException.NotPermitted _) {
+            return false;
+        }
+    }
+
+    /// Reads at most one key, and returns the revision of that read.
+    private long probe(KeyRange keys, long revision) {
+        try (RangeCursor first = client.range(
+                RangeQuery.of(keys).in(view(revision)).withoutValues().limit(1))) {
+            first.forEachRemaining(_ -> {});
+            return first.revision();
+        }
+    }
+
+    @Override
+    public boolean hasKeyWithoutLease(String folder) {
+        try (RangeCursor keys = client.range(RangeQuery.prefix(prefix + folder).withoutValues())) {
+            return keys.stream().anyMatch(pair -> pair.version().lease() == 0);
+        }
+    }
+
     @Override
     public Optional<Version> get(String key, long revision) {
         return client.get(Key.of(prefix + key), view(revision)).map(this::version);
@@ -82,7 +157,54 @@ record ClientStorage(LongboatClient client, String prefix) implements Storage {
     }
 
     @Override
-    public boolean commit(List<Write> writes) {
+    public void forEachWrite(
+            String from, String to, long after, long until, BiConsumer<Optional<Version>, Version> visitor) {
+        KeyRange keys = new KeyRange.Between(Key.of(prefix + from), Key.of(prefix + to));
+        try (Watch watch = client.watch(WatchQuery.of(keys).from(after + 1).withPrevious())) {
+            while (watch.revision() < until) {
+                for (WatchEvent event : watch.next().events()) {
+                    if (event.revision() <= until && event.key().isText()) {
+                        visitor.accept(event.previous().map(pair -> whole(pair, event.revision() - 1)), written(event));
+                    }
+                }
+            }
+        }
+    }
+
+    private Version written(WatchEvent event) {
+        return switch (event) {
+            case WatchEvent.Put put -> whole(put.now(), put.revision());
+            case WatchEvent.Deleted gone ->
+                Version.delete(relative(gone.key()), gone.revision(), gone.ordinal(), gone.stampMs());
+        };
+    }
+
+    /// Fetches a value that was too long for its watch.
+    private Version whole(KeyValue pair, long revision) {
+        return version(
+                pair.valueOmitted() ? client.get(pair.key(), View.at(revision)).orElse(pair) : pair);
+    }
+
+    @Override
+    public List<Version> current(List<String> keys) {
+        var reads = keys.stream().map(key -> client.async().get(prefix + key)).toList();
+        try {
+            return reads.stream()
+                    .flatMap(read -> read.join().stream())
+                    .map(this::version)
+                    .toList();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof LongboatException failure ? failure : e;
+        }
+    }
+
+    @Override
+    public Stream<Version> currentIn(String folder) {
+        return range(folder, 0, true);
+    }
+
+    @Override
+    public Target.Outcome commit(List<Write> writes) {
         List<Condition> conditions = new ArrayList<>();
         List<Operation> puts = new ArrayList<>();
         for (Write write : writes) {
@@ -90,7 +212,9 @@ record ClientStorage(LongboatClient client, String prefix) implements Storage {
             conditions.add(Condition.on(key).revision(Condition.Is.EQUAL, write.expectedRevision()));
             puts.add(Operation.put(key, Value.wrap(write.value())));
         }
-        return client.commit(new Transaction(conditions, puts, List.of())).succeeded();
+        return client.commit(new Transaction(conditions, puts, List.of())).succeeded()
+                ? Target.Outcome.COMMITTED
+                : Target.Outcome.CONFLICT;
     }
 
     private static View view(long revision) {

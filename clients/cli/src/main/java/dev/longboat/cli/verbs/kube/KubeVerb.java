@@ -1,29 +1,37 @@
 package dev.longboat.cli.verbs.kube;
 
-import dev.longboat.cli.output.Facts;
-import dev.longboat.cli.output.Records;
+import dev.longboat.cli.output.OutputFormat;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
-import dev.longboat.cli.verbs.options.PastTime;
+import dev.longboat.cli.verbs.etcd.EtcdIntoOptions;
 import dev.longboat.cli.verbs.options.RevisionViews;
 import dev.longboat.cli.verbs.options.ViewOptions;
-import dev.longboat.kube.DeletedObject;
-import dev.longboat.kube.Kind;
+import dev.longboat.client.LongboatException;
+import dev.longboat.kube.CopyState;
 import dev.longboat.kube.Kinds;
 import dev.longboat.kube.KubeException;
+import dev.longboat.kube.Notice;
+import dev.longboat.kube.Notice.Reason;
 import dev.longboat.kube.ObjectKey;
+import dev.longboat.kube.Reach;
 import dev.longboat.kube.Rendering;
+import dev.longboat.kube.Restore;
+import dev.longboat.kube.Selection;
+import dev.longboat.kube.Span;
 import dev.longboat.kube.Storage;
+import dev.longboat.kube.Target;
 import java.io.IOException;
 import java.time.Instant;
-import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -40,11 +48,16 @@ import picocli.CommandLine.Spec;
             "Read the objects of Kubernetes and their past, and bring deleted ones back.",
             "restore takes back one deletion: of an object with its dependents, a namespace with its contents, or a",
             "crd with its resources. It shows its plan and asks, overwrites nothing that was made since, and can be",
-            "run again."
+            "run again.",
+            "changes lists what was made, edited and deleted, in bursts. undo takes back a burst or a span of time,",
+            "in the whole cluster or narrowed by KIND, NAME, -n and -l. It deletes nothing."
         },
         footer = {
             "",
             "Examples:",
+            "  lbclient kube changes --since 2h",
+            "  lbclient kube undo --burst 8120-8131",
+            "  lbclient kube undo deploy -n shop --since 10m --into etcd://db1",
             "  lbclient kube get deploy web -n shop --as-of 1h",
             "  lbclient kube history deploy/web -n shop",
             "  lbclient kube diff deploy/web -n shop --as-of yesterday",
@@ -58,30 +71,48 @@ public final class KubeVerb implements Verb {
         history,
         diff,
         deleted,
-        restore
+        restore,
+        changes,
+        undo
     }
+
+    private static final String TARGET_OPTIONS = "--into --target-ca --target-cert --target-key --password-file";
+    private static final int HISTORY_LIMIT = 100;
+    private static final int BURST_LIMIT = 20;
 
     /// The options that only some actions take.
     private static final Map<String, Set<Action>> TAKEN_BY = Map.of(
-            "--as-of", Set.of(Action.get, Action.history, Action.diff, Action.restore),
-            "--rev", Set.of(Action.get, Action.history, Action.diff, Action.restore),
-            "--with-rev", Set.of(Action.diff),
-            "--since", Set.of(Action.deleted),
-            "--limit", Set.of(Action.history),
-            "--dry-run", Set.of(Action.restore),
-            "--yes", Set.of(Action.restore));
+            "--as-of --rev",
+            Set.of(Action.get, Action.history, Action.diff, Action.restore),
+            "--with-rev",
+            Set.of(Action.diff),
+            "--since",
+            Set.of(Action.deleted, Action.changes, Action.undo),
+            "--after-rev --selector",
+            Set.of(Action.changes, Action.undo),
+            "--burst --until --until-rev --deleted-only",
+            Set.of(Action.undo),
+            "--limit",
+            Set.of(Action.history, Action.changes),
+            "--dry-run --yes --replace --allow-unreadable --rerun-finished",
+            Set.of(Action.restore, Action.undo),
+            TARGET_OPTIONS,
+            Set.of(Action.restore, Action.undo));
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(index = "0", paramLabel = "ACTION", description = "get, history, diff, deleted or restore.")
+    @Parameters(
+            index = "0",
+            paramLabel = "ACTION",
+            description = "get, history, diff, deleted, restore, changes or undo.")
     private Action action = Action.get;
 
     @Parameters(
             index = "1",
             arity = "0..1",
             paramLabel = "KIND",
-            description = "As for kubectl, such as deploy or widgets.example.com; also KIND/NAME. deleted needs none.")
+            description = "As for kubectl, such as deploy or widgets.example.com; also KIND/NAME.")
     private String kind = "";
 
     @Parameters(index = "2", arity = "0..1", paramLabel = "NAME", description = "The name of the object.")
@@ -90,7 +121,7 @@ public final class KubeVerb implements Verb {
     @Option(
             names = {"-n", "--namespace"},
             paramLabel = "NAME",
-            description = "The namespace; default 'default', but all for deleted.")
+            description = "The namespace; default 'default' with a NAME, and otherwise all.")
     private @Nullable String namespace;
 
     @Mixin
@@ -99,14 +130,20 @@ public final class KubeVerb implements Verb {
     @Option(names = "--with-rev", paramLabel = "N", description = "Compare with this revision; default the newest.")
     private long with;
 
-    @Option(names = "--since", paramLabel = "TIME", description = "deleted: how far to look back; default 1h.")
-    private String since = "1h";
+    @Mixin
+    private SpanOptions span = new SpanOptions();
+
+    @Option(
+            names = {"-l", "--selector"},
+            paramLabel = "LABELS",
+            description = "Only objects with these labels, as for kubectl: app=web,tier!=db.")
+    private String labels = "";
 
     @Option(
             names = "--limit",
             paramLabel = "N",
-            description = "history: the most changes to list; default 100, 0 for all.")
-    private int limit = 100;
+            description = "The most changes to list; default 100, and 20 of each burst in a table. 0 for all.")
+    private @Nullable Integer limit;
 
     @Option(names = "--show-secrets", description = "Do not mask the values and annotations of Secrets.")
     private boolean showsSecrets;
@@ -119,8 +156,22 @@ public final class KubeVerb implements Verb {
 
     @Option(
             names = {"-y", "--yes"},
-            description = "restore: do not ask.")
+            description = "restore, undo: do not ask.")
     private boolean yes;
+
+    @Option(names = "--replace", description = "Also overwrite what was made anew, or edited later.")
+    private boolean replaces;
+
+    @Option(
+            names = "--allow-unreadable",
+            description = "Also write what the API server can probably not read. That can stop all lists of its kind.")
+    private boolean writesUnreadable;
+
+    @Option(names = "--rerun-finished", description = "Let Jobs and Pods run again that have finished since.")
+    private boolean rerunsFinished;
+
+    @Mixin
+    private EtcdIntoOptions into = new EtcdIntoOptions();
 
     @Option(names = "--etcd-prefix", paramLabel = "PREFIX", description = "As at the API server; default /registry.")
     private String prefix = Storage.USUAL_PREFIX;
@@ -128,41 +179,116 @@ public final class KubeVerb implements Verb {
     @Override
     public ExitCode run(Call call) throws IOException {
         checkOptions();
-        Storage storage = new ClientStorage(call.client(), ("/" + prefix + "/").replaceAll("/+", "/"));
+        ClientStorage storage = new ClientStorage(call.client(), Storage.normalized(prefix));
         ObjectPages pages = new ObjectPages(call, storage, new Rendering(showsSecrets, showsManagedFields));
-        try {
+        try (KubeProgress progress = new KubeProgress(call)) {
+            ChangePages lists = new ChangePages(call, storage, progress);
             return switch (action) {
                 case get -> pages.get(object(storage), past.view(call).revision());
-                case history ->
-                    pages.history(object(storage), past.view(call).revision(), limit == 0 ? Integer.MAX_VALUE : limit);
+                case history -> pages.history(object(storage), past.view(call).revision(), limitOr(HISTORY_LIMIT));
                 case diff ->
                     pages.diff(
                             object(storage),
                             past.view(call).revision(),
                             RevisionViews.at(with).revision());
-                case deleted -> deleted(call, storage);
-                case restore ->
-                    new RestoreDialog(call, storage, dryRun, yes)
-                            .run(object(storage), past.view(call).revision());
+                case deleted -> lists.deleted(span.since(call), selection(storage));
+                case changes ->
+                    lists.changes(
+                            span.start(call, storage),
+                            selection(storage),
+                            limitOr(call.format() == OutputFormat.table ? BURST_LIMIT : Integer.MAX_VALUE),
+                            (" " + kind + " " + name).stripTrailing() + given("--namespace --selector --etcd-prefix"));
+                case restore, undo ->
+                    into.isGiven()
+                            ? into.run(call, storage, (etcd, check) -> takeBack(call, storage, etcd, check, progress))
+                            : takeBack(call, storage, storage, () -> requireNoCopy(call, storage), progress);
             };
+        } catch (CancellationException _) {
+            return ExitCode.UNAVAILABLE;
         } catch (KubeException e) {
             call.here().say(ObjectPages.phrase(e.notice()));
+            if (e.notice().dependsOnHistory()) {
+                Reach.toRevision(storage, 0, Instant.now())
+                        .limit()
+                        .map(ObjectPages::phrase)
+                        .ifPresent(call.here()::say);
+            }
             return switch (e.notice().reason()) {
-                case UNKNOWN_KIND, AMBIGUOUS_KIND -> ExitCode.USAGE;
-                case NOT_FOUND, NOT_FOUND_THEN -> ExitCode.NOT_FOUND;
+                case UNKNOWN_KIND, AMBIGUOUS_KIND, BAD_SELECTOR -> ExitCode.USAGE;
+                case NOT_FOUND, NOT_FOUND_THEN, NO_BURST -> ExitCode.NOT_FOUND;
                 case BEING_DELETED -> ExitCode.EXHAUSTED;
                 default -> ExitCode.REFUSED;
             };
         }
     }
 
-    private void checkOptions() {
-        new TreeMap<>(TAKEN_BY).forEach((option, actions) -> {
-            if (spec.commandLine().getParseResult().hasMatchedOption(option) && !actions.contains(action)) {
-                throw new UsageException("%s does not belong to %s", option, action);
+    /// @param check fails if a plan from the source must not be written to the target
+    private ExitCode takeBack(Call call, Storage source, Target target, Runnable check, KubeProgress progress)
+            throws IOException {
+        Restore restore =
+                new Restore(source, target, new Restore.Options(replaces, writesUnreadable, rerunsFinished), progress);
+        RestoreDialog dialog =
+                new RestoreDialog(call, restore, progress, given("--etcd-prefix " + TARGET_OPTIONS), dryRun, yes);
+        check.run();
+        if (action == Action.undo) {
+            Span changes = span.span(call, source, selection(source));
+            return dialog.run(() -> restore.plan(changes, Instant.now()), check, Optional.empty());
+        }
+        ObjectKey root = object(source);
+        long revision = moment(call, root);
+        return dialog.run(() -> restore.plan(root, revision, Instant.now()), check, Optional.of(root));
+    }
+
+    private long moment(Call call, ObjectKey root) {
+        try {
+            return past.view(call).revision();
+        } catch (LongboatException e) {
+            throw e.reason().equals(ClientStorage.TRIMMED) ? new KubeException(Reason.FORGOTTEN.of(root)) : e;
+        }
+    }
+
+    /// A dry run changes nothing, and so is only warned.
+    private void requireNoCopy(Call call, Storage storage) {
+        if (CopyState.isLive(storage)) {
+            if (!dryRun) {
+                throw new KubeException(Reason.LIVE_COPY.of());
             }
-        });
-        if (limit < 0) {
+            call.say("warning: %s", ObjectPages.phrase(Reason.LIVE_COPY.of()));
+        }
+    }
+
+    /// Returns those of some options that were given, as they would be typed again.
+    private String given(String options) {
+        return matched(options)
+                .map(option -> " " + option + " "
+                        + Notice.quoted(
+                                spec.findOption(option).originalStringValues().getLast()))
+                .collect(Collectors.joining());
+    }
+
+    private Stream<String> matched(String options) {
+        return Stream.of(options.split(" ")).filter(spec.commandLine().getParseResult()::hasMatchedOption);
+    }
+
+    private int limitOr(int usual) {
+        return limit == null ? usual : limit == 0 ? Integer.MAX_VALUE : limit;
+    }
+
+    private void checkOptions() {
+        new TreeMap<>(TAKEN_BY)
+                .forEach((options, actions) -> matched(options).forEach(option -> {
+                    if (!actions.contains(action)) {
+                        throw new UsageException("%s does not belong to %s", option, action);
+                    }
+                }));
+        span.check(action == Action.undo);
+        // An empty variable in a script must not widen an undo to the whole cluster.
+        if (action == Action.undo
+                && spec.commandLine().getParseResult().matchedArgs().stream()
+                        .anyMatch(word -> word.originalStringValues().contains("") && word.type() == String.class)) {
+            throw new UsageException("an argument is empty; to undo in the whole cluster, leave it out");
+        }
+        if (limit != null && limit < 0) {
             throw new UsageException("--limit: a limit is never negative: %d", limit);
         }
     }
@@ -177,26 +303,12 @@ public final class KubeVerb implements Verb {
                 .key(namespace == null || namespace.isEmpty() ? "default" : namespace, words.getLast());
     }
 
-    private ExitCode deleted(Call call, Storage storage) throws IOException {
-        if (!name.isEmpty()) {
-            throw new UsageException("%s does not belong to %s", "NAME", action);
+    private Selection selection(Storage storage) {
+        String[] words = name.isEmpty() ? kind.split("/", 2) : new String[] {kind, name};
+        if (words.length == 2 && (words[0].isEmpty() || words[1].isEmpty())) {
+            throw new UsageException("missing: %s", words[0].isEmpty() ? "KIND" : "NAME");
         }
-        Instant from =
-                PastTime.parse("--since", since, ZonedDateTime.now(call.here().zone()));
-        Optional<Kind> only = kind.isEmpty() ? Optional.empty() : Optional.of(new Kinds(storage).called(kind));
-        Records rows = new Records("deleted", "time", "revision", "kind", "namespace", "name");
-        for (DeletedObject gone : DeletedObject.list(storage, only, Optional.ofNullable(namespace), from)) {
-            rows.row(
-                    gone.time(),
-                    gone.revision(),
-                    gone.key().kind(),
-                    gone.key().namespace(),
-                    gone.key().name());
-        }
-        call.report().records(new Facts(), rows);
-        if (rows.rows().isEmpty()) {
-            call.say("no object is gone since then; --since looks further back");
-        }
-        return ExitCode.OK;
+        return Selection.parse(
+                storage, namespace == null ? "" : namespace, words[0], words.length == 2 ? words[1] : "", labels);
     }
 }

@@ -126,6 +126,11 @@ record ObjectPages(Call call, Storage storage, Rendering rendering) {
             call.stdout().line(String.join("\n", lines));
         }
         sayWhatIsHidden(newer.isPresent() ? after : before);
+        if (key.kind().equals("namespace")) {
+            call.say(
+                    "this compares only the namespace itself; for its contents, run: %s",
+                    Notice.COMMAND + "changes -n " + key.name());
+        }
         return ExitCode.OK;
     }
 

@@ -2,68 +2,113 @@ package dev.longboat.cli.verbs.kube;
 
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.Facts;
+import dev.longboat.cli.output.OutputFormat;
 import dev.longboat.cli.output.Records;
+import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Confirmation;
-import dev.longboat.client.LongboatException;
+import dev.longboat.kube.Notice;
+import dev.longboat.kube.Notice.Reason;
 import dev.longboat.kube.ObjectKey;
-import dev.longboat.kube.PauseDriver;
 import dev.longboat.kube.Restore;
 import dev.longboat.kube.RestorePlan;
-import dev.longboat.kube.Storage;
 import java.io.IOException;
-import java.time.Instant;
-import java.util.concurrent.CancellationException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-/// Shows the plan of a restore, asks, and carries it out. Confined to the main thread.
-record RestoreDialog(Call call, Storage storage, boolean dryRun, boolean isConfirmed) {
-    /// @param revision the moment to go back to; 0 for that before the deletion
-    ExitCode run(ObjectKey root, long revision) throws IOException {
-        Restore restore = new Restore(storage, time -> {
-            call.say("waiting %d s for Kubernetes to notice", time.toSeconds());
-            PauseDriver.pause(time);
-        });
-        RestorePlan plan = restore.plan(root, revision, Instant.now());
+/// Shows the plan of a restore or an undo, asks, carries it out, and says what is still missing.
+/// Confined to the main thread.
+///
+/// @param options what each command that is proposed must repeat
+record RestoreDialog(
+        Call call, Restore restore, KubeProgress progress, String options, boolean dryRun, boolean isConfirmed) {
+    /// @param planner makes the plan, and makes it again after the question
+    /// @param check fails if the target must not be written after the question
+    /// @param root the object that a restore names
+    ExitCode run(Supplier<RestorePlan> planner, Runnable check, Optional<ObjectKey> root) throws IOException {
+        RestorePlan plan = planner.get();
+        progress.clear();
         show(plan);
         if (plan.count() == 0) {
-            plan.obstacle()
-                    .ifPresentOrElse(
-                            why -> call.say("%s is not restored: %s", root, ObjectPages.phrase(why)),
-                            () -> call.say("nothing is left to restore"));
-            return plan.obstacle().isPresent() ? ExitCode.EXHAUSTED : ExitCode.OK;
+            return explainEmpty(plan, root);
+        }
+        if (dryRun || !isConfirmed) {
+            sayWhatIsMissing(plan.incomplete(), plan);
         }
         if (dryRun) {
             return ExitCode.OK;
         }
         if (!isConfirmed) {
             ask(plan);
-            if (!restore.plan(root, revision, Instant.now()).fingerprint().equals(plan.fingerprint())) {
+            check.run();
+            boolean isSame = planner.get().fingerprint().equals(plan.fingerprint());
+            progress.clear();
+            if (!isSame) {
                 call.say("the plan has changed meanwhile; nothing was done");
                 return ExitCode.EXHAUSTED;
             }
         }
-        return carryOut(restore, plan);
+        return carryOut(plan);
+    }
+
+    private ExitCode explainEmpty(RestorePlan plan, Optional<ObjectKey> root) {
+        Optional<Notice> obstacle = root.flatMap(plan::obstacle);
+        List<RestorePlan.Item> others = plan.incomplete().stream()
+                .filter(item -> !root.equals(Optional.of(item.key())))
+                .toList();
+        if (obstacle.isPresent()) {
+            call.say("%s is not restored: %s", root.orElseThrow(), phrase(obstacle.get()));
+        } else if (others.isEmpty() && plan.elsewhere().isEmpty()) {
+            call.say("nothing is left to restore");
+        } else {
+            call.say("this plan writes no object");
+        }
+        sayWhatIsMissing(others, plan);
+        boolean isCutOff = plan.elsewhere().stream().anyMatch(it -> it.reason() == Reason.HISTORY_BEGINS);
+        return obstacle.isPresent() || (root.isEmpty() && !others.isEmpty()) || isCutOff
+                ? ExitCode.EXHAUSTED
+                : ExitCode.OK;
     }
 
     private void show(RestorePlan plan) throws IOException {
-        Records rows = new Records("objects", "action", "kind", "namespace", "name", "note");
+        Records rows = new Records("objects", "action", "kind", "namespace", "name", "note", "fields");
         for (RestorePlan.Item item : plan.items()) {
             ObjectKey key = item.key();
             rows.row(
-                    item.isRestored() ? Phrase.of("restore") : Phrase.of("skip"),
+                    word(item.action()),
                     key.kind(),
                     key.namespace(),
                     key.name(),
-                    item.notice().<Object>map(ObjectPages::phrase).orElse(""));
+                    item.notice().<Object>map(this::phrase).orElse(""),
+                    String.join(", ", item.fields()));
         }
-        call.report()
-                .records(
-                        new Facts().number("to_revision", plan.moment()).number("objects_to_restore", plan.count()),
-                        rows);
+        Records notices = new Records("notices", "reason", "note");
+        Stream.concat(plan.warnings().stream(), plan.elsewhere().stream())
+                .forEach(it -> notices.row(it.reason().name(), phrase(it)));
+        Facts head = new Facts().number("to_revision", plan.moment()).number("objects_to_restore", plan.count());
+        if (call.format() == OutputFormat.table) {
+            call.report().records(head, rows);
+        } else {
+            call.report().records(head, rows, notices);
+        }
         call.stdout().flush();
-        plan.warnings().forEach(warning -> call.say("warning: %s", ObjectPages.phrase(warning)));
+        plan.warnings().forEach(warning -> call.say("warning: %s", phrase(warning)));
+    }
+
+    private static Phrase word(RestorePlan.Action action) {
+        return switch (action) {
+            case RESTORE -> Phrase.of("restore");
+            case REVERT -> Phrase.of("revert");
+            case REPLACE -> Phrase.of("replace");
+            case SKIP -> Phrase.of("skip");
+        };
     }
 
     private void ask(RestorePlan plan) throws IOException {
@@ -77,20 +122,27 @@ record RestoreDialog(Call call, Storage storage, boolean dryRun, boolean isConfi
         }
     }
 
-    private ExitCode carryOut(Restore restore, RestorePlan plan) {
+    private ExitCode carryOut(RestorePlan plan) {
         try {
-            Restore.Result result = restore.run(
-                    plan, count -> call.say("objects restored: %d of %d", count, Math.max(count, plan.count())));
-            result.skipped()
-                    .forEach(key -> call.say(
-                            "%s is not restored: %s", key, Phrase.of("it or its owner was written meanwhile")));
+            Restore.Result result = restore.run(plan);
+            sayWhatIsMissing(result.incomplete(), result.plan());
             return result.skipped().isEmpty() ? ExitCode.OK : ExitCode.EXHAUSTED;
-        } catch (LongboatException | CancellationException e) {
+        } catch (RuntimeException e) {
             call.say("the restore has stopped; what is back stays, and the same command does the rest");
-            if (e instanceof CancellationException) {
-                return ExitCode.UNAVAILABLE;
-            }
             throw e;
         }
+    }
+
+    private void sayWhatIsMissing(List<RestorePlan.Item> incomplete, RestorePlan plan) {
+        Map<Notice, List<ObjectKey>> byReason = new LinkedHashMap<>();
+        incomplete.forEach(item -> byReason.computeIfAbsent(item.notice().orElseThrow(), _ -> new ArrayList<>())
+                .add(item.key()));
+        byReason.forEach(
+                (why, keys) -> call.say("not as it was: %s: %s", ShownText.of(ObjectKey.names(keys)), phrase(why)));
+        plan.elsewhere().forEach(notice -> call.here().say(phrase(notice)));
+    }
+
+    private Phrase phrase(Notice notice) {
+        return ObjectPages.phrase(notice.withOptions(options));
     }
 }

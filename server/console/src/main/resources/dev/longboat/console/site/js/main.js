@@ -18,6 +18,7 @@ import { Browse } from './screens/browse.js';
 import { Cluster } from './screens/cluster.js';
 import { startOver } from './screens/editor.js';
 import { History } from './screens/history.js';
+import { Kubernetes } from './screens/kubernetes.js';
 import { Login } from './screens/login.js';
 import { Overview } from './screens/overview.js';
 import { Settings } from './screens/settings.js';
@@ -28,6 +29,7 @@ import { Watch } from './screens/watch.js';
 /** The screens; those that follow the slider say so. The menu has them in this order. */
 const screens = {
   overview: { view: Overview, follows: true },
+  kubernetes: { view: Kubernetes, within: 'overview' },
   browse: { view: Browse, follows: true },
   history: { view: History, follows: true, within: 'browse' },
   watch: { view: Watch, follows: true },

@@ -5,13 +5,13 @@ import { Button, explained } from './basics.js';
 
 /** The objects of Kubernetes, which the server turns into YAML. */
 
-/** @typedef {{ key: string, revision: number, value?: string, deleted?: boolean }} Version */
+/** @typedef {{ key: string, revision: number, value?: string, deleted?: boolean, isObject?: boolean }} Version */
 /** @typedef {{ reason: string, arguments: string[], message: string }} Note */
 
 /** Whether a version has an object of Kubernetes: in protobuf, encrypted, or in JSON. */
 export const isObject = (/** @type {Version | undefined} */ version) => {
   const { key = '', value = '' } = version ?? {};
-  return value.startsWith('k8s\0') || value.startsWith('k8s:enc:')
+  return version?.isObject || value.startsWith('k8s\0') || value.startsWith('k8s:enc:')
     || (key.includes('/registry/') && /^\{"(apiVersion|kind)":/.test(value));
 };
 
@@ -25,6 +25,9 @@ export function translated(/** @type {Note} */ note) {
   const notes = /** @type {Record<string, string | undefined>} */ (text.kube.notes);
   return notes[note.reason]?.replace(/%s/g, () => words.shift() ?? '') ?? note.message;
 }
+
+/** @param {{ notes: Note[] }} props */
+export const Notes = ({ notes }) => notes.map((note) => html`<p class="notice">${translated(note)}</p>`);
 
 /**
  * A version with its YAML in place of the value, and what the server says about that.

@@ -4,62 +4,104 @@ import { go } from '../address.js';
 import { text } from '../strings.js';
 import { Button, Dialog, Waiting } from './basics.js';
 import { Command, commandLine } from './command.js';
-import { closeDialog, Footer } from './form.js';
-import { translated } from './kube.js';
+import { CheckField, closeDialog, Footer } from './form.js';
+import { Notes, translated } from './kube.js';
 import { tell } from './receipt.js';
 
 /** @import { Place } from './form.js' */
 /** @import { Note } from './kube.js' */
+/** @typedef {{ object: string, action: keyof typeof marks, fields: string[], note?: Note }} PlanItem */
+/** @typedef {{ kind: string, namespace: string, name: string, revision: number }} Subject */
+
+/** The sign and the colour of each action. */
+const marks = { restore: ['+', 'created'], revert: ['~', 'changed'], replace: ['~', 'changed'], skip: ['·', ''] };
+
+/** The reasons to leave an object out that the option to replace lifts. */
+const replaceable = ['DIFFERS', 'MAY_DIFFER', 'EDITED_AFTER'];
 
 /**
- * Brings back what one deletion in Kubernetes took: first the plan, then exactly that.
+ * Brings back what one deletion in Kubernetes took.
  * @param {{ address: Place }} props
  */
 export function Restore({ address: { key = '', at } }) {
-  const preview = useAnswer('/kube/restore', { key, at });
-  const [{ isBusy, error }, setState] = useState({});
+  const prefix = `${key.slice(0, key.indexOf('/registry/'))}/registry`;
+  const words = (/** @type {Subject} */ { kind, name, revision }) => ['restore', kind, name, ...(at ? ['--rev', revision] : [])];
+  return html`<${Plan} title=${text.kube.open} path="/kube/restore" question=${{ key, at }} ...${{ prefix, words }} />`;
+}
+
+/**
+ * Takes a burst of changes back.
+ * @param {{ burst: string, namespace?: string, prefix?: string }} props
+ */
+export const UndoBurst = ({ burst, namespace, prefix }) => html`
+  <${Plan} title=${text.kube.undo} path="/kube/undo" question=${{ burst, namespace, etcd_prefix: prefix }} prefix=${prefix}
+    words=${() => ['undo', '--burst', burst]} />`;
+
+/**
+ * First the plan, then exactly that. If something is still missing afterwards, the dialog stays and says what.
+ * @param {{ title: string, path: string, question: object, prefix?: string, words: (plan: Subject) => unknown[] }} props
+ */
+function Plan({ title, path, question, prefix = '/registry', words }) {
+  const [replace, setReplace] = useState(false);
+  const [{ isBusy, error, result }, setState] = useState({});
+  const preview = useAnswer(!result && path, { ...question, replace });
   const plan = preview.isCurrent && !preview.error ? preview.data : undefined;
-  const restore = async () => {
+  const carryOut = async () => {
     setState({ isBusy: true });
     try {
-      const { restored, skipped } = await post('/kube/restore', { key, at, plan: plan.plan });
-      go({ at: '', dialog: undefined });
-      tell({ message: text.kube.done(restored, skipped.join(', ')) });
+      const done = await post(path, { ...question, replace, plan: plan.plan });
+      if (done.incomplete.length + done.elsewhere.length > 0) {
+        setState({ result: done });
+      } else {
+        go({ at: '', dialog: undefined });
+        tell({ message: text.kube.done(done.restored) });
+      }
     } catch (failure) {
       setState({ error: failure });
       preview.invalidate();
     }
   };
-  const prefix = `${key.slice(0, key.indexOf('/registry/'))}/registry`;
   const options = [
     ...(plan?.namespace ? ['-n', plan.namespace] : []),
-    ...(at ? ['--rev', plan?.revision] : []),
+    ...(replace ? ['--replace'] : []),
     ...(prefix === '/registry' ? [] : ['--etcd-prefix', prefix]),
+    ...(plan?.refusal ? ['--into', 'etcd://HOST'] : []),
   ];
+  const canReplace = replace || plan?.items.some((/** @type {PlanItem} */ { note }) => replaceable.includes(note?.reason ?? ''));
   return html`
-    <${Dialog} wide title=${text.kube.open} onClose=${closeDialog}>
-      <h2>${text.kube.open}${plan && `: ${plan.kind} ${plan.name}`}</h2>
+    <${Dialog} wide title=${title} onClose=${closeDialog}>${result ? html`<${Result} ...${result} />` : html`
+      <h2>${title}${plan?.name && `: ${plan.kind} ${plan.name}`}</h2>
       ${!plan && !preview.error && html`<${Waiting} />`}
       ${plan && html`
         <div class="plan-items restored" role="group" tabindex="0" aria-label=${text.revert.filter}>
-          ${plan.warnings.map((/** @type {Note} */ note) => html`<p class="notice">${translated(note)}</p>`)}
+          <${Notes} notes=${[plan.refusal, ...plan.warnings, ...plan.elsewhere].filter(Boolean)} />
           ${plan.count === 0 && html`<p class="quiet">${text.revert.nothing}</p>`}
           ${plan.items.map(Item)}
-          ${plan.unlisted > 0 && html`<p class="quiet">${text.revert.more(plan.unlisted)}</p>`}
+          ${plan.unlisted > 0 && html`<p class="quiet">${text.kube.more(plan.unlisted)}</p>`}
         </div>
-        <${Command} line=${commandLine('kube', 'restore', plan.kind, plan.name, ...options)} />`}
-      <${Footer} error=${error ?? preview.error} note=${text.kube.promise}>
-        <${Button} kind="main" disabled=${isBusy || !plan?.count} onClick=${restore}>
+        <${Command} line=${commandLine('kube', ...words(plan), ...options)} />`}
+      ${canReplace && html`<${CheckField} label=${text.kube.replace} name="replace" checked=${replace} onCheck=${setReplace} />`}
+      <${Footer} error=${error ?? preview.error} note=${!replace && text.kube.promise}>
+        <${Button} kind="main" disabled=${isBusy || !plan?.count || Boolean(plan.refusal)} onClick=${carryOut}>
           ${isBusy ? text.revert.busy : text.kube.act(plan?.count ?? 0)}
         </>
-      </>
+      </>`}
     </>`;
 }
 
-/** @param {{ object: string, restored: boolean, note?: Note }} item */
-const Item = ({ object, restored, note }) => html`
-  <div class=${classes('plan-item', 'imported', restored && 'created')}>
-    <b role="img" aria-label=${restored ? text.revert.created : text.kube.skipped}>${restored ? '+' : '·'}</b>
+/** @param {{ restored: number, incomplete: PlanItem[], elsewhere: Note[] }} result */
+const Result = ({ restored, incomplete, elsewhere }) => html`
+  <h2>${text.kube.done(restored)} ${text.kube.incomplete}</h2>
+  <div class="plan-items restored" role="group" tabindex="0" aria-label=${text.kube.incomplete}>
+    <${Notes} notes=${elsewhere} />
+    ${incomplete.map(Item)}
+  </div>
+  <footer><p /><${Button} kind="main" onClick=${() => go({ at: '', dialog: undefined })}>${text.kube.close}</></footer>`;
+
+/** @param {PlanItem} item */
+const Item = ({ object, action, fields, note }) => html`
+  <div class=${classes('plan-item', 'imported', marks[action][1])}>
+    <b role="img" aria-label=${text.kube.actions[action]}>${marks[action][0]}</b>
     <span>${object}</span>
-    <span class="quiet">${note && translated(note)}</span>
+    <span class="quiet">${[fields.join(', '), note && translated(note)].filter(Boolean).join(' · ')}</span>
   </div>`;

@@ -10,6 +10,7 @@ import { Command, commandLine } from '../parts/command.js';
 import { WriteButtons } from '../parts/form.js';
 import { justBefore } from '../parts/track.js';
 import { Dot, standing, verdict } from './cluster.js';
+import { KubernetesNews } from './kubernetes.js';
 
 const seconds = 900; // that the charts show
 
@@ -79,6 +80,7 @@ const Present = ({ store, moment, cluster }) => html`
     ${store.backup && html`<p class="quiet">${backupNews(store.backup)}</p>`}
     <${UndoReach} moment=${moment} />
   </div>
+  <${KubernetesNews} />
   <${Pulse} />
   <div class="figures">
     <${Keys} store=${store} />

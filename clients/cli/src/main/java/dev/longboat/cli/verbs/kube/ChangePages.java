@@ -1,0 +1,139 @@
+package dev.longboat.cli.verbs.kube;
+
+import dev.longboat.cli.language.Phrase;
+import dev.longboat.cli.output.Facts;
+import dev.longboat.cli.output.OutputFormat;
+import dev.longboat.cli.output.Records;
+import dev.longboat.cli.process.ExitCode;
+import dev.longboat.cli.run.Call;
+import dev.longboat.kube.Burst;
+import dev.longboat.kube.Change;
+import dev.longboat.kube.CopyState;
+import dev.longboat.kube.DeletedObject;
+import dev.longboat.kube.Notice;
+import dev.longboat.kube.Reach;
+import dev.longboat.kube.Selection;
+import dev.longboat.kube.Storage;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/// Prints what has happened in a cluster. Confined to the main thread.
+record ChangePages(Call call, Storage storage, KubeProgress progress) {
+    private static final int FIELDS_SHOWN_MAX = 4;
+
+    /// People get a table for each burst, and programs one list.
+    ///
+    /// @param limit the most changes to list of a burst
+    /// @param options what a command needs to mean the same objects
+    ExitCode changes(Reach reach, Selection selection, int limit, String options) throws IOException {
+        List<Burst> bursts = Burst.list(storage, reach.after(), selection, progress);
+        progress.clear();
+        if (call.format() == OutputFormat.table) {
+            for (Burst burst : bursts) {
+                show(burst, limit);
+            }
+        } else {
+            Records rows = new Records(
+                    "changes", "burst", "time", "revision", "change", "kind", "namespace", "name", "manager", "fields");
+            for (Burst burst : bursts) {
+                burst.changes().stream()
+                        .limit(limit)
+                        .forEach(it -> rows.row(
+                                burst.id(),
+                                it.time(),
+                                it.revision(),
+                                word(it.type()),
+                                it.key().kind(),
+                                it.key().namespace(),
+                                it.key().name(),
+                                it.manager(),
+                                fields(call, it.fields())));
+            }
+            call.report().records(new Facts(), rows);
+        }
+        close(reach, bursts.isEmpty(), Phrase.of("no object has changed since then; --since looks further back"));
+        if (bursts.stream().anyMatch(Burst::canBeUndone)) {
+            String into = CopyState.isLive(storage) ? " --into etcd://HOST" : "";
+            call.say("to take a burst back, run: %s", Notice.COMMAND + "undo --burst ID" + options + into);
+        }
+        return ExitCode.OK;
+    }
+
+    private void show(Burst burst, int limit) throws IOException {
+        String counts = burst.counts().entrySet().stream()
+                .map(each -> call.words().told(word(each.getKey())) + ": " + each.getValue())
+                .collect(Collectors.joining(", "));
+        call.stdout().line(call.words().told("burst %s (%s)", burst.id(), counts));
+        Records rows = new Records("changes", "time", "change", "kind", "namespace", "name", "manager", "fields");
+        burst.changes().stream()
+                .limit(limit)
+                .forEach(it -> rows.row(
+                        it.time(),
+                        word(it.type()),
+                        it.key().kind(),
+                        it.key().namespace(),
+                        it.key().name(),
+                        it.manager(),
+                        fields(call, it.fields())));
+        call.report().records(new Facts(), rows);
+        if (burst.changes().size() > limit) {
+            call.stdout()
+                    .line(call.words()
+                            .told(
+                                    "and %d more; --limit 0 lists all",
+                                    burst.changes().size() - limit));
+        }
+        call.stdout().line("");
+    }
+
+    ExitCode deleted(Instant since, Selection selection) throws IOException {
+        Reach reach = Reach.since(storage, since, Instant.now());
+        Records rows = new Records("deleted", "time", "revision", "kind", "namespace", "name", "state");
+        for (DeletedObject gone : DeletedObject.list(storage, selection, since, reach, progress)) {
+            rows.row(
+                    gone.time(),
+                    gone.revision(),
+                    gone.key().kind(),
+                    gone.key().namespace(),
+                    gone.key().name(),
+                    word(gone.state()));
+        }
+        progress.clear();
+        call.report().records(new Facts(), rows);
+        close(reach, rows.rows().isEmpty(), Phrase.of("no object is gone since then; --since looks further back"));
+        return ExitCode.OK;
+    }
+
+    /// Says that nothing has happened only if that is known.
+    private void close(Reach reach, boolean isEmpty, Phrase nothing) throws IOException {
+        call.stdout().flush();
+        if (reach.limit().isPresent()) {
+            call.here().say(ObjectPages.phrase(reach.limit().get()));
+        } else if (isEmpty && !storage.hasKeys()) {
+            call.say("there is no key below %s; check the server and --etcd-prefix", storage.prefix());
+        } else if (isEmpty) {
+            call.here().say(nothing);
+        }
+        CopyState.staleness(storage, Instant.now()).map(ObjectPages::phrase).ifPresent(call.here()::say);
+    }
+
+    /// Joins the names of fields. A table has only the first few.
+    static String fields(Call call, List<String> fields) {
+        return call.format() == OutputFormat.table && fields.size() > FIELDS_SHOWN_MAX
+                ? String.join(", ", fields.subList(0, FIELDS_SHOWN_MAX)) + ", +" + (fields.size() - FIELDS_SHOWN_MAX)
+                : String.join(", ", fields);
+    }
+
+    private static Phrase word(Change.Type type) {
+        return switch (type) {
+            case MADE -> Phrase.of("made");
+            case EDITED -> Phrase.of("edited");
+            case DELETED -> Phrase.of("deleted");
+            case REPLACED -> Phrase.of("replaced");
+            case TERMINATING -> Phrase.of("terminating");
+            case RESTORED -> Phrase.of("restored");
+        };
+    }
+}

@@ -1,0 +1,96 @@
+package dev.longboat.cli.verbs.kube;
+
+import dev.longboat.cli.process.UsageException;
+import dev.longboat.cli.run.Call;
+import dev.longboat.cli.verbs.options.PastTime;
+import dev.longboat.kube.KubeException;
+import dev.longboat.kube.Notice.Reason;
+import dev.longboat.kube.Reach;
+import dev.longboat.kube.Selection;
+import dev.longboat.kube.Span;
+import dev.longboat.kube.Storage;
+import java.time.Instant;
+import java.time.ZonedDateTime;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/// The options that say which changes are meant. Confined to the main thread.
+final class SpanOptions {
+    @Option(
+            names = "--since",
+            paramLabel = "TIME",
+            description = "How far to look back; default 1h, but none for undo.")
+    private @Nullable String since;
+
+    @Option(names = "--after-rev", paramLabel = "N", description = "Only the changes after this revision.")
+    private @Nullable Long after;
+
+    @Option(names = "--until", paramLabel = "TIME", description = "undo: the last second of the span; default now.")
+    private @Nullable String until;
+
+    @Option(names = "--until-rev", paramLabel = "N", description = "undo: the last revision of the span.")
+    private @Nullable Long untilRevision;
+
+    @Option(names = "--burst", paramLabel = "ID", description = "undo: a burst, as changes lists it.")
+    private @Nullable String burst;
+
+    @Option(names = "--deleted-only", description = "undo: bring deleted objects back, and revert no edit.")
+    private boolean isDeletedOnly;
+
+    /// Fails if the options contradict each other, or name no start where one is needed.
+    void check(boolean needsStart) {
+        long starts = Stream.<@Nullable Object>of(since, after, burst)
+                .filter(Objects::nonNull)
+                .count();
+        if (starts > 1 || (needsStart && starts == 0)) {
+            throw new UsageException(
+                    "give one of --burst, --since and --after-rev; lbclient kube changes lists the bursts");
+        } else if (Stream.<@Nullable Object>of(until, untilRevision, burst)
+                        .filter(Objects::nonNull)
+                        .count()
+                > 1) {
+            throw new UsageException("give only one of --burst, --until and --until-rev");
+        } else if (after != null && after < 1) {
+            throw new UsageException("%s: revisions begin at 1, not at %d", "--after-rev", after);
+        }
+    }
+
+    Instant since(Call call) {
+        return time(call, "--since", since == null ? "1h" : since);
+    }
+
+    Reach start(Call call, Storage storage) {
+        if (after != null) {
+            return Reach.toRevision(storage, after, Instant.now());
+        } else if (since(call).isAfter(Instant.now())) {
+            throw new UsageException("--since is in the future: %s", since(call));
+        }
+        return Reach.since(storage, since(call), Instant.now());
+    }
+
+    Span span(Call call, Storage storage, Selection selection) {
+        if (burst != null) {
+            return Span.ofBurst(storage, burst, selection, !isDeletedOnly, Instant.now());
+        }
+        Reach start = start(call, storage);
+        long end = untilRevision != null ? untilRevision : storage.revision();
+        if (until != null) {
+            end = storage.revisionAt(time(call, "--until", until).plusSeconds(1))
+                    .orElse(0);
+        }
+        if (end > storage.revision()) {
+            throw new KubeException(Reason.FUTURE.of(end));
+        } else if (end < start.after()) {
+            throw start.limit()
+                    .<RuntimeException>map(KubeException::new)
+                    .orElseGet(() -> new UsageException("the span ends before it begins"));
+        }
+        return new Span(start, end, false, selection, !isDeletedOnly);
+    }
+
+    private static Instant time(Call call, String option, String text) {
+        return PastTime.parse(option, text, ZonedDateTime.now(call.here().zone()));
+    }
+}

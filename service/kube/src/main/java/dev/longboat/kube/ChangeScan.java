@@ -1,0 +1,251 @@
+package dev.longboat.kube;
+
+import dev.longboat.kube.Notice.Reason;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Turns the writes of a span of revisions into [Change]s. Confined to one thread.
+final class ChangeScan {
+    /// The folders that get most of a cluster's writes, in their order. They are not even read.
+    private static final List<String> HEARTBEATS = List.of(ObjectKey.EVENTS, "leases", "masterleases");
+
+    /// The other folders that only Kubernetes and its drivers keep.
+    private static final Set<String> DERIVED = Set.of(
+            "certificatesigningrequests",
+            "csistoragecapacities",
+            "ipaddresses",
+            "leasecandidates",
+            "podcertificaterequests",
+            "resourceslices",
+            "storageversions",
+            "volumeattachments");
+
+    private static final int CHANGES_MAX = 200_000;
+
+    private final Storage storage;
+    private final long moment;
+    private final Selection selection;
+    private final Kinds kinds;
+    private final List<Change> changes = new ArrayList<>();
+    private final Map<ObjectKey, List<Change>> deletions = new HashMap<>();
+    private long keptBytes;
+    private long writes;
+
+    private ChangeScan(Storage storage, long moment, Selection selection) {
+        this.storage = storage;
+        this.moment = moment;
+        this.selection = selection;
+        this.kinds = new Kinds(storage);
+    }
+
+    /// Returns the changes after one revision and up to another, oldest first. Those outside the
+    /// selection are among them, and marked.
+    static List<Change> of(Storage storage, long after, long until, Selection selection, Observer observer) {
+        ChangeScan scan = new ChangeScan(storage, after, selection);
+        String from = "";
+        for (String folder : HEARTBEATS) {
+            scan.read(from, folder + "/", until, observer);
+            from = folder + (char) ('/' + 1);
+        }
+        scan.read(from, "~", until, observer); // Kubernetes' folders begin with letters or digits.
+        scan.changes.sort(Comparator.comparingLong(Change::revision)
+                .thenComparing(change -> change.key().key()));
+        scan.changes.stream().filter(Change::isDeletion).forEach(scan::findCause);
+        return scan.changes;
+    }
+
+    private void read(String from, String to, long until, Observer observer) {
+        if (until > moment) {
+            storage.forEachWrite(from, to, moment, until, (previous, version) -> {
+                observer.read(++writes);
+                ObjectKey.parse(version.key())
+                        .filter(key -> !DERIVED.contains(key.folder()) && !isOfStatus(key, previous, version))
+                        .ifPresent(key -> accept(new Write(key, previous, version)));
+            });
+        }
+    }
+
+    /// Finds most writes without decoding them. Those of a terminating object all count.
+    private boolean isOfStatus(ObjectKey key, Optional<Version> previous, Version version) {
+        if (previous.isEmpty() || version.isDelete() || openDeletion(key).isPresent()) {
+            return false;
+        }
+        Optional<Part> before = StoredObject.decode(previous.get().value()).map(StoredObject::essence);
+        return before.isPresent()
+                && before.equals(StoredObject.decode(version.value()).map(StoredObject::essence));
+    }
+
+    private record Write(
+            ObjectKey key, Optional<Version> previous, Version version, KubeObject before, KubeObject after) {
+        Write(ObjectKey key, Optional<Version> previous, Version version) {
+            this(
+                    key,
+                    previous,
+                    version,
+                    previous.map(KubeObject::of).orElse(KubeObject.ABSENT),
+                    KubeObject.of(version));
+        }
+    }
+
+    private void accept(Write write) {
+        KubeObject before = write.before();
+        KubeObject after = write.after();
+        Version version = write.version();
+        if (Candidate.isDerived(write.key(), version.isDelete() ? before : after)) {
+            return;
+        }
+        if (version.isDelete()) {
+            end(write);
+        } else if (before.isReadable() && after.isReadable() && !before.uid().equals(after.uid())) {
+            end(write);
+            appear(write);
+        } else if (after.isTerminating()) {
+            (before.isTerminating() ? openDeletion(write.key()) : Optional.of(begin(write)))
+                    .ifPresent(deletion -> deletion.after = Optional.of(candidate(write.key(), version, after)));
+        } else if (before.isTerminating() || version.createRevision() == version.revision() || endsLoss(write)) {
+            appear(write);
+        } else {
+            edit(write);
+        }
+    }
+
+    /// Whether the bytes of a deleted, unreadable object have replaced a newer one.
+    private boolean endsLoss(Write write) {
+        return deletionsOf(write.key()).stream()
+                .filter(Change::isLoss)
+                .flatMap(loss -> loss.before.stream())
+                .anyMatch(old -> isSameObject(old, write));
+    }
+
+    private List<Change> deletionsOf(ObjectKey key) {
+        return deletions.getOrDefault(key, List.of());
+    }
+
+    private Optional<Change> openDeletion(ObjectKey key) {
+        return deletionsOf(key).stream()
+                .filter(it -> it.type == Change.Type.TERMINATING)
+                .findFirst();
+    }
+
+    private Change begin(Write write) {
+        Change deletion = add(write, Change.Type.TERMINATING);
+        deletion.isRoutine |= FinishedWork.hasExpired(write.before(), deletion.time());
+        deletions.computeIfAbsent(write.key(), _ -> new ArrayList<>()).add(deletion);
+        return deletion;
+    }
+
+    private void end(Write write) {
+        Change deletion = openDeletion(write.key()).orElseGet(() -> begin(write));
+        deletion.type = Change.Type.DELETED;
+        deletion.goneRevision = write.version().revision();
+    }
+
+    private void appear(Write write) {
+        List<Change> losses =
+                deletionsOf(write.key()).stream().filter(Change::isLoss).toList();
+        Change change = add(write, write.before().isTerminating() ? Change.Type.RESTORED : Change.Type.MADE);
+        for (Change loss : losses) {
+            boolean isBack = loss.before.filter(old -> isSameObject(old, write)).isPresent();
+            loss.type = isBack ? Change.Type.DELETED : Change.Type.REPLACED;
+            if (isBack) {
+                loss.comeback = Optional.of(change);
+                change.type = Change.Type.RESTORED;
+            }
+        }
+        change.isRoutine |= isInEveryNamespace(write.key());
+        if (change.type == Change.Type.MADE) {
+            FieldManager manager = FieldManager.of(KubeObject.ABSENT, write.after(), List.of());
+            change.detail = new Change.Detail(List.of(), List.of(), manager.name());
+            change.isRoutine |= manager.isController() && !write.key().isIn(ObjectKey.NODES);
+        }
+    }
+
+    /// An unreadable object is the same if it has the bytes of one of its last versions.
+    private boolean isSameObject(Candidate old, Write write) {
+        return old.uid().isEmpty()
+                ? storage.historyPage(old.key().key(), old.revision() + 1, 2).stream()
+                        .anyMatch(version ->
+                                Arrays.equals(version.value(), write.version().value()))
+                : old.uid().equals(write.after().uid());
+    }
+
+    private void edit(Write write) {
+        boolean isReadable = write.before().isReadable() && write.after().isReadable();
+        List<List<String>> paths = isReadable
+                ? StoredObject.of(write.previous().orElseThrow()).differences(StoredObject.of(write.version()))
+                : List.of();
+        FieldManager manager = FieldManager.of(write.before(), write.after(), paths);
+        if ((isReadable && (paths.isEmpty() || manager.isController())) || comesAndGoes(write.key(), write.after())) {
+            return;
+        }
+        Change change = add(write, Change.Type.EDITED);
+        change.detail = new Change.Detail(paths, write.after().fieldsAt(paths, write.before()), manager.name());
+        change.after = Optional.of(candidate(write.key(), write.version(), write.after()));
+    }
+
+    private Change add(Write write, Change.Type type) {
+        if (changes.size() == CHANGES_MAX) {
+            throw new KubeException(Reason.TOO_MANY.of(CHANGES_MAX));
+        }
+        ObjectKey key = write.key();
+        Change change = new Change(key, type, write.version());
+        change.before = write.previous()
+                .filter(_ -> !write.before().isTerminating())
+                .map(old -> candidate(key, old, write.before()));
+        change.isRoutine = comesAndGoes(key, write.before()) || comesAndGoes(key, write.after());
+        change.isSelected = selection.has(key)
+                && (selection.labels().matches(write.before())
+                        || selection.labels().matches(write.after()));
+        changes.add(change);
+        return change;
+    }
+
+    /// Whether controllers make and delete such objects in their everyday work.
+    private static boolean comesAndGoes(ObjectKey key, KubeObject object) {
+        return (object.hasController() && key.isIn("replicasets", "controllerrevisions", "jobs"))
+                || object.tree().at("/metadata/ownerReferences").findValuesAsString("kind").stream()
+                        .anyMatch(Set.of("Pod", "Node")::contains);
+    }
+
+    private static boolean isInEveryNamespace(ObjectKey key) {
+        return Set.of("serviceaccounts/default", "configmaps/kube-root-ca.crt")
+                .contains(key.folder() + "/" + key.name());
+    }
+
+    private Candidate candidate(ObjectKey key, Version version, KubeObject object) {
+        keptBytes += version.value().length;
+        return Candidate.of(key, version, object, kinds, keptBytes < Candidate.KEPT_BYTES_MAX);
+    }
+
+    private void findCause(Change deletion) {
+        Stream<Change> ofContainers = deletion.key().containers().stream()
+                .flatMap(container -> deletionsOf(container).stream())
+                .filter(above -> deletion.revision() <= above.goneRevision);
+        Stream<Change> ofOwners = deletion.before.stream()
+                .flatMap(object -> object.owners().stream())
+                .flatMap(owner -> owner.key().stream()
+                        .flatMap(key -> deletionsOf(key).stream())
+                        .filter(above -> above.before
+                                .filter(it -> owner.accepts(it.uid()))
+                                .isPresent()));
+        deletion.cause = Stream.concat(ofContainers, ofOwners)
+                .filter(above -> above.revision() < deletion.revision() && isAtWork(above, deletion.time()))
+                .max(Comparator.comparingLong(Change::revision));
+        deletion.isRoutine |=
+                deletion.cause.isPresent() && (deletion.origin().isRoutine || isInEveryNamespace(deletion.key()));
+    }
+
+    /// Controllers go on with a deletion for a moment after it has been taken back.
+    private static boolean isAtWork(Change deletion, Instant time) {
+        return deletion.comeback.stream()
+                .allMatch(back -> !time.isAfter(back.time().plus(Restore.LAST_PASS)));
+    }
+}

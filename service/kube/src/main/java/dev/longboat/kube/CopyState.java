@@ -1,0 +1,87 @@
+package dev.longboat.kube;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.longboat.kube.Notice.Reason;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// What the checkpoint of `lbclient import --follow` says about Kubernetes' keys. Only the start of
+/// its line is read here. Immutable; holds nothing.
+public final class CopyState {
+    private static final String CHECKPOINT = ".longboat/import/checkpoint";
+    private static final String FINISHED = "stage=finished ";
+    private static final ObjectKey KUBE_SYSTEM = new ObjectKey(ObjectKey.NAMESPACES, "", "kube-system");
+
+    private CopyState() {}
+
+    /// Returns the checkpoint of the import whose prefix has these keys, or some of them.
+    public static Optional<Version> checkpoint(Storage storage) {
+        try (Stream<Version> all = storage.root().range(CHECKPOINT, 0, true)) {
+            return all.filter(it -> storage.prefix().startsWith(prefixOf(it))
+                            || prefixOf(it).startsWith(storage.prefix()))
+                    .max(Comparator.comparingLong(Version::revision));
+        }
+    }
+
+    /// Returns the `--prefix` of an import.
+    public static String prefixOf(Version checkpoint) {
+        return checkpoint.key().substring(CHECKPOINT.length()).replaceFirst("^:", "");
+    }
+
+    /// Whether the keys are a live copy of an etcd, which Kubernetes does not read. A caller who
+    /// may not read the checkpoint can still tell: only in a copy do API servers have no leases.
+    public static boolean isLive(Storage storage) {
+        return storage.root().mayRead(CHECKPOINT)
+                ? checkpoint(storage).filter(it -> !says(it, FINISHED)).isPresent()
+                : storage.hasKeyWithoutLease("masterleases/");
+    }
+
+    /// Says when history ends, if this is a live copy that has heard nothing for a minute.
+    /// Kubernetes writes every few seconds.
+    public static Optional<Notice> staleness(Storage storage, Instant now) {
+        return readableCheckpoint(storage)
+                .filter(it -> !says(it, FINISHED))
+                .map(it -> Instant.ofEpochSecond(it.stampMs() / 1000))
+                .filter(last -> last.isBefore(now.minus(Duration.ofMinutes(1))))
+                .map(last -> Reason.HISTORY_ENDS.of(last));
+    }
+
+    private static Optional<Version> readableCheckpoint(Storage storage) {
+        return storage.root().mayRead(CHECKPOINT) ? checkpoint(storage) : Optional.empty();
+    }
+
+    /// Returns the first revision from `oldest` on at which an import had copied all keys.
+    static long completeSince(Storage storage, long oldest) {
+        Storage root = storage.root();
+        return readableCheckpoint(storage)
+                .map(last -> Reach.first(
+                        Math.max(oldest, last.createRevision()),
+                        last.revision(),
+                        revision -> root.get(last.key(), revision)
+                                .filter(it -> !says(it, "stage=copying revision=0 "))
+                                .isPresent()))
+                .orElse(oldest);
+    }
+
+    private static boolean says(Version checkpoint, String start) {
+        return new String(checkpoint.value(), UTF_8).startsWith(start);
+    }
+
+    /// Fails unless both have the same `kube-system`: by its UID, or its bytes if it is encrypted.
+    public static void requireSameCluster(Storage source, Target target) {
+        Optional<String> ours = source.get(KUBE_SYSTEM.key(), 0).map(CopyState::identity);
+        Optional<String> theirs = target.currentOf(KUBE_SYSTEM).map(CopyState::identity);
+        if (ours.isEmpty() || !ours.equals(theirs)) {
+            throw new KubeException(Reason.OTHER_CLUSTER.of(theirs.orElse("-"), ours.orElse("-")));
+        }
+    }
+
+    private static String identity(Version namespace) {
+        String uid = KubeObject.of(namespace).uid();
+        return uid.isEmpty() ? StoredObject.digest(namespace.value()) : uid;
+    }
+}

@@ -1,0 +1,99 @@
+package dev.longboat.kube;
+
+import dev.longboat.kube.Notice.Reason;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/// Keeps a restore from running work again. Controllers know from the status what is done, so an
+/// object comes back with its last status, or is left out if that cannot be had. Confined to one
+/// thread.
+record FinishedWork(Draft draft) {
+    private static final Set<String> ENDS = Set.of("Complete", "Completed", "Succeeded", "Failed");
+
+    void check(Step step, Candidate last) {
+        ObjectKey key = step.key();
+        boolean isWork = key.isIn("jobs", "cronjobs", "pods");
+        if (key.isIn("jobs") && hasUncountedPods(last)) {
+            draft.leave(key, Reason.MAY_RERUN.of());
+        } else if (last.revision() != step.object().revision()
+                && (isWork || key.definition().isPresent())) {
+            KubeObject old = draft.read(step.object());
+            KubeObject latest = draft.read(last);
+            boolean hasEnded = isFinished(latest) && !isFinished(old) && !wasStopped(key, latest);
+            boolean fits = old.isReadable()
+                    && latest.isReadable()
+                    && StoredObject.of(draft.version(step.object())).fits(StoredObject.of(draft.version(last)));
+            if (!fits && (isWork || hasEnded)) {
+                draft.leave(key, Reason.MAY_RERUN.of());
+            } else if (hasEnded || key.isIn("jobs", "cronjobs")) {
+                Step done = new Step(step.object(), step.item(), step.expected(), List.of(), Optional.of(last));
+                draft.add(hasEnded ? done.with(Reason.FINISHED.of()) : done);
+            }
+        }
+    }
+
+    private static boolean isFinished(KubeObject object) {
+        return ENDS.contains(object.text("/status/phase"))
+                || !object.text("/status/completionTime").isEmpty()
+                || end(object).isPresent();
+    }
+
+    private static Optional<JsonNode> end(KubeObject object) {
+        return object.tree()
+                .at("/status/conditions")
+                .valueStream()
+                .filter(it -> ENDS.contains(it.path("type").asString(""))
+                        && it.path("status").asString("").equals("True"))
+                .findFirst();
+    }
+
+    /// Whether a Pod has ended only because it was deleted. The kubelet gives it a final phase too.
+    private static boolean wasStopped(ObjectKey key, KubeObject last) {
+        return key.isIn("pods")
+                && last.isTerminating()
+                && (last.text("/spec/restartPolicy").equals("Always")
+                        || last.text("/status/phase").equals("Failed"));
+    }
+
+    /// Whether Pods of a Job had succeeded before its deletion, and its status does not say so yet.
+    private boolean hasUncountedPods(Candidate last) {
+        KubeObject job = draft.read(last);
+        if (!job.isReadable() || isFinished(job)) {
+            return false;
+        }
+        long alive = draft.source
+                .history(last.key().key(), Long.MAX_VALUE)
+                .takeWhile(version -> version.revision() > last.revision())
+                .mapToLong(version -> version.revision() - 1)
+                .min()
+                .orElse(0);
+        long counted = job.tree().at("/status/succeeded").asLong(0)
+                + job.tree().at("/status/uncountedTerminatedPods/succeeded").size();
+        String name = last.key().name();
+        String start = name.substring(0, Math.min(name.length(), 50)); // The names of Pods are cut.
+        try (Stream<Version> pods = draft.source.range("pods/" + last.key().namespace() + "/" + start, alive, true)) {
+            return counted
+                    < pods.map(KubeObject::of)
+                            .filter(pod -> pod.text("/status/phase").equals("Succeeded")
+                                    && pod.text("/metadata/ownerReferences/0/uid")
+                                            .equals(last.uid()))
+                            .count();
+        }
+    }
+
+    /// Whether a Job had outlived its `ttlSecondsAfterFinished` at a time.
+    static boolean hasExpired(KubeObject job, Instant time) {
+        JsonNode ttl = job.tree().at("/spec/ttlSecondsAfterFinished");
+        return ttl.isNumber()
+                && end(job).filter(it -> it.path("lastTransitionTime")
+                                        .asString("")
+                                        .compareTo(Instant.ofEpochSecond(time.getEpochSecond() - ttl.asInt(0))
+                                                .toString())
+                                <= 0)
+                        .isPresent();
+    }
+}

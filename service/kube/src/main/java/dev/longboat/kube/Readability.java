@@ -1,0 +1,115 @@
+package dev.longboat.kube;
+
+import com.google.protobuf.ByteString;
+import dev.longboat.kube.Notice.Reason;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/// Leaves out the values that the API server can probably no longer read, because one of them makes
+/// every list of its kind fail (KU4). Its configuration is unknown here, so the living values are
+/// the evidence: a format counts as given up if none has it, and a later write has another.
+/// Confined to one thread.
+record Readability(Draft draft) {
+    private static final Pattern ENCRYPTED = Pattern.compile("k8s:enc:(\\w+:\\w+:[^:]*):");
+    private static final Pattern PRERELEASE = Pattern.compile(".*v\\d+(alpha|beta)\\d+");
+    private static final int HEADER_BYTES_MAX = 512;
+    private static final int KMS_KEY_FIELD = 2;
+
+    private record Format(String folder, String name) {}
+
+    void check() {
+        Map<Format, List<Candidate>> byFormat = new LinkedHashMap<>();
+        for (Step step : draft.steps().stream().filter(Step::isWhole).toList()) {
+            Version version = draft.version(step.object());
+            KubeObject object = KubeObject.of(version);
+            if (object.notice().filter(it -> it.reason() == Reason.MALFORMED).isPresent()) {
+                draft.leave(step.key(), Reason.DAMAGED.of());
+            } else if (isOfDroppedVersion(step.key(), object)) {
+                draft.leave(step.key(), Reason.VERSION_DROPPED.of(object.text("/apiVersion")));
+            } else {
+                byFormat.computeIfAbsent(
+                                new Format(step.key().folder(), format(step.key(), version, object)),
+                                _ -> new ArrayList<>())
+                        .add(step.object());
+            }
+        }
+        byFormat.forEach((format, objects) -> successor(
+                        format.name(), Collections.max(objects, Comparator.comparingLong(Candidate::revision)))
+                .ifPresent(other -> objects.forEach(
+                        object -> draft.leave(object.key(), Reason.FORMAT_RETIRED.of(format.name(), other)))));
+    }
+
+    private boolean isOfDroppedVersion(ObjectKey key, KubeObject object) {
+        JsonNode versions = draft.definitionOf(key).tree().at("/spec/versions");
+        return object.isReadable()
+                && !versions.isEmpty()
+                && versions.valueStream()
+                        .noneMatch(it -> object.text("/apiVersion")
+                                .endsWith("/" + it.path("name").asString("")));
+    }
+
+    /// Returns the format that has taken the place of that of an object, if any has.
+    private Optional<String> successor(String format, Candidate object) {
+        ObjectKey key = object.key();
+        Version newest = null;
+        try (Stream<Version> living = draft.target.currentIn(key.folder() + "/")) {
+            for (Iterator<Version> each = living.iterator(); each.hasNext(); ) {
+                Version version = each.next();
+                if (format(key, version, KubeObject.of(version)).equals(format)) {
+                    return Optional.empty();
+                }
+                newest = newest == null || version.revision() > newest.revision() ? version : newest;
+            }
+        }
+        return (newest == null ? lastDeleted(key.folder()) : Optional.of(newest))
+                .filter(witness -> !isOlder(witness, object))
+                .map(witness -> format(key, witness, KubeObject.of(witness)))
+                .filter(other -> !other.equals(format));
+    }
+
+    private boolean isOlder(Version witness, Candidate object) {
+        return draft.source.historyPage(witness.key(), object.revision(), 1).stream()
+                .anyMatch(earlier -> Arrays.equals(earlier.value(), witness.value()));
+    }
+
+    /// Where nothing lives, the value that was deleted last is the best evidence.
+    private Optional<Version> lastDeleted(String folder) {
+        List<Version> changes = new ArrayList<>();
+        draft.source.forEachLastChange(folder + "/", _ -> true, changes::add);
+        return changes.stream()
+                .filter(Version::isDelete)
+                .max(Comparator.comparingLong(Version::revision))
+                .flatMap(delete -> draft.source.historyPage(delete.key(), delete.revision(), 1).stream()
+                        .findFirst());
+    }
+
+    /// Names the provider and key of a value, or a built-in API version that may be removed.
+    private static String format(ObjectKey key, Version version, KubeObject object) {
+        if (object.isReadable()) {
+            String apiVersion = object.text("/apiVersion");
+            return key.definition().isEmpty() && PRERELEASE.matcher(apiVersion).matches() ? apiVersion : "identity";
+        }
+        ByteString value = ByteString.copyFrom(version.value());
+        Matcher header = ENCRYPTED.matcher(
+                value.substring(0, Math.min(value.size(), HEADER_BYTES_MAX)).toStringUtf8());
+        if (!header.lookingAt()) {
+            return "?";
+        }
+        return header.group(1).startsWith("kms:v2:")
+                ? header.group(1) + ":"
+                        + WirePart.field(WirePart.fields(value.substring(header.end())), KMS_KEY_FIELD)
+                                .toStringUtf8()
+                : header.group(1);
+    }
+}

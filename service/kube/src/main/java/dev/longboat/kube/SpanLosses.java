@@ -1,0 +1,169 @@
+package dev.longboat.kube;
+
+import dev.longboat.kube.Notice.Reason;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Finds what the changes of a [Span] have deleted or edited. Confined to one thread.
+final class SpanLosses {
+    private static final Pattern HELM_RECORD = Pattern.compile("(sh\\.helm\\.release\\.v1\\..+\\.v)(\\d{1,9})");
+
+    private final Storage storage;
+    private final Span span;
+    private final Losses losses;
+    private final Set<String> actors;
+
+    private SpanLosses(Storage storage, Span span, List<Change> changes) {
+        this.storage = storage;
+        this.span = span;
+        this.losses = new Losses(span.start().after());
+        this.actors = changes.stream()
+                .filter(change -> change.revision() == losses.moment + 1 && !change.isRoutine)
+                .map(Change::actor)
+                .collect(Collectors.toSet());
+    }
+
+    static Losses of(Storage storage, Span span, Observer observer) {
+        List<Change> changes =
+                ChangeScan.of(storage, span.start().after(), storage.revision(), span.selection(), observer);
+        return new SpanLosses(storage, span, changes).find(changes);
+    }
+
+    private Losses find(List<Change> changes) {
+        if (span.isBurst() && actors.isEmpty()) {
+            throw new KubeException(Reason.NO_BURST.of(span.burstId()));
+        }
+        changes.stream()
+                .collect(Collectors.groupingBy(Change::key, LinkedHashMap::new, Collectors.toList()))
+                .forEach(this::decide);
+        span.start().limit().ifPresent(losses.elsewhere::add);
+        losses.nameOthers(
+                changes.stream()
+                        .filter(change -> change.isLoss() && change.origin().revision() <= span.until()),
+                Reason.ALSO_DELETED,
+                span.commandForDeletions());
+        losses.nameOthers(
+                changes.stream()
+                        .filter(change ->
+                                isInSpan(change) && !change.isSelected && change.type() == Change.Type.EDITED),
+                Reason.ALSO_EDITED,
+                span.command());
+        return losses;
+    }
+
+    private boolean isInSpan(Change change) {
+        Change origin = change.origin();
+        return !origin.isRoutine
+                && origin.revision() <= span.until()
+                && (!span.isBurst() || actors.contains(origin.actor()));
+    }
+
+    private boolean isMeant(Change change) {
+        return isInSpan(change) && change.withCauses().anyMatch(each -> each.isSelected);
+    }
+
+    /// Of several objects that had one name, the first that the span has deleted comes back.
+    private void decide(ObjectKey key, List<Change> changes) {
+        List<Change> meant = changes.stream().filter(this::isMeant).toList();
+        Optional<Change> deletion = meant.stream().filter(Change::isDeletion).findFirst();
+        long backSince = 0;
+        while (deletion.isPresent() && deletion.get().comeback.isPresent()) {
+            long back = deletion.get().comeback.get().revision();
+            deletion = changes.stream()
+                    .filter(it -> it.isDeletion() && it.revision() > back)
+                    .findFirst();
+            backSince = back;
+        }
+        long since = backSince;
+        List<Change> edits = meant.stream()
+                .filter(it -> it.type() == Change.Type.EDITED && it.revision() > since)
+                .toList();
+        if (deletion.isPresent() && isMeant(deletion.get())) {
+            deleted(deletion.get(), edits);
+        } else if (deletion.isPresent()) {
+            losses.leave(key, Reason.DELETED_AFTER.of(key.command("restore")));
+        } else if (changes.stream()
+                .anyMatch(it -> it.type() == Change.Type.MADE && it.revision() > since && isMeant(it))) {
+            losses.leave(key, Reason.MADE.of());
+        } else if (!edits.isEmpty() && span.revertsEdits()) {
+            edited(key, edits, changes.subList(changes.indexOf(edits.getFirst()), changes.size()));
+        }
+    }
+
+    private void deleted(Change deletion, List<Change> allEdits) {
+        ObjectKey key = deletion.key();
+        if (deletion.before.isEmpty()) {
+            losses.leave(key, Reason.DELETED_BEFORE.of(key.command("restore")));
+            return;
+        }
+        Candidate intact = deletion.before.get();
+        Candidate last = deletion.after.orElse(intact);
+        List<Change> edits = allEdits.stream()
+                .filter(edit -> edit.revision() < deletion.revision())
+                .toList();
+        if (!intact.uid().isEmpty()) {
+            Optional<Notice> remark = edits.stream()
+                    .findFirst()
+                    .map(first -> Reason.EDITED_BEFORE.of(key.command("undo") + " --after-rev " + (first.revision() - 1)
+                            + " --until-rev " + edits.getLast().revision()));
+            losses.wanted.add(new Losses.Deleted(intact, last, remark));
+        } else if (key.isPlainData()) {
+            losses.wanted.add(new Losses.Deleted(
+                    beforeUninstall(deletion, intact).orElse(intact), last, Optional.of(Reason.UNREAD_LAST.of())));
+        } else if (key.isContainer() && edits.isEmpty()) {
+            losses.leave(key, Reason.NEEDS_MOMENT.of(key));
+        } else { // Any of the unreadable writes may have been the start of its deletion.
+            losses.wanted.add(new Losses.Deleted(
+                    edits.stream().findFirst().flatMap(edit -> edit.before).orElse(intact), last, Optional.empty()));
+        }
+    }
+
+    /// Helm marks the newest record of a release before it uninstalls that. If the record is
+    /// encrypted, the mark is taken to be a write shortly before the record's own deletion.
+    private Optional<Candidate> beforeUninstall(Change deletion, Candidate last) {
+        ObjectKey key = last.key();
+        Matcher name = HELM_RECORD.matcher(key.name());
+        if (!name.matches() || deletion.cause.isPresent() || last.revision() == last.createRevision()) {
+            return Optional.empty();
+        }
+        String successor = key.parent() + name.group(1) + (Long.parseLong(name.group(2)) + 1);
+        List<Version> versions = storage.historyPage(key.key(), last.revision() + 1, 2);
+        boolean isMarked = versions.size() == 2
+                && versions.getFirst().stampMs()
+                        > deletion.time().minus(Duration.ofMinutes(10)).toEpochMilli()
+                && storage.get(successor, Math.max(losses.moment, last.revision()))
+                        .isEmpty();
+        return isMarked
+                ? Optional.of(Candidate.of(
+                        key, versions.getLast(), KubeObject.of(versions.getLast()), new Kinds(storage), true))
+                : Optional.empty();
+    }
+
+    /// @param since all changes of the object from the first of the edits on
+    private void edited(ObjectKey key, List<Change> edits, List<Change> since) {
+        Optional<Candidate> before = edits.getFirst().before;
+        if (before.isEmpty()) {
+            losses.leave(key, Reason.EDIT_FORGOTTEN.of());
+        } else if (key.isIn(ObjectKey.SECRETS) && span.selection().name().isEmpty()) {
+            losses.leave(key, Reason.SECRET_EDIT.of(span.command() + " " + key.arguments()));
+        } else {
+
+            losses.wanted.add(new Losses.Edited(
+                    before.get(),
+                    edits.getLast().after.orElseThrow(),
+                    paths(edits.stream()),
+                    paths(since.stream().filter(change -> !isMeant(change)))));
+        }
+    }
+
+    private static Set<List<String>> paths(Stream<Change> edits) {
+        return edits.flatMap(edit -> edit.detail.paths().stream()).collect(Collectors.toSet());
+    }
+}
