@@ -46,6 +46,16 @@ final class ControlPlane implements Closeable {
         return client();
     }
 
+    /// Returns the option with which an API server stores Secrets through a provider.
+    String encryption(String provider) throws IOException {
+        Path encryption = Files.writeString(directory.resolve("encryption.yaml"), """
+                apiVersion: apiserver.config.k8s.io/v1
+                kind: EncryptionConfiguration
+                resources: [{resources: [secrets], providers: [{%s}]}]
+                """.formatted(provider));
+        return "--encryption-provider-config=" + encryption;
+    }
+
     private KubernetesClient client() throws IOException {
         String token = Files.readString(directory.resolve("tokens.csv")).split(",", 2)[0];
         return new KubernetesClient(port, directory.resolve("apiserver.crt"), token);

@@ -191,13 +191,7 @@ final class KubeRestoreSuiteTest {
 
     private Cluster start(Servers servers, ControlPlane plane, boolean encrypts) throws Exception {
         String provider = encrypts ? "aesgcm: {keys: [{name: one, secret: " + "A".repeat(32) + "}]}" : "identity: {}";
-        Path encryption = Files.writeString(directory.resolve("encryption.yaml"), """
-                apiVersion: apiserver.config.k8s.io/v1
-                kind: EncryptionConfiguration
-                resources: [{resources: [secrets], providers: [{%s}]}]
-                """.formatted(provider));
-        KubernetesClient api =
-                plane.startApiServer("--etcd-servers=" + servers.urls(), "--encryption-provider-config=" + encryption);
+        KubernetesClient api = plane.startApiServer("--etcd-servers=" + servers.urls(), plane.encryption(provider));
         Cluster cluster = new Cluster(
                 api,
                 plane.kubectl(),
