@@ -3,7 +3,8 @@ package dev.longboat.api;
 import java.util.List;
 
 /// Versions of a key that have the same ordinal, because sites wrote them without knowing of each
-/// other. Immutable.
+/// other. If the history no longer has the rivals of a site's last write, that write is a rival of
+/// the key's newest change, whatever its ordinal. Immutable.
 ///
 /// @param rivals at least two; the winner comes first
 /// @param isReplaced whether the key has been written or deleted since, so that it does not hold
@@ -14,9 +15,17 @@ public record Conflict(Key key, List<Rival> rivals, boolean isReplaced) {
     }
 
     /// One of the versions. Immutable; the value may still lie on disk.
-    public record Rival(Rank rank, String author, Value value) {}
+    public record Rival(Rank rank, String author, Value value) {
+        /// The author of a rival that stands for the delete or purge which has won.
+        public static final String DELETED = "deleted";
 
-    /// The ordinal that the versions share.
+        /// Whether this is no version but the end of the key. Its value is then empty.
+        public boolean isDelete() {
+            return author.equals(DELETED);
+        }
+    }
+
+    /// The ordinal of the winner.
     public long ordinal() {
         return rivals.getFirst().rank().ordinal();
     }

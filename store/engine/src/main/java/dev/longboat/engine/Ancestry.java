@@ -97,7 +97,8 @@ final class Ancestry {
         long newest = store.revision();
         TableSet set = store.parts.state().hold();
         try {
-            return UnreadableException.unlessDamaged(() -> TimeIndex.revisionBefore(set, millis, newest));
+            return UnreadableException.unlessDamaged(
+                    () -> TimeIndex.revisionBefore(set, store.parts.state(), millis, newest));
         } catch (UnreadableException _) {
             return newest;
         } catch (IOException e) {

@@ -28,6 +28,12 @@ public record Features(long bits) {
     /// A store whose id is not that of its cluster.
     public static final Features SEEDED = new Features(ManifestState.SEEDED);
 
+    /// Sites that keep unsettled writes, know which keys they share, and confine others.
+    public static final Features LAST_WRITES = new Features(ManifestState.LAST_WRITES);
+
+    /// Entries whose commit time is before that of the last one.
+    public static final Features CLOCK_CORRECTIONS = new Features(ManifestState.CLOCK_CORRECTIONS);
+
     /// Scheduled backups with indexes of format 2. It is only announced, and is in no manifest.
     public static final Features BACKUP_LINES = new Features(0x100);
 
@@ -42,6 +48,8 @@ public record Features(long bits) {
             .union(TRIM_STATE)
             .union(ETCD_SETUP)
             .union(SEEDED)
+            .union(LAST_WRITES)
+            .union(CLOCK_CORRECTIONS)
             .union(BACKUP_LINES)
             .union(CHECKED_SNAPSHOTS)
             .union(LARGE_COMMITS);

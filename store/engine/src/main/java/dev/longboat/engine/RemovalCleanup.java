@@ -38,6 +38,7 @@ import java.util.concurrent.TimeUnit;
 /// Finishes the removals of a site, with work that may be too long for the store-journal thread.
 ///
 /// - What lies beside a key and below its floor is purged.
+/// - Of the writes that a site's register has kept, only the last one stays.
 /// - After an erase, the best that is left of a key may be beside it. It gets a [RewrittenVersion].
 ///
 /// Keys take turns, so that neither busy nor failing ones hold up the others. Confined to one
@@ -140,6 +141,7 @@ final class RemovalCleanup {
             ahead = KeyRange.ofStored(KeyRange.only(chore.note().key()).storedTo(), notes.storedTo());
             SiteKeys keys = SiteKeys.owning(chore.note().key());
             chore.floor().ifPresent(floor -> purgeBelow(keys, floor));
+            trimRegisters(keys);
             try {
                 finish(keys.key(), chore);
             } catch (RevisionException _) {
@@ -200,9 +202,8 @@ final class RemovalCleanup {
                 RewrittenVersion.neededBy(key, history),
                 read.set()
                         .find(key.stored(), read.revision())
-                        .orElseThrow()
-                        .at()
-                        .ordinal(),
+                        .map(last -> last.at().ordinal())
+                        .orElse(0L),
                 history.topRow(key, View.NEWEST)
                         .filter(Held::isPut)
                         .map(Held::revision)
@@ -214,6 +215,16 @@ final class RemovalCleanup {
             purge(keys.below(shelf, floor));
         }
         purge(keys.contested(0, floor.ordinal()));
+    }
+
+    private void trimRegisters(SiteKeys keys) {
+        try {
+            if (site.store().sweep(keys.registers(SiteKeys.Register.KEPT_VALUE), new Sweep.Keep(1)) > 0) {
+                var _ = site.store().sweep(keys.registers(SiteKeys.Register.KEPT), new Sweep.Keep(1));
+            }
+        } catch (CorruptionException e) {
+            site.passBy(e);
+        }
     }
 
     /// What a damaged block keeps from being purged is hidden by the floor, and only takes room.

@@ -3,6 +3,7 @@ package dev.longboat.engine;
 import dev.longboat.api.Commit;
 import dev.longboat.api.Condition;
 import dev.longboat.api.CorruptionException;
+import dev.longboat.api.Key;
 import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.NewValue;
@@ -13,11 +14,17 @@ import dev.longboat.api.RevisionException;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.Update;
 import dev.longboat.api.View;
+import dev.longboat.engine.internal.base.Failures;
 import dev.longboat.engine.internal.lsm.Provenance;
 import dev.longboat.engine.internal.lsm.ReadState;
 import dev.longboat.engine.internal.read.SiteKeyHistory;
 import dev.longboat.engine.internal.read.SiteKeys;
+import dev.longboat.engine.internal.read.UnsharedKeys;
+import dev.longboat.rows.RangeSet;
+import dev.longboat.rows.UpdateTags;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 
 /// A store as one of several sites, each of which takes writes by itself. Sites that have merged
@@ -63,7 +70,10 @@ public final class SiteStore {
             throw new IllegalArgumentException(
                     "the store is that of the site " + former + ", and a site keeps its name");
         }
-        long number = 1 + Math.floorMod(store.ports.randomness().nextLong(), Rank.NUMBER_MAX);
+        long drawn = store.ports.randomness().nextLong();
+        long number = mayTrack(store)
+                ? UpdateTags.TRACKING_EPOCH_MIN + Math.floorMod(drawn, Rank.NUMBER_MAX - UpdateTags.TRACKING_EPOCH_MIN)
+                : 1 + Math.floorMod(drawn, UpdateTags.TRACKING_EPOCH_MIN - 2);
         NewValue text = NewValue.of((name + " " + number).getBytes(StandardCharsets.UTF_8));
         long before = store.isReplica() ? store.revision() : store.openedRevision;
         while (true) { // The key of an epoch must be in order, so no other may begin in between.
@@ -76,6 +86,85 @@ public final class SiteStore {
             var _ = nameOf(store); // A replica catches up before it reads.
             before = store.revision();
         }
+    }
+
+    /// Whether the next epoch of a store keeps unseen writes and knows what it shares. In a cluster,
+    /// all nodes must have been upgraded for that.
+    public static boolean mayTrack(Store store) {
+        return store.parts.replicator().mayUse(Features.LAST_WRITES, store.parts.log());
+    }
+
+    /// Whether a store has begun such an epoch, so that no earlier release can serve it.
+    public static boolean hasTracked(Store store) {
+        return store.parts.log().featuresInUse().containsAll(Features.LAST_WRITES);
+    }
+
+    /// Whether this epoch does what [#mayTrack] says.
+    public boolean tracks() {
+        return epoch.number() >= UpdateTags.TRACKING_EPOCH_MIN;
+    }
+
+    /// Reads something from what a site knows of its keys.
+    @FunctionalInterface
+    interface Reading<T> {
+        T from(SiteKeyHistory history) throws IOException;
+    }
+
+    static <T> T read(Store store, Reading<T> reading) {
+        try (ReadState read = store.parts.reads().beginApplied()) {
+            return reading.from(SiteKeyHistory.of(read, 0, store.parts.values()));
+        } catch (IOException e) {
+            throw Failures.ofRead(e);
+        }
+    }
+
+    /// Returns the newest put or delete of a key, with its origin and the lease that it has there;
+    /// empty if there is none, or the store is no site. May block on disk.
+    public static Optional<Update> newest(Store store, Key key) {
+        return read(
+                store,
+                history -> history.isSite() ? history.topRow(key, View.NEWEST).map(Held::update) : Optional.empty());
+    }
+
+    /// Whether a store is a site that shares a key. May block on disk.
+    public static boolean shares(Store store, Key key) {
+        return read(
+                store,
+                history -> history.isSite()
+                        && !UnsharedKeys.of(history.newest(SiteKeys.UNSHARED)).contains(key));
+    }
+
+    /// Deletes the keys that have a lease at another site, which will never end them. They are
+    /// ordinary deletes, and a key that is written meanwhile stays.
+    ///
+    /// @return how many keys were deleted
+    public static long endLeasesOf(Store store, String site, String author) {
+        return new SiteSweeps(store).endLeasesOf(site, author);
+    }
+
+    /// Prepares a change of the keys that the site shares. What it removes of other keys is removed
+    /// only here. Keys that it has deleted meanwhile and now shares again are purged here first,
+    /// so that these deletes stay local too.
+    ///
+    /// @return the operation that makes the change; empty if there is none
+    public Optional<Operation> sharing(List<KeyRange> keys) {
+        RangeSet shared = new RangeSet(keys);
+        UnsharedKeys before = read(store, history -> UnsharedKeys.of(history.newest(SiteKeys.UNSHARED)));
+        if (!tracks() || before.keys().equals(RangeSet.ALL.minus(shared))) {
+            return Optional.empty();
+        }
+        before.keys()
+                .intersection(shared)
+                .ranges()
+                .forEach(range -> new SiteSweeps(store).purgeLocalDeletes(range, before));
+        return Optional.of(new Operation.Put(
+                SiteKeys.UNSHARED,
+                NewValue.of(before.sharing(shared, store.revision()).encode())));
+    }
+
+    /// Whether the site has ever removed versions of a key that it did not share.
+    public boolean hasDropped() {
+        return read(store, history -> history.hasRows(SiteKeys.DROPPED_ANY));
     }
 
     /// Makes sure that a store has never dropped a deleted key. Sites rank the changes of a key by

@@ -32,6 +32,7 @@ import dev.longboat.engine.internal.read.RangeReader;
 import dev.longboat.engine.internal.read.RankedCursor;
 import dev.longboat.engine.internal.read.ScanCursor;
 import dev.longboat.engine.internal.read.SiteKeyHistory;
+import dev.longboat.engine.internal.read.TrimReach;
 import dev.longboat.engine.internal.space.SpaceGuard;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.VersionReader;
@@ -154,9 +155,9 @@ public final class Snapshot implements AutoCloseable {
         return read(() -> switch (sweep) {
             case Sweep.Delete _, Sweep.Purge _ -> true;
             case Sweep.Keep(int versions) ->
-                history().oldestKept(reader, key, versions).isPresent();
+                new TrimReach(history()).oldestKept(reader, key, versions).isPresent();
             case Sweep.Before(long before) ->
-                history().trimmable(reader, key, before).isPresent();
+                new TrimReach(history()).trimmable(reader, key, before).isPresent();
         });
     }
 

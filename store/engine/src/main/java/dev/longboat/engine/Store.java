@@ -188,7 +188,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
 
     /// Commits a transaction and waits until it is durable. Its values may be of any length.
     public Commit commit(Transaction transaction) {
-        return port.noted(transaction, intake.commit(transaction));
+        return port.noted(transaction, LongLosers.commit(this, intake, transaction));
     }
 
     /// Commits a transaction without waiting. The future completes when it is durable, or with a

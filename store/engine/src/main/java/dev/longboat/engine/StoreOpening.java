@@ -56,6 +56,7 @@ import dev.longboat.engine.internal.lsm.SegmentPins;
 import dev.longboat.engine.internal.lsm.TableFiles;
 import dev.longboat.engine.internal.lsm.TablePreload;
 import dev.longboat.engine.internal.lsm.ValueReader;
+import dev.longboat.engine.internal.read.ClockCheck;
 import dev.longboat.engine.internal.read.ReadPath;
 import dev.longboat.engine.internal.repair.ReplicaDamage;
 import dev.longboat.engine.internal.repair.WantedPieces;
@@ -429,7 +430,7 @@ final class StoreOpening implements FrameVisitor {
                 manifest,
                 journal,
                 state,
-                new ReadPath(state, values, space, replicator, damaged),
+                new ReadPath(state, values, space, replicator, damaged, new ClockCheck(state, commits)),
                 values,
                 pins,
                 compactions,

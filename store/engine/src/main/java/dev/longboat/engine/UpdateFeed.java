@@ -14,15 +14,18 @@ import dev.longboat.engine.internal.lsm.ChangedKeys;
 import dev.longboat.engine.internal.lsm.ReadState;
 import dev.longboat.engine.internal.lsm.Watcher;
 import dev.longboat.engine.internal.read.CatchUp;
+import dev.longboat.engine.internal.read.LastWrites;
 import dev.longboat.engine.internal.read.ReadPath;
 import dev.longboat.engine.internal.read.Salvage;
 import dev.longboat.engine.internal.read.SiteKeyHistory;
 import dev.longboat.engine.internal.read.SiteKeys;
 import dev.longboat.engine.internal.read.WatchReader;
 import dev.longboat.rows.Change;
+import dev.longboat.rows.StoredKeys;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -63,6 +66,8 @@ public final class UpdateFeed {
     /// Whether the feed has come to the revisions of a site, whose removals are noted in ranks.
     private boolean isOfSite;
 
+    private Predicate<Key> wanted = _ -> true;
+
     /// How many feeds are in use, with this one.
     private int feeds = 1;
 
@@ -89,6 +94,12 @@ public final class UpdateFeed {
     /// Says how many feeds are in use now, with this one. They share the memory of later searches.
     public void oneOf(int count) {
         feeds = count;
+    }
+
+    /// Lets the feed pass over the rows of keys that fail a test, which saves reading them. Other
+    /// updates of these keys are still told.
+    public void narrowTo(Predicate<Key> keys) {
+        wanted = keys;
     }
 
     /// Returns the next updates. The batch may be empty although it does not reach the newest
@@ -120,7 +131,7 @@ public final class UpdateFeed {
     private void search(ReadState read) throws IOException {
         long first = feed.first();
         if (pass.isEmpty() && searched + 1 >= first) {
-            found.addAll(feed.changed(watcher, searched + 1, read.revision(), REVISIONS_MAX));
+            feed.changed(watcher, searched + 1, read.revision(), REVISIONS_MAX).forEach(this::add);
             searched = found.isEmpty() ? searched : found.getLast().revision();
             return;
         }
@@ -129,11 +140,20 @@ public final class UpdateFeed {
                 pass.orElseGet(() -> new CatchUp(watcher, searched + 1, Math.min(read.revision(), first - 1), bytes));
         pass = Optional.empty();
         if (older.step(reads.salvage(read), ROWS_MAX)) {
-            found.addAll(older.next(Integer.MAX_VALUE));
+            older.next(Integer.MAX_VALUE).forEach(this::add);
             searched = older.through();
         } else {
             pass = Optional.of(older);
         }
+    }
+
+    /// Settlements go before the changes of their revision, or the receiver would keep for a moment
+    /// what these replace.
+    private void add(ChangedKeys changed) {
+        List<byte[]> keys = new ArrayList<>(changed.storedKeys());
+        keys.removeIf(key -> StoredKeys.isData(key) && !wanted.test(Key.ofStored(key)));
+        keys.sort(Comparator.comparing(key -> !SiteKeys.SETTLED_ANY.contains(Key.ofStored(key))));
+        found.add(new ChangedKeys(changed.revision(), keys));
     }
 
     private List<Held> tell(ReadState read, int keysMax, Predicate<String> skipsLender) throws IOException {
@@ -153,13 +173,16 @@ public final class UpdateFeed {
             if (told < changed.storedKeys().size()) {
                 Key key = Key.ofStored(changed.storedKeys().get(told++));
                 Optional<Held> held = salvage.attempt(() -> {
+                    if (LastWrites.isNote(key)) {
+                        return note(key, changed.revision(), read, history);
+                    }
                     Optional<Change> change = visible(key, changed.revision(), reader, history)
                             .filter(it -> !isSkipped(key, history.lender(it.at()), skipsLender));
                     return change.isEmpty() ? Optional.empty() : history.held(key, change.get());
                 });
                 held.filter(it -> it.lender().filter(skipsLender).isEmpty())
                         .ifPresent(it -> (isDeleteBeside(key, it) ? uncovered : updates).add(it));
-                if (held.isPresent() && held.get().update().kind() == Update.Kind.ERASE) {
+                if (held.isPresent() && held.get().update().kind() == Update.Kind.ERASE && !LastWrites.isNote(key)) {
                     salvage.attempt(() -> uncoveredBy(held.get(), end, history, tops))
                             .ifPresent(uncovered::add);
                 }
@@ -172,6 +195,19 @@ public final class UpdateFeed {
             }
         }
         return updates;
+    }
+
+    /// A kept write that is still a version has been told as one.
+    private static Optional<Held> note(Key register, long revision, ReadState read, SiteKeyHistory history)
+            throws IOException {
+        Optional<Change> row = read.set()
+                .find(register.stored(), revision)
+                .filter(it -> it.at().revision() == revision);
+        Optional<Held> note = row.isEmpty() ? Optional.empty() : history.held(register, row.get());
+        return note.filter(Held::isPut).isPresent()
+                        && new LastWrites(history).isAlsoAVersion(note.get().update())
+                ? Optional.empty()
+                : note;
     }
 
     /// The reader may walk all later changes of a key, so it is not asked about one that has many.

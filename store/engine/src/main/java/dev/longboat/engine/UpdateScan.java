@@ -8,12 +8,14 @@ import dev.longboat.api.Update;
 import dev.longboat.api.View;
 import dev.longboat.engine.internal.base.Failures;
 import dev.longboat.engine.internal.lsm.ReadState;
+import dev.longboat.engine.internal.read.LastWrites;
 import dev.longboat.engine.internal.read.ReadPath;
 import dev.longboat.engine.internal.read.Salvage;
 import dev.longboat.engine.internal.read.ScanCursor;
 import dev.longboat.engine.internal.read.SiteKeyHistory;
 import dev.longboat.engine.internal.read.SiteKeys;
 import dev.longboat.rows.Change;
+import dev.longboat.rows.UpdateTags;
 import dev.longboat.rows.VersionReader;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -23,10 +25,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Tells all updates that a site holds of a range, key by key. Those of a key come in an order in
-/// which another site can merge them as rows: its rows from the oldest on, the versions beside
-/// them, the erases, and the floor. Of the erases the highest comes first, so that the others add
-/// no row to the key there. Its memory hardly grows with the history of a key. Confined to one
-/// thread at a time. Lifetime: keeps files open until it is closed.
+/// which another site can merge them as rows: the settlements, its rows from the oldest on, the
+/// versions beside them, the erases, the floor, and the kept writes. Of the erases the highest comes
+/// first, so that the others add no row to the key there. Its memory hardly grows with the history
+/// of a key. Confined to one thread at a time. Lifetime: keeps files open until it is closed.
 public final class UpdateScan implements AutoCloseable {
     private static final int ROWS_AT_ONCE = 512;
 
@@ -58,6 +60,9 @@ public final class UpdateScan implements AutoCloseable {
     private long toldOrdinal;
 
     private boolean isWithinKey;
+
+    /// Whether the first of the shelves, or the open one, has the settlements of the key.
+    private boolean isSettling;
 
     private UpdateScan(ReadPath reads, ReadState read, KeyRange range) throws IOException {
         this.reads = reads;
@@ -96,6 +101,8 @@ public final class UpdateScan implements AutoCloseable {
     private Optional<Held> step() throws IOException {
         if (!isWithinKey) {
             beginKey(keys.key());
+        } else if (isSettling) {
+            return nextBeside();
         } else if (!rows.isEmpty()) {
             toldRevision = rows.getFirst().at().revision();
             oldestRevision = Math.min(oldestRevision, toldRevision);
@@ -113,7 +120,9 @@ public final class UpdateScan implements AutoCloseable {
     }
 
     private Optional<Held> told(Held held) {
-        toldOrdinal = Math.max(toldOrdinal, held.rank().ordinal());
+        if (!UpdateTags.isNote(held.update())) {
+            toldOrdinal = Math.max(toldOrdinal, held.rank().ordinal());
+        }
         return Optional.of(held);
     }
 
@@ -130,6 +139,13 @@ public final class UpdateScan implements AutoCloseable {
         }
         if (history.floor(key).isPresent()) {
             shelves.add(KeyRange.only(own.floor()));
+        }
+        if (history.hasRows(own.registers(SiteKeys.Register.SETTLED))) {
+            shelves.addFirst(own.registers(SiteKeys.Register.SETTLED));
+            isSettling = true;
+        }
+        if (history.hasRows(own.registers(SiteKeys.Register.KEPT))) {
+            shelves.add(own.registers(SiteKeys.Register.KEPT));
         }
     }
 
@@ -150,6 +166,8 @@ public final class UpdateScan implements AutoCloseable {
 
     /// Moves by one of the keys beside the present one.
     private Optional<Held> nextBeside() throws IOException {
+        boolean wasSettling = isSettling;
+        isSettling = false; // It stays so if the shelf ends or fails.
         if (shelf == null) {
             KeyRange range = shelves.removeFirst();
             boolean isOfErases = range.equals(new SiteKeys(keys.key()).shelf(SiteKeys.Shelf.ERASED));
@@ -166,6 +184,10 @@ public final class UpdateScan implements AutoCloseable {
         }
         if (shelf == null) {
             return Optional.empty();
+        }
+        isSettling = wasSettling;
+        if (LastWrites.isNote(shelf.key())) {
+            return history.beside(shelf.key());
         }
         Held held = history.beside(shelf.key()).orElseThrow();
         return isStale(held) ? Optional.empty() : Optional.of(held);

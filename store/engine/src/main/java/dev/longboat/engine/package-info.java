@@ -53,6 +53,7 @@
 /// - E23. A revert changes all of its keys at one revision, or none. It deletes no key by mistake.
 /// - E24. Sites that have merged the same updates have the same versions, in any order of arrival.
 /// - E25. While the index of live keys holds a range, reading its present costs what is alive.
+/// - E26. A site's last put of a key wins or is a conflict, until somebody who saw it settles it.
 @NullMarked
 package dev.longboat.engine;
 

@@ -51,8 +51,22 @@ public record ManifestState(
     /// The feature of stores from which a cluster was founded, whose id is therefore another.
     public static final long SEEDED = 0x40;
 
+    /// The feature of sites that keep unsettled writes, know which keys they share, and confine
+    /// others.
+    public static final long LAST_WRITES = 0x4000;
+
+    /// The feature of stores whose commit time has been set back.
+    public static final long CLOCK_CORRECTIONS = 0x8000;
+
     /// All features that this build knows.
-    static final long FEATURES_KNOWN = COMPRESSED_VALUES | REPLICATED | LEASE_UPKEEP | TRIM_STATE | ETCD_SETUP | SEEDED;
+    static final long FEATURES_KNOWN = COMPRESSED_VALUES
+            | REPLICATED
+            | LEASE_UPKEEP
+            | TRIM_STATE
+            | ETCD_SETUP
+            | SEEDED
+            | LAST_WRITES
+            | CLOCK_CORRECTIONS;
 
     /// The state of a new store, which is empty and at revision 1.
     public static final ManifestState EMPTY = new ManifestState(

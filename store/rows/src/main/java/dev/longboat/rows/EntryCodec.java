@@ -110,7 +110,7 @@ public final class EntryCodec {
     ///
     /// @param transactions how many transactions changed something; each has a revision of its own
     /// @param baseRevision the store's revision that the entry builds on
-    /// @param commitTime in milliseconds since the epoch; it never decreases from entry to entry
+    /// @param commitTime in milliseconds since the epoch; only a corrected clock sets it back
     public record Head(int transactions, long baseRevision, long commitTime) {}
 
     /// Receives the content of an entry, in order.

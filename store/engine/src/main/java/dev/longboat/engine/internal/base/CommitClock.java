@@ -53,6 +53,18 @@ public final class CommitClock {
         return monotonic + believed;
     }
 
+    /// Returns what the wall clock says, believed or not.
+    public long wallMillis() {
+        return clock.wallMillis();
+    }
+
+    /// Accepts the wall clock at once, because somebody vouches for it, and returns its time.
+    public synchronized long accept() {
+        var _ = millis();
+        believed = said;
+        return millis();
+    }
+
     /// Returns the time like [#millis], but only if the wall clock has been steady for a minute.
     public synchronized OptionalLong provenMillis() {
         long now = millis();

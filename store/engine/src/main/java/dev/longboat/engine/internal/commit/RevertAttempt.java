@@ -23,6 +23,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// One attempt to bring keys back to an earlier revision. It works out what is to be done as a
 /// [Draft], while others go on to write. The draft is committed only if none of the keys has
@@ -104,8 +105,9 @@ public final class RevertAttempt implements AutoCloseable {
     /// @throws dev.longboat.api.InvalidRequestException when they take more
     static RevertAttempt of(Parts parts, Plan plan, String name, long id, long bytesMax) throws IOException {
         ChangeFeed feed = parts.reads().state().feed();
-        List<Watcher> watchers = plan.keys().stream()
-                .map(keys -> new Watcher(keys, plan.matters(), 0, () -> {}))
+        List<Watcher> watchers = Stream.concat(
+                        plan.keys().stream().map(keys -> new Watcher(keys, plan.matters(), 0, () -> {})),
+                        Stream.of(DraftSettlements.watcher(plan)))
                 .toList();
         watchers.forEach(feed::register);
         ReadState read = null;
@@ -131,7 +133,8 @@ public final class RevertAttempt implements AutoCloseable {
                     plan.known(),
                     plan.revision(),
                     author,
-                    leases.before(joined.before(writer::add)));
+                    leases.before(joined.before(
+                            new DraftSettlements(read, parts.reads().values(), writer::add).sink())));
             plan.work().run(reversal);
             RevertAttempt attempt =
                     new RevertAttempt(parts, plan, author, watchers, read, writer.finish(id), reversal, leases, joined);

@@ -345,7 +345,7 @@ public final class Compactor implements WorkerDriver.Work {
                             compaction.bottom(),
                             (lease, key) -> holds(whole, reach, lease, key),
                             state.leases()::mayExist,
-                            state.commitTime()),
+                            state),
                     relocation,
                     unreadable,
                     options.tableBytesMax(),

@@ -1,6 +1,8 @@
 package dev.longboat.engine.internal.compaction;
 
 import dev.longboat.api.Key;
+import dev.longboat.engine.internal.lsm.AppliedState;
+import dev.longboat.engine.internal.lsm.ClockCorrections;
 import dev.longboat.engine.internal.lsm.LargeChanges;
 import dev.longboat.engine.internal.lsm.TimeIndex;
 import dev.longboat.rows.Change;
@@ -28,6 +30,7 @@ final class OwnRows {
     private final Holding holding;
     private final LongPredicate leaseMayExist;
     private final long lastCommitTime;
+    private final ClockCorrections corrections;
     private byte @Nullable [] last;
 
     /// The lease of the last of the [DeadlineRows].
@@ -47,20 +50,23 @@ final class OwnRows {
     /// @param bottom whether no older table holds a row of any of the keys
     /// @param holding its answers must be at least as new as the rows
     /// @param leaseMayExist takes the id of a lease; its answers too
-    /// @param lastCommitTime the store's last commit time, which must not be later than that of any
-    ///     read that sees the result
-    OwnRows(Reach reach, boolean bottom, Holding holding, LongPredicate leaseMayExist, long lastCommitTime) {
+    /// @param state tells the last commit time, and the corrections of the clock
+    OwnRows(Reach reach, boolean bottom, Holding holding, LongPredicate leaseMayExist, AppliedState state) {
         this.reach = reach;
         this.bottom = bottom;
         this.holding = holding;
         this.leaseMayExist = leaseMayExist;
-        this.lastCommitTime = lastCommitTime;
+        this.lastCommitTime = state.commitTime();
+        this.corrections = state.corrections();
     }
 
     /// Takes the next row, and passes it on if it stays.
     ///
     /// @param key in an array that must not be changed
     void row(byte[] key, Change change, HistoryFilter.Sink sink) throws IOException {
+        if (TimeIndex.isKey(key) && corrections.voids(key, change.at().revision())) {
+            return;
+        }
         if (!TimeIndex.isKey(key)) {
             if (stays(key, change)) {
                 sink.row(key, change, false);

@@ -95,11 +95,14 @@ final class RevisionAges {
         if (commitTimeOpened.isEmpty() && wall.isPresent() && then > lastCommitTime) {
             commitTimeOpened = OptionalLong.of(then);
         }
-        long moment = commitTimeOpened.orElse(Math.min(lastCommitTime, then)) + sinceOpening;
+        long believed = commitTimeOpened.orElse(Math.min(lastCommitTime, then));
+        long moment =
+                (state.corrections().hasAnyAfter(revisionOpened) ? Math.min(believed, then) : believed) + sinceOpening;
         try {
-            return Math.min(
-                    revisionOpened,
-                    UnreadableException.unlessDamaged(() -> TimeIndex.revisionBefore(set, moment, state.revision())));
+            long found = UnreadableException.unlessDamaged(
+                    () -> TimeIndex.revisionBefore(set, state, moment, state.revision()));
+            // What was written under a wrong clock counts as no older than the correction.
+            return state.corrections().isAt(found + 1) ? 0 : Math.min(revisionOpened, found);
         } catch (UnreadableException _) {
             return 0; // These revisions go when the store has been open for the whole age.
         }

@@ -82,6 +82,9 @@ public final class AppliedState {
     /// The totals after the last applied entry. They are set before [#revision].
     private volatile Totals totals;
 
+    /// They are set before [#totals].
+    private volatile ClockCorrections corrections;
+
     /// The last applied note. Only the thread that applies entries uses it.
     private volatile String note;
 
@@ -110,6 +113,7 @@ public final class AppliedState {
         this.current = new TableSet(new Memtable(pins.pin()), List.of(), SortedRun.of(tables));
         this.authors = Authors.of(current.runs(), applied.revision());
         this.leases = Leases.of(current, authors, new Features(live.features()));
+        this.corrections = ClockCorrections.of(current, new Features(live.features()));
         this.revision = applied.revision();
         this.index = applied.index();
         this.totals = applied.totals();
@@ -134,6 +138,11 @@ public final class AppliedState {
     /// Returns the commit time of the last applied entry that had a transaction, in milliseconds.
     public long commitTime() {
         return totals.commitTime();
+    }
+
+    /// Returns the entries at which the commit time went back.
+    public ClockCorrections corrections() {
+        return corrections;
     }
 
     /// Returns the last note among the applied entries; empty when there was none.
@@ -239,7 +248,11 @@ public final class AppliedState {
             Application application = new Application(memtable, entry, new ChangeTally(memtable, totals, head));
             EntryCodec.decode(entry.payload(), application, application);
             if (head.transactions() > 0) {
-                if (TimeIndex.isDue(totals.commitTime(), head.commitTime())) {
+                boolean goesBack = head.commitTime() < totals.commitTime();
+                if (goesBack) {
+                    corrections = corrections.with(memtable, head, totals.commitTime());
+                }
+                if (goesBack || TimeIndex.isDue(totals.commitTime(), head.commitTime())) {
                     TimeIndex.add(memtable, head, totals);
                 }
                 totals = application.tally.end();

@@ -1,6 +1,7 @@
 package dev.longboat.engine.internal.lsm;
 
 import dev.longboat.api.Update;
+import dev.longboat.rows.UpdateTags;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,11 +26,11 @@ public record Provenance(String site, long epoch, String lender, String author) 
     private static final Pattern UNPRINTABLE = Pattern.compile("[^ -~]");
 
     public static Provenance of(Update update, String lender) {
-        return new Provenance(update.rank().site(), update.rank().epoch(), lender, update.author());
+        return new Provenance(update.rank().site(), update.rank().epoch(), lender, UpdateTags.author(update));
     }
 
     /// Returns what the name of an author says; empty for an author of this site.
-    static Optional<Provenance> parse(String name) {
+    public static Optional<Provenance> parse(String name) {
         if (!name.startsWith("\0")) {
             return Optional.empty();
         }

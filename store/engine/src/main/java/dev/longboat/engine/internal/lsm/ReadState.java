@@ -14,7 +14,9 @@ public record ReadState(AppliedState owner, long revision, TableSet set, Reach r
         implements AutoCloseable {
     /// Returns the beginning of the second, minute or hour to which the store knows a time.
     public long known(long millis) {
-        return reach.limitsVersions() ? TimeIndex.known(millis, totals.commitTime()) : millis;
+        return reach.limitsVersions()
+                ? TimeIndex.known(millis, owner.corrections().highestSince(millis, totals.commitTime()))
+                : millis;
     }
 
     @Override

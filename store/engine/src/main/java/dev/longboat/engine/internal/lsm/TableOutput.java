@@ -9,6 +9,7 @@ import dev.longboat.rows.Moment;
 import dev.longboat.rows.Reach;
 import dev.longboat.rows.RowCodec;
 import dev.longboat.rows.Stored;
+import dev.longboat.rows.StoredKeys;
 import dev.longboat.table.Table;
 import dev.longboat.table.TableSummary;
 import dev.longboat.table.TableWriter;
@@ -68,8 +69,9 @@ public final class TableOutput implements Closeable {
     /// @param reach that of the store, at least as new as the rows
     public void add(byte[] key, Change change, boolean shadows, Reach reach) throws IOException {
         Moment at = change.at();
-        if (reach.drops(key, at)) {
-            writer.clocksMayRise(); // The row may belong to an earlier life of its key.
+        // The row may belong to an earlier life of its key, or be from before a corrected clock.
+        if (reach.drops(key, at) || StoredKeys.isOwn(key)) {
+            writer.clocksMayRise();
         }
         byte[] payload = RowCodec.encode(change);
         writer.add(key, at.revision(), at.ordinal(), at.stamp(), ByteBuffer.wrap(payload));

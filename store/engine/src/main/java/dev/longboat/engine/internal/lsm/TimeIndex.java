@@ -68,7 +68,7 @@ public final class TimeIndex {
     public static Optional<Second> first(TableSet set, AppliedState state, Predicate<Mark> test) throws IOException {
         try (RowCursor rows = set.cursor()) {
             long from = firstSecond(rows, state, test) * MILLIS;
-            return find(rows, from, state.revision())
+            return find(rows, state, from, state.revision())
                     .map(mark -> new Second(Instant.ofEpochMilli(millis(rows.key())), mark));
         }
     }
@@ -79,7 +79,9 @@ public final class TimeIndex {
         long high = state.commitTime() / MILLIS + 1;
         while (low < high) {
             long middle = (low + high) / 2;
-            if (find(rows, middle * MILLIS, state.revision()).map(test::test).orElse(true)) {
+            if (find(rows, state, middle * MILLIS, state.revision())
+                    .map(test::test)
+                    .orElse(true)) {
                 high = middle;
             } else {
                 low = middle + 1;
@@ -109,6 +111,14 @@ public final class TimeIndex {
         }
     }
 
+    /// Returns the first second with a commit from that of a time on, as [#find] does.
+    public static Optional<Second> from(ReadState read, long millis) throws IOException {
+        try (RowCursor rows = read.set().cursor()) {
+            return find(rows, read.owner(), millis, read.revision())
+                    .map(mark -> new Second(Instant.ofEpochMilli(millis(rows.key())), mark));
+        }
+    }
+
     /// Whether an entry was committed in another second than the one before it.
     static boolean isDue(long lastCommitTime, long commitTime) {
         return Math.floorDiv(lastCommitTime, MILLIS) != Math.floorDiv(commitTime, MILLIS);
@@ -128,9 +138,9 @@ public final class TimeIndex {
     ///
     /// @param millis the time in milliseconds since 1970
     /// @param began the newest revision that the read may see
-    public static long revisionBefore(TableSet set, long millis, long began) throws IOException {
+    public static long revisionBefore(TableSet set, AppliedState state, long millis, long began) throws IOException {
         try (RowCursor rows = set.cursor()) {
-            return find(rows, millis, began).map(mark -> mark.next() - 1).orElse(began);
+            return find(rows, state, millis, began).map(mark -> mark.next() - 1).orElse(began);
         }
     }
 
@@ -140,8 +150,15 @@ public final class TimeIndex {
     /// @param rows a cursor over all rows, which is moved
     /// @param millis the time in milliseconds since 1970
     /// @param began the newest revision that the read may see
-    public static Optional<Mark> find(RowCursor rows, long millis, long began) throws IOException {
+    public static Optional<Mark> find(RowCursor rows, AppliedState state, long millis, long began) throws IOException {
+        long lastMillis = state.commitTime();
         rows.seek(key(Math.max(0, Math.floorDiv(millis, MILLIS))), Long.MAX_VALUE);
+        while (rows.valid() && isKey(rows.key()) && state.corrections().voids(rows.key(), rows.revision())) {
+            if (millis(rows.key()) > lastMillis) {
+                return Optional.empty();
+            }
+            rows.next();
+        }
         return rows.valid()
                         && isKey(rows.key())
                         && rows.revision() <= began

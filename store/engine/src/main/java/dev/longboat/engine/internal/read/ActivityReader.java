@@ -60,7 +60,8 @@ public final class ActivityReader implements AutoCloseable {
     /// end of the second.
     private TimeIndex.Mark at(long millis) throws IOException {
         long second = Math.ceilDiv(millis, TimeIndex.MILLIS) * TimeIndex.MILLIS;
-        return TimeIndex.find(rows, read.known(second), read.revision()).orElse(now);
+        return TimeIndex.find(rows, read.owner(), read.known(second), read.revision())
+                .orElse(now);
     }
 
     /// Returns how far the store had come at the beginning of a time. If the horizon was reached

@@ -34,7 +34,12 @@ import java.util.Optional;
 /// @param space knows whether a read keeps files whose disk space is needed
 /// @param damage hears of the damage that a [Salvage] passes by
 public record ReadPath(
-        AppliedState state, ValueReader values, SpaceGuard space, ReadBarrier barrier, Salvage.Listener damage) {
+        AppliedState state,
+        ValueReader values,
+        SpaceGuard space,
+        ReadBarrier barrier,
+        Salvage.Listener damage,
+        ClockCheck clockCheck) {
     /// The most bytes that the keys of a lease may take in one answer.
     private static final long HELD_BYTES_MAX = 1 << 20;
 
@@ -128,7 +133,12 @@ public record ReadPath(
     public long revisionAt(long millis) {
         try (ReadState read = begin(View.NEWEST)) {
             long oldest = Math.max(1, read.reach().horizon());
-            long found = TimeIndex.revisionBefore(read.set(), read.known(millis), read.revision());
+            Optional<TimeIndex.Second> next = TimeIndex.from(read, read.known(millis));
+            if (read.known(millis) != millis) { // A wrong clock also makes recent times seem old, and coarse.
+                clockCheck.checkMapped(millis, TimeIndex.from(read, millis));
+            }
+            clockCheck.checkMapped(millis, next);
+            long found = next.map(second -> second.mark().next() - 1).orElse(read.revision());
             if (found < oldest) {
                 throw RevisionException.trimmedTime(oldest);
             }

@@ -128,7 +128,7 @@ public record RewrittenVersion(Rank original, Optional<Value> value) {
         return "version " + original.ordinal() + " again (" + original.site() + ")";
     }
 
-    private static Rank withOrdinal(Rank rank, long ordinal) {
+    public static Rank withOrdinal(Rank rank, long ordinal) {
         return new Rank(ordinal, rank.stampMs(), rank.site(), rank.epoch());
     }
 }

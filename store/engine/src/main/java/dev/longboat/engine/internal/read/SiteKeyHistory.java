@@ -21,6 +21,7 @@ import dev.longboat.rows.LeaseRows;
 import dev.longboat.rows.Moment;
 import dev.longboat.rows.Reach;
 import dev.longboat.rows.RowSource;
+import dev.longboat.rows.UpdateTags;
 import dev.longboat.rows.VersionReader;
 import dev.longboat.table.RowCursor;
 import java.io.IOException;
@@ -31,8 +32,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /// Reads what a site knows of a key, by ranks. The rows of a key are the changes that have been its
@@ -112,6 +111,16 @@ public final class SiteKeyHistory {
         return present != null;
     }
 
+    /// Whether the store is a site that made settlements at a revision.
+    public boolean tracksAt(long revision) throws IOException {
+        return isSite() && epochAt(revision).number() >= UpdateTags.TRACKING_EPOCH_MIN;
+    }
+
+    /// Returns the newest version of any key.
+    public Optional<KeyValue> newest(Key key) throws IOException {
+        return points.get(key);
+    }
+
     /// Returns the epoch in which this site made a revision. What it did before it became a site
     /// belongs to epoch 0.
     private Epoch epochAt(long revision) throws IOException {
@@ -156,10 +165,13 @@ public final class SiteKeyHistory {
         if (!(change instanceof Change.Put put)) {
             return Optional.empty();
         }
+        if (LastWrites.isNote(key)) {
+            return new LastWrites(this).note(values.pair(key.stored(), put), lender(put.at()));
+        }
         Value value = values.pair(key.stored(), put).value();
         String author = author(put.at());
         Optional<Update> update = SiteKeys.isFloor(key)
-                ? Optional.of(new Update(SiteKeys.owning(key).key(), Update.Kind.TRIM, rankIn(value), author))
+                ? Optional.of(SiteKeys.owning(key).trim(value, author))
                 : SiteKeys.update(key, author);
         if (update.filter(it -> it.kind() == Update.Kind.PUT || it.kind() == Update.Kind.DELETE)
                 .isPresent()) {
@@ -207,7 +219,16 @@ public final class SiteKeyHistory {
         Rank rank = rank(key, change.at());
         Key erase = new SiteKeys(key).beside(Update.Kind.ERASE, rank);
         return floor(key).filter(floor -> floor.beats(rank)).isPresent()
-                || (change instanceof Change.Put && reader.find(erase.stored()).isPresent());
+                || (change instanceof Change.Put && reader.find(erase.stored()).isPresent())
+                || (hasDropped(key)
+                        && topRow(key, View.at(change.at().revision()))
+                                .filter(row -> row.revision() == change.at().revision())
+                                .isEmpty());
+    }
+
+    /// Whether rows of a key have been removed at this site alone, of which no floor or note tells.
+    public boolean hasDropped(Key key) throws IOException {
+        return points.get(new SiteKeys(key).dropped()).isPresent();
     }
 
     /// Returns the update that a put or a delete of a program's key stands for.
@@ -256,7 +277,7 @@ public final class SiteKeyHistory {
         Optional<Moment> last = set.find(key.stored(), reader.began())
                 .map(Change::at)
                 .filter(at -> at.isOfRemoval() && at.ordinal() > ordinal);
-        if (last.isEmpty()) {
+        if (last.isEmpty() || hasDropped(key)) {
             return Optional.empty();
         }
         Update erase = new Update(key, Update.Kind.ERASE, ownRank(last.get()), author(last.get()));
@@ -266,7 +287,11 @@ public final class SiteKeyHistory {
     /// Only the name of its author tells a row from another site from one of this site.
     private Rank rank(Key key, Moment at) throws IOException {
         values.checkAuthor(at);
-        Optional<Provenance> from = values.provenance(at);
+        return rank(key, at, values.provenance(at));
+    }
+
+    /// Returns the rank of a row, whose author may still be in flight.
+    public Rank rank(Key key, Moment at, Optional<Provenance> from) throws IOException {
         if (from.isEmpty()) {
             return ownRank(at);
         }
@@ -278,23 +303,28 @@ public final class SiteKeyHistory {
 
     private String author(Moment at) throws IOException {
         String name = values.author(at);
-        return values.provenance(at).isPresent()
-                ? name
-                : (name.isEmpty() ? "(" : RewrittenVersion.setApart(name) + " (")
-                        + epochAt(Long.MAX_VALUE).site() + ")";
+        return values.provenance(at).isPresent() ? name : ownAuthor(name);
+    }
+
+    /// Returns how other sites are told of an author of this one.
+    public String ownAuthor(String name) throws IOException {
+        return (name.isEmpty() ? "(" : RewrittenVersion.setApart(name) + " (")
+                + epochAt(Long.MAX_VALUE).site() + ")";
     }
 
     public Optional<String> lender(Moment at) {
         return values.provenance(at).map(Provenance::lender);
     }
 
-    private static Rank rankIn(Value value) {
-        return SiteKeys.rank(ByteBuffer.wrap(value.bytes()));
+    /// Returns the trim that has set the floor of a key, without its author.
+    public Optional<Update> trim(Key key) throws IOException {
+        SiteKeys own = new SiteKeys(key);
+        return points.get(own.floor()).map(pair -> own.trim(pair.value(), ""));
     }
 
     /// Returns the rank below which everything of a key has been removed.
     public Optional<Rank> floor(Key key) throws IOException {
-        return points.get(new SiteKeys(key).floor()).map(pair -> rankIn(pair.value()));
+        return trim(key).map(Update::rank);
     }
 
     /// Returns the update that one of the [SiteKeys] stands for, if it exists.
@@ -338,7 +368,10 @@ public final class SiteKeyHistory {
     /// checked against each later removal, unless it may have been forgotten, or removed before the
     /// store was a site.
     public boolean hasRow(Key key, Rank rank) throws IOException {
-        return (rank.epoch() != 0 && !reach.limitsVersions() && hasWrittenFrom(key, rank, reach.horizon() + 1))
+        return (rank.epoch() != 0
+                        && !reach.limitsVersions()
+                        && hasWrittenFrom(key, rank, reach.horizon() + 1)
+                        && !hasDropped(key))
                 || (hasWrittenFrom(key, rank, 0) && rowOf(key, rank).isPresent());
     }
 
@@ -529,50 +562,13 @@ public final class SiteKeyHistory {
         return isSite() && hasRows(SiteKeys.BESIDE_ANY);
     }
 
-    /// Returns the best put that is kept beside a key.
-    public Optional<KeyValue> putBeside(Key key) throws IOException {
-        return key.isIn(Keyspace.DATA) && isSite()
-                ? findBeside(key, Long.MAX_VALUE, Held::isPut).flatMap(Held::pair)
-                : Optional.empty();
-    }
-
-    /// Like [VersionReader#oldestKept], but a version that has to go may also lie beside the key.
-    public OptionalLong oldestKept(VersionReader sight, Key key, int keep) throws IOException {
-        OptionalLong kept = sight.oldestKept(key.stored(), keep);
-        if (kept.isPresent() || putBeside(key).isEmpty()) {
-            return kept;
-        }
-        AtomicInteger puts = new AtomicInteger();
-        return aboveALoser(key, findRow(key, View.NEWEST, row -> row.isPut() && puts.incrementAndGet() == keep));
-    }
-
-    /// Like [VersionReader#trimmable], but a version that has to go may also lie beside the key.
-    public OptionalLong trimmable(VersionReader sight, Key key, long revision) throws IOException {
-        OptionalLong kept = sight.trimmable(key.stored(), revision);
-        return kept.isPresent() || revision < 1 || putBeside(key).isEmpty()
-                ? kept
-                : aboveALoser(key, topRow(key, View.at(Math.min(revision, reader.began()))));
-    }
-
-    /// Returns the revision of the oldest row that a trim keeps, if it takes a put beside the key.
-    private OptionalLong aboveALoser(Key key, Optional<Held> oldest) throws IOException {
-        if (oldest.isEmpty()) {
-            return OptionalLong.empty();
-        }
-        Rank floor = RewrittenVersion.standsFor(topRow(key, View.NEWEST).orElseThrow(), this)
-                .filter(oldest.get().rank()::beats)
-                .orElse(oldest.get().rank());
-        return findBeside(key, floor.ordinal(), it -> it.isPut() && floor.beats(it.rank()))
-                        .isPresent()
-                ? OptionalLong.of(oldest.get().revision())
-                : OptionalLong.empty();
-    }
-
     /// Returns the keys of [ScanCursor#remembered], and those that have versions only beside them.
     public KeyCursor remembered(VersionReader sight, KeyRange range) throws IOException {
-        boolean hasAnyBeside = hasAnyBeside();
+        boolean hasAnyBeside = hasAnyBeside() || (isSite() && hasRows(SiteKeys.KEPT_ANY));
         ScanCursor rows = ScanCursor.remembered(set, sight, values, range);
-        return hasAnyBeside ? new RankedCursor(rows, (key, seen) -> seen.isPresent() ? seen : putBeside(key)) : rows;
+        return hasAnyBeside
+                ? new RankedCursor(rows, (key, seen) -> seen.isPresent() ? seen : new TrimReach(this).loser(key))
+                : rows;
     }
 
     /// Whether any key of a range has a row, even if that row only says that the key has ended.

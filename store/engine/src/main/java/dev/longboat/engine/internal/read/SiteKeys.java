@@ -6,9 +6,11 @@ import dev.longboat.api.Keyspace;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Rank;
 import dev.longboat.api.Update;
+import dev.longboat.api.Value;
 import dev.longboat.engine.internal.base.UnreadableException;
 import dev.longboat.engine.internal.lsm.AppliedState;
 import dev.longboat.engine.internal.lsm.TableSet;
+import dev.longboat.rows.UpdateTags;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -31,6 +33,11 @@ import java.util.Optional;
 /// c · key · ordinal u64           versions with this ordinal may be in conflict
 /// l · key                         the lease that a put of the same revision has at its origin
 /// t · key                         the key is to be tidied
+/// n · key · site                  the stamp up to which the writes of a site are settled
+/// o · key · site                  the rank and the author of a site's kept write
+/// p · key · site                  the value of that write
+/// d · key                         versions have been removed while the key was not shared
+/// U                               the keys that are not shared
 /// ```
 ///
 /// Keys that begin with other bytes belong to the room `mesh`. Immutable.
@@ -43,6 +50,12 @@ public record SiteKeys(Key key) {
     public static final KeyRange BESIDE_ANY = KeyRange.prefix(Keyspace.SITES, "k");
     public static final KeyRange CONTESTED_ANY = KeyRange.prefix(Keyspace.SITES, "c");
     public static final KeyRange UNTIDY_ANY = KeyRange.prefix(Keyspace.SITES, "t");
+
+    public static final Key UNSHARED = Key.of(Keyspace.SITES, "U");
+    public static final KeyRange SETTLED_ANY = KeyRange.prefix(Keyspace.SITES, "n");
+    public static final KeyRange KEPT_ANY = KeyRange.prefix(Keyspace.SITES, "o");
+    public static final KeyRange DROPPED_ANY = KeyRange.prefix(Keyspace.SITES, "d");
+    public static final KeyRange LEASES_ANY = KeyRange.prefix(Keyspace.SITES, "l");
 
     /// The kinds that are kept beside a key, by their bytes.
     private static final List<Update.Kind> KINDS = List.of(Update.Kind.PUT, Update.Kind.DELETE, Update.Kind.ERASE);
@@ -60,6 +73,19 @@ public record SiteKeys(Key key) {
 
         Shelf(char tag) {
             this.tag = (byte) tag;
+        }
+    }
+
+    /// What is known of the last write of each site.
+    public enum Register {
+        SETTLED('n'),
+        KEPT('o'),
+        KEPT_VALUE('p');
+
+        private final char tag;
+
+        Register(char tag) {
+            this.tag = tag;
         }
     }
 
@@ -108,6 +134,37 @@ public record SiteKeys(Key key) {
 
     public Key untidy() {
         return Key.ofStored(start('t'));
+    }
+
+    public Key dropped() {
+        return Key.ofStored(start('d'));
+    }
+
+    public Key register(Register register, String site) {
+        return Key.ofStored(join(start(register.tag), site.getBytes(StandardCharsets.US_ASCII)));
+    }
+
+    /// Returns the keys of a register for all sites.
+    public KeyRange registers(Register register) {
+        return KeyRange.ofStored(start(register.tag), join(start(register.tag), new byte[] {Byte.MAX_VALUE}));
+    }
+
+    /// Returns the site that a key of [#register] names.
+    static String siteOf(Key register) {
+        int offset = KEY_OFFSET + owning(register).key().size();
+        return new String(register.stored(), offset, register.stored().length - offset, StandardCharsets.US_ASCII);
+    }
+
+    /// Returns the value of a floor that spares unsettled writes from an ordinal on.
+    public static byte[] floorValue(Rank floor, long sparedFrom) {
+        return join(bytes(floor), u64(sparedFrom));
+    }
+
+    /// Returns the trim that the value of a floor stands for.
+    Update trim(Value floor, String author) {
+        ByteBuffer source = ByteBuffer.wrap(floor.bytes());
+        Update trim = new Update(key, Update.Kind.TRIM, rank(source), author);
+        return source.hasRemaining() ? UpdateTags.sparing(trim, source.getLong()) : trim;
     }
 
     public Key lease() {

@@ -42,6 +42,11 @@ final class Effects {
         (StoredKeys.isOwn(effect.storedKey()) ? onLeases : onKeys).add(effect);
     }
 
+    /// The most bytes that the transaction may take in an entry.
+    long bytesMax() {
+        return bytesMax;
+    }
+
     /// Whether one more effect fits into the entry.
     boolean hasRoomFor(Effect effect) {
         return bytes + EntryCodec.bytesMax(effect) <= bytesMax;

@@ -7,6 +7,7 @@ import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
+import dev.longboat.api.Keyspace;
 import dev.longboat.api.LeaseRights;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
@@ -14,10 +15,12 @@ import dev.longboat.api.OperationResult;
 import dev.longboat.api.Order;
 import dev.longboat.api.Rank;
 import dev.longboat.api.RevisionException;
+import dev.longboat.api.Update;
 import dev.longboat.engine.internal.lsm.CompressedValue;
 import dev.longboat.engine.internal.lsm.Provenance;
 import dev.longboat.engine.internal.lsm.StoredValue;
 import dev.longboat.engine.internal.lsm.UploadedValue;
+import dev.longboat.engine.internal.read.TrimReach;
 import dev.longboat.rows.Author;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.Effect;
@@ -101,6 +104,9 @@ final class Evaluation {
     List<OperationResult> run(List<Proposer.Step> steps) throws IOException {
         List<OperationResult> results = runEach(steps);
         if (!deferred) {
+            if (site != null) {
+                site.finish();
+            }
             leases.finish(own);
         }
         return results;
@@ -132,7 +138,7 @@ final class Evaluation {
             case Operation.Purge purge -> forget(purge.keys(), this::oldestKept);
             case Operation.Erase erase -> erase(erase);
             case Operation.Trim trim ->
-                forget(trim.keys(), key -> view.history().oldestKept(view.applied(), key, trim.keep()));
+                forget(trim.keys(), key -> new TrimReach(view.history()).oldestKept(view.applied(), key, trim.keep()));
             case Operation.TrimBefore trim -> trimBefore(trim);
             case Operation.Grant grant -> new OperationResult.Grant(leases.grant(grant.lease(), grant.ttlMillis()));
             case Operation.Revoke revoke -> revoke(revoke);
@@ -161,6 +167,7 @@ final class Evaluation {
         KeyState before = claim(key);
         Moment at =
                 moment(before.last(), before.last().ordinal() + 1, before.last().removalRevision());
+        replace(key, before, Update.Kind.PUT);
         return new OperationResult.Put(put(key, before, ranked(key, at), put.value(), put.lease()), before.live());
     }
 
@@ -187,7 +194,16 @@ final class Evaluation {
     private void delete(Key key) throws IOException {
         KeyState before = claim(key);
         Moment at = moment(before.last(), before.last().ordinal(), before.last().removalRevision());
+        replace(key, before, Update.Kind.DELETE);
         delete(key, before, ranked(key, at));
+    }
+
+    /// Tells a site that a change which is made here replaces one from elsewhere.
+    private void replace(Key key, KeyState before, Update.Kind by) throws IOException {
+        if (key.isIn(Keyspace.DATA)
+                && view.shownAt(key, before).flatMap(view::provenance).isPresent()) {
+            site().replaced(key, before, by);
+        }
     }
 
     /// Returns the moment of a change unless no rank could name it. A site could not send such a
@@ -275,7 +291,8 @@ final class Evaluation {
         if (trim.revision() >= revision) {
             throw RevisionException.future(trim.revision(), revision - 1);
         }
-        return forget(trim.keys(), key -> view.history().trimmable(view.applied(), key, trim.revision()));
+        return forget(
+                trim.keys(), key -> new TrimReach(view.history()).trimmable(view.applied(), key, trim.revision()));
     }
 
     /// Returns the keys of a range of which a version can be seen, whether they exist or were

@@ -5,11 +5,14 @@ import dev.longboat.api.Lease;
 import dev.longboat.engine.Features;
 import dev.longboat.engine.internal.base.Uptime;
 import dev.longboat.engine.internal.lsm.SegmentPins;
+import dev.longboat.engine.internal.read.SiteKeyHistory;
+import dev.longboat.engine.internal.read.SiteKeys;
 import dev.longboat.rows.Author;
 import dev.longboat.rows.Effect;
 import dev.longboat.rows.EntryCodec;
 import dev.longboat.rows.Stored;
 import dev.longboat.rows.Transacted;
+import dev.longboat.rows.UpdateTags;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -35,7 +38,7 @@ public final class InFlight implements AutoCloseable {
             EntryCodec.HEAD_BYTES + EntryCodec.Extension.HEAD_BYTES_MAX + EntryCodec.HORIZON_BYTES_MAX;
 
     private final long baseRevision;
-    private final long commitTime;
+    private long commitTime;
     private final long index;
     private final OptionalLong uptimeMillis;
     private final long slackMillis;
@@ -107,6 +110,12 @@ public final class InFlight implements AutoCloseable {
 
     public long commitTime() {
         return commitTime;
+    }
+
+    /// Gives the entry a time that may be before that of the last one.
+    void correctTime(long millis) {
+        commitTime = millis;
+        features = features.union(Features.CLOCK_CORRECTIONS);
     }
 
     /// The revision that the store will have when all these transactions are applied.
@@ -227,6 +236,13 @@ public final class InFlight implements AutoCloseable {
             authors.put(evaluation.author().name(), evaluation.author());
         }
         states.putAll(evaluation.changed());
+        KeyState epoch = evaluation.changed().get(SiteKeys.SELF);
+        if (epoch != null
+                && epoch.live()
+                        .filter(it -> SiteKeyHistory.Epoch.of(it).number() >= UpdateTags.TRACKING_EPOCH_MIN)
+                        .isPresent()) {
+            features = features.union(Features.LAST_WRITES);
+        }
         add(evaluation.leases());
         evaluation
                 .uploads()

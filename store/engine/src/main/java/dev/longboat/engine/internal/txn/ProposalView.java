@@ -15,6 +15,7 @@ import dev.longboat.engine.internal.lsm.AppliedState;
 import dev.longboat.engine.internal.lsm.Authors;
 import dev.longboat.engine.internal.lsm.CountedRows;
 import dev.longboat.engine.internal.lsm.Leases;
+import dev.longboat.engine.internal.lsm.Provenance;
 import dev.longboat.engine.internal.lsm.SortedRun;
 import dev.longboat.engine.internal.lsm.TableSet;
 import dev.longboat.engine.internal.lsm.TransactionBudget;
@@ -25,6 +26,7 @@ import dev.longboat.manifest.Past;
 import dev.longboat.rows.Author;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.LeaseRows;
+import dev.longboat.rows.Moment;
 import dev.longboat.rows.Reach;
 import dev.longboat.rows.RowSource;
 import dev.longboat.rows.VersionReader;
@@ -290,6 +292,30 @@ public final class ProposalView {
 
     KeyValue keyValue(Key key, Change.Put put) {
         return values.pair(key.stored(), put);
+    }
+
+    /// Returns where a change comes from, even if it is in flight; empty if it was made here.
+    Optional<Provenance> provenance(Moment at) {
+        if (at.author() != 0 && at.revision() > inFlight.baseRevision()) {
+            for (Author author : inFlight.authors().values()) {
+                if (author.number() == at.author()) {
+                    return Provenance.parse(author.name());
+                }
+            }
+        }
+        return values.provenance(at);
+    }
+
+    /// Returns the moment of the newest put or delete of a key, unless that is a delete beneath a
+    /// removal. A removal waits for its key, so what it has left is applied.
+    Optional<Moment> shownAt(Key key, KeyState state) throws IOException {
+        if (!state.last().isOfRemoval()) {
+            return Optional.of(state.last());
+        }
+        return state.live().isEmpty()
+                ? Optional.empty()
+                : tables.find(key.stored(), state.live().get().version().revision())
+                        .map(Change::at);
     }
 
     /// Returns the author with a name, who may be new.

@@ -15,6 +15,7 @@ import dev.longboat.api.StoreException;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.Update;
 import dev.longboat.api.Value;
+import dev.longboat.engine.internal.lsm.ClockCorrections;
 import dev.longboat.engine.internal.lsm.SegmentPins;
 import dev.longboat.engine.internal.lsm.StoredValue;
 import dev.longboat.engine.internal.lsm.TransactionBudget;
@@ -33,6 +34,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /// Evaluates transactions in order, against the applied state and what is in flight before them. It
@@ -114,6 +116,10 @@ public final class Proposer {
     private Outcome evaluate(Transaction transaction) throws IOException {
         Chosen chosen = choose(transaction, 1);
         InFlight inFlight = view.inFlight();
+        OptionalLong corrected = ClockCorrections.requestedBy(transaction);
+        if (corrected.isPresent() && !inFlight.isEmpty()) {
+            return new Outcome.Deferred(); // Those in flight have been stamped with the wrong time.
+        }
         Evaluation evaluation = new Evaluation(
                 view, view.author(transaction.author()), transaction.leaseRights(), leasesMax, effectBytesMax);
         List<OperationResult> results = evaluation.run(chosen.operations());
@@ -131,6 +137,7 @@ public final class Proposer {
         if (!effects.isEmpty()) {
             pinUploads(evaluation.uploads());
             inFlight.add(evaluation);
+            corrected.ifPresent(inFlight::correctTime);
         }
         Commit commit = new Commit(inFlight.revision(), !effects.isEmpty(), chosen.held(), answered);
         return new Outcome.Evaluated(commit, view.budget().needed());
@@ -208,7 +215,9 @@ public final class Proposer {
         Optional<StoreException> refusal;
         boolean isUrgent = effects.stream().anyMatch(Proposer::isUrgent) || mergesRemoval(transaction);
         if (effects.stream()
-                .anyMatch(effect -> effect.change() instanceof Change.Put && !(isUrgent && isNote(effect)))) {
+                .anyMatch(effect -> effect.change() instanceof Change.Put
+                        && !(isUrgent && isNote(effect))
+                        && !isSettlement(effect))) {
             refusal = space.refusal();
         } else if (isUrgent) {
             refusal = space.refusalOfRemovals(entryBytes);
@@ -225,7 +234,13 @@ public final class Proposer {
     private static boolean isUrgent(Effect effect) {
         return effect.change() instanceof Change.Removal
                 || Arrays.equals(effect.storedKey(), SiteKeys.SELF.stored())
+                || Arrays.equals(effect.storedKey(), SiteKeys.UNSHARED.stored())
                 || Arrays.equals(effect.storedKey(), SiteKeys.DISOWNED.stored());
+    }
+
+    /// A delete needs no room for values, even if it settles the write of another site.
+    private static boolean isSettlement(Effect effect) {
+        return isNote(effect) && SiteKeys.SETTLED_ANY.contains(Key.ofStored(effect.storedKey()));
     }
 
     /// Whether a transaction merges a removal of another site. Even if that removes nothing here,

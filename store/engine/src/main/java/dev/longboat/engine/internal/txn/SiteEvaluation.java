@@ -10,31 +10,85 @@ import dev.longboat.api.Rank;
 import dev.longboat.api.Update;
 import dev.longboat.api.View;
 import dev.longboat.engine.Held;
+import dev.longboat.engine.internal.base.UnreadableException;
 import dev.longboat.engine.internal.read.RewrittenVersion;
 import dev.longboat.engine.internal.read.SiteKeyHistory;
 import dev.longboat.engine.internal.read.SiteKeys;
+import dev.longboat.engine.internal.read.TrimReach;
+import dev.longboat.engine.internal.read.UnsharedKeys;
 import dev.longboat.rows.Moment;
+import dev.longboat.rows.UpdateTags;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// What one transaction does because its store is a site: it merges updates, and writes down each
-/// removal in ranks, which other sites understand (E24). Puts and deletes of the site itself need
-/// nothing of this. Confined to the store-journal thread.
+/// removal in ranks, which other sites understand (E24). Its [LastWriteEvaluation] sees to it
+/// that no unseen write is lost by that. Confined to the store-journal thread.
 final class SiteEvaluation {
-    private static final NewValue NOTHING = NewValue.of(new byte[0]);
+    static final NewValue NOTHING = NewValue.of(new byte[0]);
 
     private final Evaluation evaluation;
     private final ProposalView view;
     private final SiteKeyHistory history;
+    private final LastWriteEvaluation lastWrites;
+
+    /// Null until it is needed. A transaction that merges updates treats all keys as shared.
+    private @Nullable UnsharedKeys unshared;
+
+    /// Some work on the last writes.
+    @FunctionalInterface
+    private interface Tracking {
+        void run() throws IOException;
+    }
 
     SiteEvaluation(Evaluation evaluation, ProposalView view) {
         this.evaluation = evaluation;
         this.view = view;
         this.history = view.history();
+        this.lastWrites = new LastWriteEvaluation(evaluation, view, history);
+    }
+
+    /// Does some work on the last writes, if this epoch keeps them.
+    private void track(Tracking work) throws IOException {
+        try {
+            var _ = UnreadableException.unlessDamaged(() -> {
+                if (history.tracksAt(Long.MAX_VALUE)) {
+                    work.run();
+                }
+                return true;
+            });
+        } catch (UnreadableException e) { // A damaged version must not keep its key from being written.
+            if (!e.isRot()) {
+                throw e;
+            }
+        }
+    }
+
+    /// To be called after the last operation.
+    void finish() throws IOException {
+        lastWrites.finish();
+    }
+
+    private UnsharedKeys unshared() throws IOException {
+        if (unshared == null) {
+            unshared = UnsharedKeys.of(history.newest(SiteKeys.UNSHARED));
+        }
+        return unshared;
+    }
+
+    /// Notes that a put or a delete of this site replaces a row from elsewhere.
+    void replaced(Key key, KeyState before, Update.Kind by) throws IOException {
+        track(() -> {
+            if (by == Update.Kind.PUT || !unshared().contains(key)) {
+                lastWrites.settleTop(key, before, _ -> true);
+            }
+        });
     }
 
     /// Merges an update, and returns whether that has changed anything. It changes nothing if the
@@ -42,7 +96,60 @@ final class SiteEvaluation {
     boolean merge(Operation.Merge merge) throws IOException {
         Update update = merge.update();
         Key key = update.key();
-        KeyState before = evaluation.claim(key);
+        unshared = new UnsharedKeys(List.of());
+        if (UpdateTags.isSettlement(update)) {
+            track(() -> lastWrites.settle(key, update.rank(), true));
+        } else if (UpdateTags.isKept(update)) {
+            track(() -> lastWrites.keep(merge));
+        } else {
+            KeyState before = evaluation.claim(key);
+            Optional<Rank> floor = update.kind() == Update.Kind.TRIM ? history.floor(key) : Optional.empty();
+            boolean isNews = mergeVersion(merge, before);
+            if (!evaluation.isDeferred()) {
+                track(() -> trackMerged(merge, before, floor));
+            }
+            return isNews || lastWrites.changes(update);
+        }
+        return lastWrites.changes(update);
+    }
+
+    /// @param floor that of the key before a trim
+    private void trackMerged(Operation.Merge merge, KeyState before, Optional<Rank> floor) throws IOException {
+        Update update = merge.update();
+        Key key = update.key();
+        KeyState after = evaluation.changed().get(key);
+        switch (update.kind()) {
+            case PUT, DELETE -> {
+                if (after == null || after.last().isOfRemoval()) {
+                    lastWrites.offer(merge, before);
+                } else if (!continuesItsSite(update.rank(), before.last())) {
+                    lastWrites.displace(before, update);
+                }
+            }
+            case ERASE -> lastWrites.settle(key, update.rank(), true);
+            case TRIM -> {
+                lastWrites.displace(before, update);
+                // An earlier release sends back the trims of others without their tags.
+                int order = floor.map(update.rank()::compareTo).orElse(1);
+                if (order > 0 || (order < 0 && update.rank().epoch() == RewrittenVersion.PURGE_EPOCH)) {
+                    lastWrites.settleKept(key, write -> UpdateTags.removesUnseen(update, write));
+                }
+            }
+        }
+    }
+
+    /// Whether a change plainly follows one of the same site, as most do.
+    private boolean continuesItsSite(Rank rank, Moment last) {
+        return !last.isOfRemoval()
+                && rank.stampMs() >= last.stamp()
+                && view.provenance(last)
+                        .filter(from -> from.site().equals(rank.site()))
+                        .isPresent();
+    }
+
+    private boolean mergeVersion(Operation.Merge merge, KeyState before) throws IOException {
+        Update update = merge.update();
+        Key key = update.key();
         Moment last = before.last();
         if (last.ordinal() < merge.afterOrdinal() || !history.isSite()) {
             throw new InvalidRequestException(
@@ -69,7 +176,7 @@ final class SiteEvaluation {
         return switch (update.kind()) {
             case PUT, DELETE -> mergeLate(merge, before);
             case ERASE -> mergeErase(key, update.rank(), last);
-            case TRIM -> mergeTrim(key, update.rank(), last);
+            case TRIM -> mergeTrim(key, update.rank(), UpdateTags.sparedFrom(update), last);
         };
     }
 
@@ -253,14 +360,14 @@ final class SiteEvaluation {
         return true;
     }
 
-    private boolean mergeTrim(Key key, Rank floor, Moment last) throws IOException {
+    private boolean mergeTrim(Key key, Rank floor, long sparedFrom, Moment last) throws IOException {
         Optional<Held> below = rowBelow(key, floor);
         if (below.isPresent()) {
             evaluation.removeUpTo(key, below.get().revision(), evaluation.momentOfRemoval(floor, last));
         } else {
             catchUpWith(key, floor, last);
         }
-        raiseFloor(key, floor);
+        raiseFloor(key, floor, sparedFrom);
         return true;
     }
 
@@ -282,8 +389,17 @@ final class SiteEvaluation {
     ///
     /// @param revision that of the purge
     OptionalLong keptOfEnded(Key key, long revision) throws IOException {
-        if (history.putBeside(key).isEmpty()) {
-            return view.applied().trimmable(key.stored(), revision - 1);
+        if (concerns(key)
+                && unshared().contains(key)
+                && history.topRow(key, View.NEWEST)
+                        .filter(unshared()::isLocalDelete)
+                        .isPresent()) {
+            return OptionalLong.of(revision);
+        }
+        TrimReach reach = new TrimReach(history);
+        if (reach.putBeside(key).isEmpty()) {
+            OptionalLong kept = view.applied().trimmable(key.stored(), revision - 1);
+            return kept.isPresent() ? kept : reach.onlyKeptWrites(key);
         }
         boolean isBetterBeside = history.winnerBeside(key, Long.MAX_VALUE).isPresent();
         return OptionalLong.of(isBetterBeside ? revision : newestRow(key).revision());
@@ -295,9 +411,14 @@ final class SiteEvaluation {
     void trim(Key key, long keptRevision, Moment at) throws IOException {
         if (!concerns(key)) {
             evaluation.removeUpTo(key, keptRevision - 1, at);
+        } else if (unshared().contains(key)) {
+            trimLocally(key, keptRevision, at);
+        } else if (keptRevision == TrimReach.ONLY_KEPT_WRITES) {
+            track(() -> lastWrites.settleKept(key, _ -> true));
         } else if (keptRevision == at.revision() || keepsOnlyARepriseOfADelete(key, keptRevision)) {
             evaluation.removeUpTo(key, at.revision() - 1, at);
-            raiseFloor(key, floorOfPurge(at));
+            raiseFloor(key, floorOfPurge(at), 1);
+            settle(key, _ -> true);
         } else {
             // If the newest row is a reprise, its original stays. It could not compete otherwise.
             Rank kept = rankAt(key, keptRevision);
@@ -307,8 +428,36 @@ final class SiteEvaluation {
                     ? keptRevision - 1
                     : rowBelow(key, original.get()).map(Held::revision).orElse(1L);
             evaluation.removeUpTo(key, last, at);
-            raiseFloor(key, original.orElse(kept));
+            raiseFloor(key, original.orElse(kept), 1);
+            settle(key, original.orElse(kept)::beats);
         }
+    }
+
+    /// Settles what a removal of this site takes. Its other versions are settled already, or their
+    /// sites have written later ones.
+    private void settle(Key key, Predicate<Rank> isTaken) throws IOException {
+        track(() -> {
+            lastWrites.settleTop(key, view.state(key), isTaken);
+            lastWrites.settleKept(key, isTaken);
+        });
+    }
+
+    /// Removes versions of a key that is not shared. It gets no floor, so other sites keep them, and
+    /// can send them again.
+    private void trimLocally(Key key, long keptRevision, Moment at) throws IOException {
+        boolean takesAll = keptRevision == at.revision() || keptRevision == TrimReach.ONLY_KEPT_WRITES;
+        Predicate<Rank> isTaken = takesAll ? _ -> true : rankAt(key, keptRevision)::beats;
+        SiteKeys keys = new SiteKeys(key);
+        evaluation.removeUpTo(key, Math.max(1, keptRevision - 1), at);
+        var _ = history.findBeside(key, Long.MAX_VALUE, held -> {
+            if (held.isPut() && isTaken.test(held.rank())) {
+                evaluation.purge(keys.beside(Update.Kind.PUT, held.rank()));
+            }
+            return false;
+        });
+        keepDelete(key, history.topRow(key, View.NEWEST));
+        track(() -> lastWrites.dropKept(key, isTaken));
+        note(keys.dropped());
     }
 
     /// Such a row cannot be the floor, and values may lie between it and its original.
@@ -333,9 +482,15 @@ final class SiteEvaluation {
         return new Rank(at.ordinal(), at.stamp(), history.ownRank(at).site(), RewrittenVersion.PURGE_EPOCH);
     }
 
-    private void raiseFloor(Key key, Rank floor) throws IOException {
+    /// @param sparedFrom see [UpdateTags#sparedFrom]
+    private void raiseFloor(Key key, Rank floor, long sparedFrom) throws IOException {
         SiteKeys keys = new SiteKeys(key);
-        keep(keys.floor(), NewValue.of(SiteKeys.bytes(floor)));
+        long spared = Math.max(
+                sparedFrom, history.trim(key).map(UpdateTags::sparedFrom).orElse(1L));
+        keep(
+                keys.floor(),
+                NewValue.of(
+                        history.tracksAt(Long.MAX_VALUE) ? SiteKeys.floorValue(floor, spared) : SiteKeys.bytes(floor)));
         keepDelete(
                 key, history.topRow(key, View.NEWEST).filter(top -> top.rank().beats(floor)));
         tidyIfAny(keys, keys.beside());
@@ -353,7 +508,7 @@ final class SiteEvaluation {
         Rank rank = rankAt(key, revision);
         eraseBeside(key, rank);
         keepDelete(key, history.findRow(key, View.NEWEST, row -> row.revision() != revision));
-        if (hides) {
+        if (hides && !unshared().contains(key)) {
             note(new SiteKeys(key).beside(Update.Kind.DELETE, SiteKeyHistory.inPlaceOf(rank)));
         }
     }
@@ -379,7 +534,13 @@ final class SiteEvaluation {
         if (exists(version)) {
             evaluation.purge(version);
         }
-        note(keys.beside(Update.Kind.ERASE, rank));
+        if (unshared().contains(key)) {
+            note(keys.dropped());
+            track(() -> lastWrites.dropKept(key, rank::equals));
+        } else {
+            note(keys.beside(Update.Kind.ERASE, rank));
+            track(() -> lastWrites.settle(key, rank, true));
+        }
         tidyIfAny(keys, keys.shelf(SiteKeys.Shelf.VERSIONS));
         tidyIfAny(keys, keys.shelf(SiteKeys.Shelf.STAMPS)); // Every reprise among the rows is there.
     }
@@ -388,7 +549,11 @@ final class SiteEvaluation {
     /// take the row, and a site that has been away must still learn that the key has ended.
     /// The copy has the author as its value, because the author says what is a reprise.
     private void keepDelete(Key key, Optional<Held> top) throws IOException {
-        if (top.isPresent() && !top.get().isPut() && !isBeside(top.get().update())) {
+        if (top.isEmpty() || top.get().isPut() || unshared().isLocalDelete(top.get())) {
+            return;
+        }
+        track(() -> lastWrites.settle(key, top.get().rank(), false));
+        if (!isBeside(top.get().update())) {
             keep(
                     new SiteKeys(key).beside(Update.Kind.DELETE, top.get().rank()),
                     NewValue.of(top.get().update().author().getBytes(StandardCharsets.UTF_8)));

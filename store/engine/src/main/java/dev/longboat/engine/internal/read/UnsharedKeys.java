@@ -1,0 +1,83 @@
+package dev.longboat.engine.internal.read;
+
+import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.KeyValue;
+import dev.longboat.engine.Held;
+import dev.longboat.rows.RangeSet;
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// The keys that a site does not share, and since when. What it removes of them is removed only
+/// there. Immutable.
+///
+/// ```
+/// for each range: since u64 · length u32 · stored from · length u32 · stored to   (big-endian)
+/// ```
+public record UnsharedKeys(List<Span> spans) {
+    /// Keys that have not been shared after a revision.
+    public record Span(KeyRange keys, long since) {}
+
+    /// Decodes the version of [SiteKeys#UNSHARED]. Without one, all keys are shared.
+    public static UnsharedKeys of(Optional<KeyValue> stored) {
+        ByteBuffer source = ByteBuffer.wrap(stored.map(it -> it.value().bytes()).orElse(new byte[0]));
+        List<Span> spans = new ArrayList<>();
+        while (source.hasRemaining()) {
+            long since = source.getLong();
+            spans.add(new Span(KeyRange.ofStored(bound(source), bound(source)), since));
+        }
+        return new UnsharedKeys(spans);
+    }
+
+    private static byte[] bound(ByteBuffer source) {
+        byte[] bound = new byte[source.getInt()];
+        source.get(bound);
+        return bound;
+    }
+
+    public byte[] encode() {
+        ByteArrayOutputStream target = new ByteArrayOutputStream();
+        for (Span span : spans) {
+            target.writeBytes(SiteKeys.u64(span.since()));
+            for (byte[] bound : List.of(span.keys().storedFrom(), span.keys().storedTo())) {
+                target.writeBytes(
+                        ByteBuffer.allocate(Integer.BYTES).putInt(bound.length).array());
+                target.writeBytes(bound);
+            }
+        }
+        return target.toByteArray();
+    }
+
+    public RangeSet keys() {
+        return new RangeSet(spans.stream().map(Span::keys).toList());
+    }
+
+    public boolean contains(Key key) {
+        return containedAt(key, Long.MAX_VALUE);
+    }
+
+    private boolean containedAt(Key key, long revision) {
+        return spans.stream()
+                .anyMatch(span -> span.since() < revision && span.keys().contains(key));
+    }
+
+    /// Whether a row is a delete that this site has made since it ceased to share the key.
+    public boolean isLocalDelete(Held row) {
+        return !row.isPut()
+                && row.lender().isEmpty()
+                && containedAt(row.update().key(), row.revision());
+    }
+
+    /// Returns what is not shared if these keys are from a revision on.
+    public UnsharedKeys sharing(RangeSet shared, long revision) {
+        List<Span> next = new ArrayList<>();
+        for (Span span : spans) {
+            RangeSet.of(span.keys()).minus(shared).ranges().forEach(left -> next.add(new Span(left, span.since())));
+        }
+        RangeSet.ALL.minus(shared).minus(keys()).ranges().forEach(added -> next.add(new Span(added, revision)));
+        return new UnsharedKeys(next);
+    }
+}
