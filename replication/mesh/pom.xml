@@ -18,6 +18,7 @@
 
   <dependencies>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-engine</artifactId></dependency>
+    <dependency><groupId>dev.longboat</groupId><artifactId>longboat-rows</artifactId></dependency>
     <dependency><groupId>com.hivemq</groupId><artifactId>hivemq-mqtt-client</artifactId></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

@@ -46,6 +46,7 @@ import dev.longboat.cli.verbs.access.WhoamiVerb;
 import dev.longboat.cli.verbs.admin.BackupKeyVerb;
 import dev.longboat.cli.verbs.admin.BackupVerb;
 import dev.longboat.cli.verbs.admin.BackupsVerb;
+import dev.longboat.cli.verbs.admin.ClockVerb;
 import dev.longboat.cli.verbs.admin.ClusterVerb;
 import dev.longboat.cli.verbs.admin.PingVerb;
 import dev.longboat.cli.verbs.admin.RestoreVerb;
@@ -178,6 +179,7 @@ public final class LbClient {
             StatVerb.class,
             ClusterVerb.class,
             SiteVerb.class,
+            ClockVerb.class,
             TopVerb.class,
             SlowVerb.class,
             BackupVerb.class,

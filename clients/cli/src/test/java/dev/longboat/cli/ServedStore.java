@@ -23,6 +23,7 @@ import dev.longboat.grpc.Failure;
 import dev.longboat.grpc.method.GrpcSetup;
 import dev.longboat.grpc.server.AccessService;
 import dev.longboat.grpc.server.AdminService;
+import dev.longboat.grpc.server.ClocksService;
 import dev.longboat.grpc.server.ClusterService;
 import dev.longboat.grpc.server.LongboatService;
 import dev.longboat.grpc.server.SitesService;
@@ -99,6 +100,7 @@ final class ServedStore {
                 .addService(new AccessService(resources))
                 .addService(new ClusterService(resources))
                 .addService(new SitesService(resources))
+                .addService(new ClocksService(resources))
                 .addServices(new EtcdServices(
                                 resources,
                                 store::id,

@@ -60,7 +60,7 @@ final class AccessWire {
         return new Grant(right, keys);
     }
 
-    private static dev.longboat.proto.v1.Grant grant(Grant grant) {
+    static dev.longboat.proto.v1.Grant grant(Grant grant) {
         var wire = dev.longboat.proto.v1.Grant.newBuilder()
                 .setRight(
                         switch (grant.right()) {

@@ -5,7 +5,7 @@ import java.util.List;
 /// Versions of a key that sites wrote without knowing of each other. Immutable.
 ///
 /// @param key        the key
-/// @param ordinal    the ordinal that all these versions have
+/// @param ordinal    that of the winner, and of each loser whose rivals are still in the history
 /// @param rivals     at least two; the winner comes first
 /// @param isReplaced whether the key has been written or deleted since, so that it does not hold
 ///                   the winner
@@ -32,5 +32,10 @@ public record Conflict(Key key, long ordinal, List<Rival> rivals, boolean isRepl
     /// @param author     who wrote it and where, such as `ada (bergen)`
     /// @param beginning  the first 1,024 bytes of the value
     /// @param valueBytes the length of the whole value
-    public record Rival(String site, long stampMs, String author, Value beginning, long valueBytes) {}
+    public record Rival(String site, long stampMs, String author, Value beginning, long valueBytes) {
+        /// Whether this is no version, but the delete or purge that has won.
+        public boolean isDelete() {
+            return author.equals("deleted");
+        }
+    }
 }

@@ -141,6 +141,11 @@ public final class LongboatClient implements AtomicOperations, AutoCloseable {
         return new ClusterCalls(calls);
     }
 
+    /// Returns the calls about the time of commits. They use the same connection.
+    public ClockCalls clock() {
+        return new ClockCalls(calls);
+    }
+
     /// Returns the calls about distant sites and their conflicts. They use the same connection.
     public SiteCalls sites() {
         return new SiteCalls(calls);

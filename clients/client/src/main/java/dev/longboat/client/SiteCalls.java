@@ -2,14 +2,18 @@ package dev.longboat.client;
 
 import dev.longboat.proto.v1.BringBackRequest;
 import dev.longboat.proto.v1.ConflictsRequest;
+import dev.longboat.proto.v1.DescribeKeyRequest;
 import dev.longboat.proto.v1.SiteChange;
 import dev.longboat.proto.v1.SiteChanged;
+import dev.longboat.proto.v1.SiteConfinement;
 import dev.longboat.proto.v1.SiteInvitation;
 import dev.longboat.proto.v1.SiteInviteRequest;
 import dev.longboat.proto.v1.SiteStatusRequest;
 import dev.longboat.proto.v1.SitesGrpc;
 import io.grpc.Status;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /// The calls that tell how a site is in step with others, introduce sites to each other, and show
 /// what several of them wrote at once. Safe for concurrent use.
@@ -52,6 +56,36 @@ public final class SiteCalls {
         return change(SiteChange.newBuilder().setAdd(introduction));
     }
 
+    /// Like [#add(String)], and confines the site: it is sent only what it may read, and nothing
+    /// beyond its grants is accepted from it. They replace its earlier ones. A server of an earlier
+    /// release refuses this.
+    public String add(String introduction, List<Grant> grants) {
+        SiteConfinement.Builder confinement = SiteConfinement.newBuilder().setIntroduction(introduction);
+        grants.forEach(grant -> confinement.addGrants(AccessWire.grant(grant)));
+        return change(SiteChange.newBuilder().setConfine(confinement));
+    }
+
+    /// Returns the terms of the links to the other sites. It needs the right to read all keys.
+    public List<SiteLink> links() {
+        return calls.run(new UnaryCall<>(
+                SitesGrpc.getStatusMethod(), Effect.READ, SiteStatusRequest.getDefaultInstance(), SiteWire::links));
+    }
+
+    /// Tells whether a key is shared, and whether it has a lease at another site. A server of an
+    /// earlier release is taken to say no to both.
+    public KeySharing describe(Key key) {
+        DescribeKeyRequest request =
+                DescribeKeyRequest.newBuilder().setKey(key.wire()).build();
+        return unlessUnknown(
+                new UnaryCall<>(SitesGrpc.getDescribeMethod(), Effect.READ, request, SiteWire::sharing),
+                new KeySharing(false, Optional.empty(), Duration.ZERO));
+    }
+
+    /// Like [#remove], and deletes the keys that have a lease at that site, which would never end.
+    public String retire(String name) {
+        return change(SiteChange.newBuilder().setRetire(name));
+    }
+
     /// Trusts a site no longer, and says in a sentence what has been done. What it wrote stays. It
     /// needs the right `ADMIN` on all keys.
     public String remove(String name) {
@@ -71,13 +105,20 @@ public final class SiteCalls {
 
     private ConflictPage conflicts(ConflictsRequest.Builder keys) {
         ConflictsRequest request = keys.setLimit(CONFLICTS_MAX).build();
+        return unlessUnknown(
+                new UnaryCall<>(SitesGrpc.getConflictsMethod(), Effect.READ, request, SiteWire::page),
+                new ConflictPage(List.of(), false));
+    }
+
+    /// @param ofNoSite stands for the answer of a server that does not have the call
+    private <T> T unlessUnknown(UnaryCall<?, ?, T> call, T ofNoSite) {
         try {
-            return calls.run(new UnaryCall<>(SitesGrpc.getConflictsMethod(), Effect.READ, request, SiteWire::page));
+            return calls.run(call);
         } catch (LongboatException.ServerFault fault) {
             if (Status.fromThrowable(fault).getCode() != Status.Code.UNIMPLEMENTED) {
                 throw fault;
             }
-            return new ConflictPage(List.of(), false); // A server without this call is no site.
+            return ofNoSite;
         }
     }
 

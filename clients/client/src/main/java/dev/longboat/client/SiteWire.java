@@ -1,9 +1,11 @@
 package dev.longboat.client;
 
 import dev.longboat.proto.v1.ConflictsResponse;
+import dev.longboat.proto.v1.KeyDescription;
 import dev.longboat.proto.v1.OtherSite;
 import dev.longboat.proto.v1.Rival;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -47,6 +49,25 @@ final class SiteWire {
                 wire.getWaiting(),
                 Duration.ofMillis(wire.getClockAheadMs()),
                 wire.getShareList());
+    }
+
+    static List<SiteLink> links(dev.longboat.proto.v1.SiteStatus wire) {
+        return wire.getSitesList().stream()
+                .map(it -> new SiteLink(
+                        it.getName(),
+                        Duration.ofMillis(it.getHeartbeatMs()),
+                        AccessWire.grants(it.getGrantedList()),
+                        AccessWire.grants(it.getGrantedHereList()),
+                        it.getRefusedList(),
+                        it.getRefusedThereList()))
+                .toList();
+    }
+
+    static KeySharing sharing(KeyDescription wire) {
+        return new KeySharing(
+                wire.getShared(),
+                Optional.of(wire.getLeaseSite()).filter(site -> !site.isEmpty()),
+                Duration.ofMillis(wire.getLeaseTtlMs()));
     }
 
     static ConflictPage page(ConflictsResponse wire) {

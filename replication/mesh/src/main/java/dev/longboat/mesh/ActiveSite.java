@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// A site while this process speaks for it: a [Mesh] behind a [MessageVerifier], on a
@@ -39,6 +40,7 @@ final class ActiveSite implements AutoCloseable {
     private long trustedMillis = Long.MIN_VALUE;
     private Optional<String> trouble = Optional.empty();
     private long troubleMillis;
+    private Trust trust = Trust.ANYBODY;
 
     /// @param receiver takes the messages that come, which are then to be given to [#take]
     ActiveSite(SiteStore site, SiteOptions options, Keyring keyring, Clock clock, Consumer<byte[]> receiver) {
@@ -49,8 +51,9 @@ final class ActiveSite implements AutoCloseable {
         this.signer = keyring.signer();
         this.verifier = new MessageVerifier(signer.own());
         this.mesh = new Mesh(site, options.share(), new Signing(), clock, MessageLimits.USUAL);
+        trust(List.of(), false); // Nothing is sent before the grants are known.
         this.broker = BrokerConnection.open(
-                options.broker(), options.name(), options.surroundings().clientId(), receiver);
+                options.broker(), options.name(), options.surroundings().clientId(), listening(), receiver);
     }
 
     /// The way of this site's messages to the broker.
@@ -97,18 +100,29 @@ final class ActiveSite implements AutoCloseable {
 
     /// Reads which sites are trusted. The age of the list counts from the end of this, or a slow
     /// folder would be read for each message.
-    private void renewTrust() {
+    void renewTrust() {
         nextTrustMillis = millis() + UpdatePublisher.HEARTBEAT_MILLIS;
         try {
             mesh.forgetRemoved(); // This comes first, so that the gate is shut to all it forgets.
             SiteOptions.Surroundings around = options.surroundings();
-            verifier.trust(
-                    Stream.concat(keyring.introduced().stream(), around.exchange(signer.own()).stream())
-                            .toList(),
-                    around.acceptsAnybody());
+            trust(around.exchange(signer.own()), around.acceptsAnybody());
+            broker.listen(listening());
         } finally {
             trustedMillis = millis();
         }
+    }
+
+    /// @param others sites that count as introduced besides those in the store
+    private void trust(List<Introduction> others, boolean acceptsAnybody) {
+        Keyring.Entries entries = keyring.entries();
+        verifier.trust(
+                Stream.concat(entries.introduced().stream(), others.stream()).toList(), acceptsAnybody);
+        trust = new Trust(verifier.introduced().collect(Collectors.toSet()), entries.confined(), acceptsAnybody);
+        mesh.configure(trust, options.heartbeat().toMillis());
+    }
+
+    private Listening listening() {
+        return Listening.of(options, trust, mesh.needsBroadcasts());
     }
 
     /// Notes why a step or a message has failed. What was left undone is tried again by itself.
@@ -128,7 +142,13 @@ final class ActiveSite implements AutoCloseable {
 
     SiteStatus status() {
         Map<String, PeerStatus> peers = new TreeMap<>();
-        verifier.introduced().forEach(name -> peers.put(name, PeerStatus.unheard(name, mesh.written())));
+        verifier.introduced()
+                .forEach(name -> peers.put(
+                        name,
+                        PeerStatus.unheard(
+                                name,
+                                mesh.written(name),
+                                Optional.ofNullable(trust.confined().get(name)))));
         mesh.peers().forEach(peer -> peers.put(peer.name(), peer));
         return new SiteStatus(
                 true,

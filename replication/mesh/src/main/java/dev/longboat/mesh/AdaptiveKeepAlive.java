@@ -21,14 +21,21 @@ final class AdaptiveKeepAlive {
 
     private int seconds = SECONDS_MIN;
 
+    /// The heartbeat of a quiet site, whose pings would otherwise be most of its traffic.
+    private int quietSeconds;
+
+    void keepQuietFor(long millis) {
+        quietSeconds = Math.toIntExact(millis / 1000);
+    }
+
     /// The keep-alive of MQTT for the next connection.
     int seconds() {
-        return seconds;
+        return Math.max(seconds, quietSeconds);
     }
 
     /// After so long without a message, a connection is given up although it answers pings.
     long deafMillis() {
-        return 2000L * seconds + MARGIN_MILLIS;
+        return 2000L * seconds() + MARGIN_MILLIS;
     }
 
     /// Notes that a connection has ended.

@@ -18,6 +18,7 @@ final class AntiEntropyPull implements AutoCloseable {
     private final MeshContext context;
     private final PeerState peerState;
     private final Share share;
+    private final Agreement agreement;
     private final long number;
     private final Message.Query query;
     private final UpdateMerger merger;
@@ -52,6 +53,7 @@ final class AntiEntropyPull implements AutoCloseable {
         this.context = context;
         this.peerState = peerState;
         this.share = peerState.checkpoint().share();
+        this.agreement = peerState.agreement();
         this.number = number;
         this.query = query;
         this.merger = new UpdateMerger(context, peerState);
@@ -65,18 +67,23 @@ final class AntiEntropyPull implements AutoCloseable {
         Message.Query query = peerState
                 .has()
                 .<Message.Query>map(watermark -> new Message.Follow(watermark.revision()))
-                .orElseGet(() -> new Message.Compare(
-                        digests(context, peerState.comparison().left())));
+                .orElseGet(() -> new Message.Compare(digests(context, peerState)));
         AntiEntropyPull pull = new AntiEntropyPull(context, peerState, number, query);
         pull.ask();
         return pull;
     }
 
-    private static List<RangeDigest> digests(MeshContext context, List<KeyRange> left) {
+    private static List<RangeDigest> digests(MeshContext context, PeerState peerState) {
+        List<KeyRange> left = peerState.comparison().left();
         MessageLimits limits = context.limits();
         return left.isEmpty()
                 ? List.of()
-                : RangeDigest.cut(context.site(), left.getFirst(), limits.digestUpdates(), limits.digestsMax());
+                : RangeDigest.cut(
+                        context.site(),
+                        context.peerStates().outflowTo(peerState.name()),
+                        left.getFirst(),
+                        limits.digestUpdates(),
+                        limits.digestsMax());
     }
 
     PeerState peerState() {
@@ -85,7 +92,7 @@ final class AntiEntropyPull implements AutoCloseable {
 
     /// Whether the sites share other keys than those for which the query was made.
     boolean isOutdated() {
-        return !share.equals(peerState.checkpoint().share());
+        return !share.equals(peerState.checkpoint().share()) || !agreement.carriesTheSame(peerState.agreement());
     }
 
     private void ask() {
@@ -147,6 +154,11 @@ final class AntiEntropyPull implements AutoCloseable {
         return isStuck() && merger.keepsNeededRoom();
     }
 
+    /// Whether a request has just been sent.
+    boolean hasJustAsked() {
+        return context.millis() - askedMillis < ANSWER_MILLIS;
+    }
+
     /// Whether the last page has come so slowly that the next one is no longer.
     boolean isSlow() {
         return isSlow;
@@ -155,7 +167,9 @@ final class AntiEntropyPull implements AutoCloseable {
     /// Whether the next page is overdue. The time that this site has spent itself does not count.
     boolean isStuck() {
         long now = context.millis();
-        return (repeats >= REPEATS_MAX || !peerState.isHeard(now) || peerState.hasYetToTake(askedNumber))
+        return (repeats >= REPEATS_MAX
+                        || !peerState.isHeardWithin(PeerState.SILENCE_MILLIS, now)
+                        || peerState.hasYetToTake(askedNumber))
                 && now - takenMillis >= peerState.pullTimeout().millis();
     }
 

@@ -23,8 +23,11 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -35,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// ```
 /// TOPIC/from/SITE/all       news
-/// TOPIC/from/SITE/to/SITE   requests and pages; to the site itself, an empty echo
+/// TOPIC/from/SITE/to/SITE   requests, pages and direct news; to the site itself, an empty echo
 /// ```
 ///
 /// A fragment has one more level in its topic, and the id of its message as correlation data.
@@ -113,6 +116,14 @@ final class BrokerConnection implements AutoCloseable {
     @GuardedBy("this")
     private long unsteadyMillis;
 
+    /// The channels that the present connection has asked for.
+    @GuardedBy("this")
+    private final Set<Listening.Channel> subscribed = new HashSet<>();
+
+    /// Takes the messages of the present connection.
+    private volatile Consumer<Mqtt5Publish> taking = _ -> {};
+
+    private volatile Listening listening = Listening.USUAL;
     private volatile BrokerOptions options;
     private volatile int payloadBytesMax = PAYLOAD_BYTES_MAX;
     private volatile MqttQos qos = MqttQos.AT_LEAST_ONCE;
@@ -139,7 +150,7 @@ final class BrokerConnection implements AutoCloseable {
 
     /// Begins to connect with the usual client id.
     static BrokerConnection open(BrokerOptions options, String site, Consumer<byte[]> receiver) {
-        return open(options, site, Optional.empty(), receiver);
+        return open(options, site, Optional.empty(), Listening.USUAL, receiver);
     }
 
     /// Begins to connect, and returns at once.
@@ -147,11 +158,52 @@ final class BrokerConnection implements AutoCloseable {
     /// @param clientId empty for `TOPIC/SITE`
     /// @param receiver takes the messages that come, on a thread that must not wait
     static BrokerConnection open(
-            BrokerOptions options, String site, Optional<String> clientId, Consumer<byte[]> receiver) {
+            BrokerOptions options,
+            String site,
+            Optional<String> clientId,
+            Listening listening,
+            Consumer<byte[]> receiver) {
         BrokerConnection broker =
                 new BrokerConnection(options, site, clientId.orElse(options.topic() + "/" + site), receiver);
+        broker.listen(listening);
         var _ = broker.client.connect(broker.greeting());
         return broker;
+    }
+
+    /// Changes what the site hears. A broker that refuses a further channel is still used.
+    synchronized void listen(Listening wanted) {
+        listening = wanted;
+        keepAlive.keepQuietFor(wanted.heartbeatMillis());
+        if (!isConnected) {
+            return;
+        }
+        for (Listening.Channel channel : List.copyOf(subscribed)) {
+            if (!wanted.channels().contains(channel) && subscribed.remove(channel)) {
+                var _ = client.unsubscribeWith()
+                        .reverse(subscription(List.of(channel)))
+                        .send();
+            }
+        }
+        for (Listening.Channel channel : wanted.channels()) {
+            if (subscribed.add(channel)) {
+                var _ = client.subscribe(subscription(List.of(channel)), taking, Runnable::run);
+            }
+        }
+    }
+
+    private Mqtt5Subscribe subscription(List<Listening.Channel> channels) {
+        return Mqtt5Subscribe.builder()
+                .addSubscriptions(channels.stream().flatMap(this::subscriptions))
+                .build();
+    }
+
+    /// Returns the subscription without which a new connection is of no use.
+    private synchronized Mqtt5Subscribe firstSubscription() {
+        List<Listening.Channel> plain =
+                listening.channels().stream().filter(it -> it.dots() == 0).toList();
+        subscribed.clear();
+        subscribed.addAll(plain);
+        return subscription(plain);
     }
 
     /// Takes the certificates and the login for later connections.
@@ -203,11 +255,9 @@ final class BrokerConnection implements AutoCloseable {
         payloadBytesMax = Math.clamp(packetBytesMax - HEADER_BYTES_MAX, PAYLOAD_BYTES_MIN, payloadBytesMax);
         MqttQos qosMax = context.getConnAck().getRestrictions().getMaximumQos();
         qos = qosMax == MqttQos.AT_MOST_ONCE ? qosMax : MqttQos.AT_LEAST_ONCE;
-        Mqtt5Subscribe all = Mqtt5Subscribe.builder()
-                .addSubscriptions(Stream.concat(subscriptions("all", true), subscriptions("to/" + site, false)))
-                .build();
+        Mqtt5Subscribe all = firstSubscription();
         FragmentAssembler fragments = new FragmentAssembler();
-        Consumer<Mqtt5Publish> taking = message -> {
+        taking = message -> {
             if (message.getQos().compareTo(deliveredQos) >= 0) { // Others pass where letters are stuck.
                 hasHeard = true;
             }
@@ -223,6 +273,7 @@ final class BrokerConnection implements AutoCloseable {
                 boolean isLowered = granted.getReasonCodes().contains(Mqtt5SubAckReasonCode.GRANTED_QOS_0);
                 deliveredQos = isLowered ? MqttQos.AT_MOST_ONCE : qos;
                 trouble = Optional.empty();
+                listen(listening);
                 LOGGER.log(System.Logger.Level.INFO, "connected to the broker {0}", options.url());
             } else if (client.getState().isConnected()) {
                 troubled("it refuses the subscription: " + BrokerErrors.reason(failure));
@@ -232,12 +283,12 @@ final class BrokerConnection implements AutoCloseable {
 
     /// Returns one subscription for whole messages and one for fragments. `/#` would not do: some
     /// brokers do not match it with its parent, and others deliver twice where filters overlap.
-    private Stream<Mqtt5Subscription> subscriptions(String receivers, boolean skipsOwn) {
+    private Stream<Mqtt5Subscription> subscriptions(Listening.Channel channel) {
         return Stream.of("", "/+")
                 .map(fragment -> Mqtt5Subscription.builder()
-                        .topicFilter(options.topic() + "/from/+/" + receivers + fragment)
+                        .topicFilter(channel.filter(options.topic(), site) + fragment)
                         .qos(MqttQos.AT_LEAST_ONCE)
-                        .noLocal(skipsOwn)
+                        .noLocal(channel.isBroadcast())
                         .retainHandling(Mqtt5RetainHandling.DO_NOT_SEND)
                         .build());
     }
@@ -302,6 +353,7 @@ final class BrokerConnection implements AutoCloseable {
     /// subscription is refused or not answered ends in the same way. Call it now and then.
     synchronized void watch(long nowMillis) {
         boolean hasLine = client.getState().isConnected();
+        long echoMillis = Math.max(ECHO_MILLIS, listening.heartbeatMillis() * 3 / 2);
         if (!hasLine) {
             unsteadyMillis = nowMillis;
         } else if (nowMillis - unsteadyMillis >= STEADY_MILLIS) {
@@ -313,9 +365,9 @@ final class BrokerConnection implements AutoCloseable {
             hasHeard = false;
             heardMillis = nowMillis;
             awaitsEcho = false;
-        } else if (isConnected && !awaitsEcho && nowMillis - heardMillis >= ECHO_MILLIS) {
+        } else if (isConnected && !awaitsEcho && nowMillis - heardMillis >= echoMillis) {
             awaitsEcho = true;
-            heardMillis = nowMillis - ECHO_MILLIS; // The caller may have been busy for long.
+            heardMillis = nowMillis - echoMillis; // The caller may have been busy for long.
             waiting.addFirst(new FragmentAssembler.Publication(topic(Optional.of(site)), new byte[0]));
             publishWaiting();
         } else if (nowMillis - heardMillis >= keepAlive.deafMillis()) {

@@ -20,8 +20,11 @@ import java.util.stream.IntStream;
 /// Nothing is trusted at this point, so all that it holds is limited. Confined to one thread at a
 /// time.
 final class FragmentAssembler {
+    /// Some brokers deliver the dots of a site's name as slashes.
+    private static final String NAME = "[^/]++(?:/[^/]*+){0,31}";
+
     private static final Pattern FRAGMENT =
-            Pattern.compile("(.*/from/[^/]+/(?:all|to/[^/]+))/(\\d{1,6})-of-(\\d{1,6})");
+            Pattern.compile("(.*/from/" + NAME + "/(?:all|to/" + NAME + "))/(\\d{1,6})-of-(\\d{1,6})");
     private static final int MESSAGE_BYTES_MAX = 4 << 20;
     private static final int BEGUN_MAX = 256;
     private static final int BEGUN_BYTES_MAX = 4 * MESSAGE_BYTES_MAX;

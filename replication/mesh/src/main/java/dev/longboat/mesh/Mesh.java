@@ -26,7 +26,7 @@ final class Mesh implements AutoCloseable {
 
     private final MeshContext context;
     private final PeerStates peerStates;
-    private final UpdatePublisher publisher;
+    private final Publishers publishers;
     private final RollbackDetector rollbackDetector;
     private final Map<Requester, PullCursor> cursors = new LinkedHashMap<>();
 
@@ -48,19 +48,42 @@ final class Mesh implements AutoCloseable {
     Mesh(SiteStore site, Share share, MessageSender sender, Clock clock, MessageLimits limits) {
         this.peerStates = new PeerStates(site, share, this::dropOmissions);
         this.context = new MeshContext(site, share, peerStates, sender, clock, limits, new AtomicLong());
-        this.publisher = new UpdatePublisher(context);
+        this.publishers = new Publishers(context);
         this.rollbackDetector = new RollbackDetector(context);
         this.lastNumber = site.epoch(); // Random, so no loan takes a new pull for an old one.
+        peerStates.recordShare();
+    }
+
+    /// Says whom the site trusts, and which heartbeat it wants. Until then it accepts anybody.
+    void configure(Trust trust, long heartbeatMillis) {
+        trust.introduced().stream()
+                .filter(name -> !peerStates.trust().introduced().contains(name))
+                .forEach(publishers::greet);
+        peerStates.configure(trust, heartbeatMillis);
+        endPulls(AntiEntropyPull::isOutdated, true);
+    }
+
+    /// Whether the site must hear what others send to all.
+    boolean needsBroadcasts() {
+        return peerStates.needsBroadcasts();
     }
 
     /// Takes a message of a site that is trusted. If this throws, the mesh can still be used.
     ///
     /// @throws EpochEndedException after which it cannot
     void take(Envelope envelope) {
+        if (envelope.isHello()) {
+            publishers.greet(envelope.from());
+            return;
+        }
         PeerState peerState = peerStates.of(envelope);
         endPulls(AntiEntropyPull::isOutdated, true);
+        peerStates.recordShare();
+        if (envelope.link().asks()) {
+            publishers.directTo(peerState.name()).ifPresent(UpdatePublisher::answer);
+        }
         if (!peerState.isHeard(context.millis())) {
-            publisher.heartbeatSoon();
+            publishers.to(peerState.name()).ifPresent(UpdatePublisher::heartbeatSoon);
         }
         peerState.heard(envelope, context.millis(), context.clock().wallMillis());
         switch (envelope.message()) {
@@ -88,7 +111,7 @@ final class Mesh implements AutoCloseable {
     /// Gives up what has been read for other sites and not sent. It may leave out updates for which
     /// no watermark vouches any more (ME3).
     private void dropOmissions() {
-        publisher.skip();
+        publishers.dropOmissions();
         cursors.values().forEach(PullCursor::close);
         cursors.clear();
     }
@@ -149,6 +172,7 @@ final class Mesh implements AutoCloseable {
         if (page.outcome() == Message.Outcome.SET_BACK) { // No pull may renew a mark then (ME3).
             endPulls(other -> !other.equals(pull), true);
         }
+        hurry(peerState);
         PeerCheckpoint before = peerState.checkpoint();
         boolean goesOn = false;
         boolean isUseful = false;
@@ -174,6 +198,11 @@ final class Mesh implements AutoCloseable {
                 endPulls(pull::equals, isUseful);
             }
         }
+    }
+
+    /// A pull needs heartbeats to notice a loss, and to confirm its end.
+    private void hurry(PeerState peerState) {
+        publishers.directTo(peerState.name()).ifPresent(UpdatePublisher::hurry);
     }
 
     private boolean isPulling(PeerState peerState) {
@@ -208,6 +237,9 @@ final class Mesh implements AutoCloseable {
 
     private void absorb(PeerState peerState, Envelope push) {
         Message.UpdateBatch batch = PeerState.batch(push);
+        if (!batch.parts().isEmpty()) {
+            publishers.directTo(peerState.name()).ifPresent(UpdatePublisher::answer);
+        }
         try (UpdateMerger merger = new UpdateMerger(context, peerState)) {
             merger.merge(
                     push.at(),
@@ -278,7 +310,8 @@ final class Mesh implements AutoCloseable {
         long now = context.millis();
         if (now >= nextTickMillis) {
             nextTickMillis = now + UpdatePublisher.TICK_MILLIS;
-            publisher.tick();
+            pulls.values().stream().filter(AntiEntropyPull::hasJustAsked).forEach(pull -> hurry(pull.peerState()));
+            publishers.tick();
             endPulls(pull -> pull.isInTheWay() || !pull.repeatIfLost(), false);
             pullIfBehind();
             keepHouse(now);
@@ -296,6 +329,10 @@ final class Mesh implements AutoCloseable {
             if (context.site().hasEnded()) { // These links do not vouch for what has come since.
                 throw EpochEndedException.superseded();
             }
+            if (!context.site().tracks() && SiteStore.mayTrack(context.site().store())) {
+                throw new EpochEndedException(
+                        "all nodes have been upgraded, so the site keeps unseen writes from now on");
+            }
             peerStates.all().stream()
                     .filter(peerState -> peerState.needsMending(now) && !isPulling(peerState))
                     .forEach(PeerState::doubt);
@@ -306,11 +343,17 @@ final class Mesh implements AutoCloseable {
             try {
                 writesWait = !peerStates.trySave();
             } finally { // A store that has no room for the links may get some by tidying.
-                if (!writesWait && context.site().tidy()) {
+                if (!writesWait && !isRefilling() && context.site().tidy()) {
                     nextTidyMillis = now;
                 }
             }
         }
+    }
+
+    /// While dropped keys come back, an old version would get a reprise before the newest has come.
+    private boolean isRefilling() {
+        return pulls.values().stream().anyMatch(pull -> pull.peerState().has().isEmpty() && !pull.isStuck())
+                && context.site().hasDropped();
     }
 
     /// Forgets the sites that somebody has removed. One more message would bring such a site back.
@@ -322,14 +365,14 @@ final class Mesh implements AutoCloseable {
     /// Sends the last push, and saves the peer states, so that the next start asks for nothing
     /// twice.
     void finish() {
-        publisher.sendWaiting();
+        publishers.sendWaiting();
         peerStates.all().forEach(PeerState::rest);
         peerStates.save();
     }
 
-    /// The newest revision that others may still have to get from here.
-    long written() {
-        return publisher.written();
+    /// The newest revision that a site may still have to get from here.
+    long written(String name) {
+        return publishers.written(name);
     }
 
     /// Whether the site waits before it tries again what it could not merge.
@@ -359,9 +402,13 @@ final class Mesh implements AutoCloseable {
                         peerState.isDeaf(),
                         peerState.checkpoint().hasHoles(),
                         peerState.revisionsBehind(),
-                        Math.max(0, publisher.written() - peerState.checkpoint().acknowledged()),
+                        Math.max(
+                                0,
+                                written(peerState.name())
+                                        - peerState.checkpoint().acknowledged()),
                         Duration.ofMillis(peerState.clockAheadMillis()),
-                        peerState.checkpoint().share()))
+                        peerState.checkpoint().share(),
+                        LinkStatus.of(peerState)))
                 .toList();
     }
 

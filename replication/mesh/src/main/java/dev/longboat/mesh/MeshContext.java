@@ -2,6 +2,8 @@ package dev.longboat.mesh;
 
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.SiteStore;
+import dev.longboat.engine.StoreClock;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -29,7 +31,18 @@ record MeshContext(
 
     /// @param revision one at which the store held all updates in the message
     void send(Optional<String> to, long revision, Message message) {
+        send(to, revision, message, false);
+    }
+
+    /// @param asks whether the receiver is to send a heartbeat soon
+    void send(Optional<String> to, long revision, Message message, boolean asks) {
+        LinkReport link = new LinkReport(
+                peerStates.termsFor(to),
+                to.flatMap(peerStates::find).map(it -> it.agreement().refused()).orElse(List.of()),
+                StoreClock.of(site.store()).ahead().toMillis(),
+                asks);
         Watermark at = new Watermark(site.epoch(), revision);
-        sender.send(new Envelope(site.name(), to, at, envelopes.incrementAndGet(), clock.wallMillis(), share, message));
+        sender.send(new Envelope(
+                site.name(), to, at, envelopes.incrementAndGet(), clock.wallMillis(), share, link, message));
     }
 }

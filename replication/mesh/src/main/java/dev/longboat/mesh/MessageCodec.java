@@ -6,7 +6,9 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Rank;
 import dev.longboat.api.Update;
+import dev.longboat.rows.UpdateTags;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
@@ -17,14 +19,15 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.util.ByteArrayBuilder;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Writes messages as JSON, and reads them. `docs/mesh.md` describes every field. A reader ignores
-/// fields that it does not know. Immutable; holds no state.
+/// Writes messages as JSON, and reads them. `docs/formats/sites.md` describes every field. A reader
+/// ignores fields that it does not know. Immutable; holds no state.
 final class MessageCodec {
     private static final int FORMAT = 1;
     private static final String BASE64 = "_base64";
@@ -41,6 +44,7 @@ final class MessageCodec {
             out.writeNumberProperty("number", envelope.number());
             out.writeNumberProperty("time", envelope.wallMillis());
             write(out, envelope.share());
+            LinkCodec.write(out, envelope.link());
             switch (envelope.message()) {
                 case Message.Push push -> write(out, push);
                 case Message.PullRequest request -> write(out, request);
@@ -63,6 +67,7 @@ final class MessageCodec {
                     number(in, "number"),
                     in.required("time").longValue(),
                     new Share(Share.check(prefixes(in))),
+                    LinkCodec.report(in),
                     message(in));
         } catch (JacksonException | InvalidRequestException | ArithmeticException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
@@ -139,31 +144,78 @@ final class MessageCodec {
     }
 
     private static void write(JsonGenerator out, RangeDigest digest) {
-        write(out, "from", digest.keys().first());
-        digest.keys().end().ifPresent(end -> write(out, "before", end));
+        write(out, digest.keys());
         out.writeNumberProperty("count", digest.count()).writeNumberProperty("hash", digest.hash());
     }
 
-    private static RangeDigest digest(JsonNode in) {
+    static void write(JsonGenerator out, KeyRange keys) {
+        write(out, "from", keys.first());
+        keys.end().ifPresent(end -> write(out, "before", end));
+    }
+
+    static KeyRange range(JsonNode in) {
         byte[] from = bytes(in, "from").orElse(new byte[0]);
-        KeyRange keys =
-                bytes(in, "before").map(end -> KeyRange.between(from, end)).orElse(KeyRange.from(from));
-        return new RangeDigest(keys, number(in, "count"), number(in, "hash"));
+        return bytes(in, "before").map(end -> KeyRange.between(from, end)).orElse(KeyRange.from(from));
+    }
+
+    private static RangeDigest digest(JsonNode in) {
+        return new RangeDigest(range(in), number(in, "count"), number(in, "hash"));
     }
 
     private static void write(JsonGenerator out, Message.UpdateBatch batch) {
         out.writeNumberProperty("through", batch.through());
         write(out, "omitted", batch.omitted());
         writeHoles(out, batch.hasHoles());
-        write(out, "updates", batch.parts(), part -> write(out, part));
+        List<UpdatePart> parts = batch.parts();
+        write(
+                out,
+                "updates",
+                parts.stream().filter(it -> !UpdateTags.isNote(it.update())).toList(),
+                part -> write(out, part));
+        List<Integer> notes = IntStream.range(0, parts.size())
+                .filter(i -> UpdateTags.isNote(parts.get(i).update()))
+                .boxed()
+                .toList();
+        if (!notes.isEmpty()) { // They stand apart, where earlier releases and other readers ignore them.
+            write(out, "notes", notes, index -> writeNote(out.writeNumberProperty("index", index), parts.get(index)));
+        }
+    }
+
+    private static void writeNote(JsonGenerator out, UpdatePart note) {
+        if (UpdateTags.isKept(note.update())) {
+            write(out, note);
+            return;
+        }
+        Rank rank = note.update().rank();
+        write(
+                out.writeStringProperty("op", "settle"),
+                "key",
+                note.update().key().bytes());
+        out.writeStringProperty("site", rank.site()).writeNumberProperty("stamp", rank.stampMs());
+        out.writeNumberProperty("revision", note.revision());
+    }
+
+    private static UpdatePart note(JsonNode in) {
+        if (word(in, "op").equals("SETTLE")) {
+            Update settlement = UpdateTags.settlement(
+                    Key.of(bytes(in, "key").orElse(new byte[0])), site(in, "site"), number(in, "stamp"));
+            return new UpdatePart(settlement, number(in, "revision"), new byte[0], 0, 0);
+        }
+        UpdatePart put = part(in);
+        return new UpdatePart(UpdateTags.kept(put.update()), put.revision(), put.bytes(), put.offset(), put.length());
+    }
+
+    /// Returns the updates of a batch, with each note at its index.
+    private static List<UpdatePart> parts(JsonNode in) {
+        List<UpdatePart> parts = new ArrayList<>(list(in, "updates", MessageCodec::part));
+        for (JsonNode note : in.path("notes")) {
+            parts.add(Math.clamp(number(note, "index"), 0, parts.size()), note(note));
+        }
+        return parts;
     }
 
     private static Message.UpdateBatch batch(JsonNode in) {
-        return new Message.UpdateBatch(
-                list(in, "updates", MessageCodec::part),
-                number(in, "through"),
-                watermarks(in, "omitted"),
-                in.has("holes"));
+        return new Message.UpdateBatch(parts(in), number(in, "through"), watermarks(in, "omitted"), in.has("holes"));
     }
 
     private static void writeHoles(JsonGenerator out, boolean hasHoles) {
@@ -185,8 +237,11 @@ final class MessageCodec {
         }
         out.writeNumberProperty("ordinal", rank.ordinal()).writeNumberProperty("stamp", rank.stampMs());
         out.writeStringProperty("site", rank.site()).writeNumberProperty("epoch", rank.epoch());
-        out.writeStringProperty("author", update.author()).writeNumberProperty("revision", part.revision());
+        out.writeStringProperty("author", UpdateTags.author(update)).writeNumberProperty("revision", part.revision());
         update.lease().ifPresent(grant -> write(out, grant));
+        if (update.kind() == Update.Kind.TRIM && UpdateTags.sparedFrom(update) <= rank.ordinal()) {
+            out.writeNumberProperty("spares", UpdateTags.sparedFrom(update));
+        }
     }
 
     private static void write(JsonGenerator out, Operation.Grant grant) {
@@ -198,9 +253,12 @@ final class MessageCodec {
                 Key.of(bytes(in, "key").orElse(new byte[0])),
                 Update.Kind.valueOf(word(in, "op")),
                 new Rank(number(in, "ordinal"), number(in, "stamp"), site(in, "site"), number(in, "epoch")),
-                in.required("author").stringValue(),
+                in.required("author").stringValue().replace('\0', '?'),
                 in.optional("lease")
                         .map(id -> new Operation.Grant(Long.parseLong(id.stringValue()), number(in, "ttl"))));
+        if (update.kind() == Update.Kind.TRIM && in.has("spares")) {
+            update = UpdateTags.sparing(update, number(in, "spares"));
+        }
         byte[] value = bytes(in, "value").orElse(new byte[0]);
         return in.has("length")
                 ? new UpdatePart(update, number(in, "revision"), value, number(in, "offset"), number(in, "length"))
@@ -217,6 +275,7 @@ final class MessageCodec {
             writeHoles(out, checkpoint.hasHoles());
             out.writeNumberProperty("rally", checkpoint.rollbackCounter().count());
             out.writeBooleanProperty("at_rest", checkpoint.rollbackCounter().isAtRest());
+            LinkCodec.write(out, checkpoint.agreement());
         });
     }
 
@@ -233,14 +292,15 @@ final class MessageCodec {
                         in.path("rally").longValue(0),
                         in.path("at_rest").booleanValue(false)
                                 ? RollbackCounter.Phase.AT_REST
-                                : RollbackCounter.Phase.INTERRUPTED));
+                                : RollbackCounter.Phase.INTERRUPTED),
+                LinkCodec.agreement(in));
     }
 
     private static void write(JsonGenerator out, Share share) {
         writeWords(out, "share", share.prefixes());
     }
 
-    private static void writeWords(JsonGenerator out, String name, List<String> words) {
+    static void writeWords(JsonGenerator out, String name, List<String> words) {
         out.writeArrayPropertyStart(name);
         words.forEach(out::writeString);
         out.writeEndArray();
@@ -305,7 +365,7 @@ final class MessageCodec {
                         .map(text -> Base64.getDecoder().decode(text.stringValue())));
     }
 
-    private static <T> void write(JsonGenerator out, String name, List<T> objects, Consumer<T> fields) {
+    static <T> void write(JsonGenerator out, String name, List<T> objects, Consumer<T> fields) {
         out.writeArrayPropertyStart(name);
         for (T object : objects) {
             out.writeStartObject();
@@ -315,11 +375,11 @@ final class MessageCodec {
         out.writeEndArray();
     }
 
-    private static <T> List<T> list(JsonNode in, String name, Function<JsonNode, T> element) {
+    static <T> List<T> list(JsonNode in, String name, Function<JsonNode, T> element) {
         return in.required(name).valueStream().map(element).toList();
     }
 
-    private static long number(JsonNode in, String name) {
+    static long number(JsonNode in, String name) {
         long number = in.required(name).longValue();
         if (number < 0 || number > Rank.NUMBER_MAX) {
             throw new IllegalArgumentException(name + " is out of range: " + number);
@@ -339,7 +399,7 @@ final class MessageCodec {
         return in.required(name).stringValue().toUpperCase(Locale.ROOT);
     }
 
-    private static byte[] object(Consumer<JsonGenerator> fields) {
+    static byte[] object(Consumer<JsonGenerator> fields) {
         try (ByteArrayBuilder bytes = new ByteArrayBuilder()) {
             try (JsonGenerator out = JSON.createGenerator(bytes)) {
                 out.writeStartObject();

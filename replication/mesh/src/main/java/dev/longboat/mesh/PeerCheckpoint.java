@@ -18,31 +18,46 @@ record PeerCheckpoint(
         long since,
         long acknowledged,
         boolean hasHoles,
-        RollbackCounter rollbackCounter) {
+        RollbackCounter rollbackCounter,
+        Agreement agreement) {
     static PeerCheckpoint first(Share share, long revision) {
-        return new PeerCheckpoint(share, Optional.empty(), Optional.empty(), revision, 0, false, RollbackCounter.FIRST);
+        return new PeerCheckpoint(
+                share,
+                Optional.empty(),
+                Optional.empty(),
+                revision,
+                0,
+                false,
+                RollbackCounter.FIRST,
+                Agreement.EARLIER);
     }
 
     PeerCheckpoint having(Optional<Watermark> watermark) {
-        return new PeerCheckpoint(share, watermark, received, since, acknowledged, hasHoles, rollbackCounter);
+        return new PeerCheckpoint(
+                share, watermark, received, since, acknowledged, hasHoles, rollbackCounter, agreement);
     }
 
     PeerCheckpoint receiving(Watermark watermark) {
         Watermark latest = received.map(old -> old.then(watermark)).orElse(watermark);
-        return new PeerCheckpoint(share, has, Optional.of(latest), since, acknowledged, hasHoles, rollbackCounter);
+        return new PeerCheckpoint(
+                share, has, Optional.of(latest), since, acknowledged, hasHoles, rollbackCounter, agreement);
     }
 
     PeerCheckpoint acknowledging(long revision) {
         return new PeerCheckpoint(
-                share, has, received, since, Math.max(acknowledged, revision), hasHoles, rollbackCounter);
+                share, has, received, since, Math.max(acknowledged, revision), hasHoles, rollbackCounter, agreement);
     }
 
     PeerCheckpoint withHoles(boolean holes) {
-        return new PeerCheckpoint(share, has, received, since, acknowledged, holes, rollbackCounter);
+        return new PeerCheckpoint(share, has, received, since, acknowledged, holes, rollbackCounter, agreement);
     }
 
     PeerCheckpoint rallying(RollbackCounter next) {
-        return new PeerCheckpoint(share, has, received, since, acknowledged, hasHoles, next);
+        return new PeerCheckpoint(share, has, received, since, acknowledged, hasHoles, next, agreement);
+    }
+
+    PeerCheckpoint under(Agreement next) {
+        return new PeerCheckpoint(share, has, received, since, acknowledged, hasHoles, rollbackCounter, next);
     }
 
     /// Whether the watermark stands for all that the other site held then. In the middle of a pull

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 
 /// What this site knows of another one. Confined to the thread `mesh`.
 final class PeerState {
-    /// After so long without a message, a site counts as out of reach.
+    /// After so long without a message, a site with the usual heartbeat counts as out of reach.
     static final long SILENCE_MILLIS = 3500;
 
     /// How many bytes of pushes may be held back until the gap before them is closed.
@@ -56,6 +56,12 @@ final class PeerState {
     /// The number of the last message of this site that the other one has taken, if it says so.
     private Optional<Long> ack = Optional.empty();
 
+    /// The newest report of the other site, and the epoch and number of its message.
+    private LinkReport report = LinkReport.EARLIER;
+
+    private long reportEpoch = -1;
+    private long reportNumber;
+
     private long heldBytes;
     private long movedMillis;
     private long clockAheadMillis;
@@ -98,6 +104,32 @@ final class PeerState {
 
     Optional<Watermark> has() {
         return checkpoint.has();
+    }
+
+    Agreement agreement() {
+        return checkpoint.agreement();
+    }
+
+    void agree(Agreement next) {
+        checkpoint = checkpoint.under(next);
+    }
+
+    LinkReport report() {
+        return report;
+    }
+
+    /// Takes the report of a message, unless a later one has overtaken it on another topic.
+    void reported(Envelope envelope) {
+        if (envelope.at().epoch() != reportEpoch || envelope.number() >= reportNumber) {
+            report = envelope.link();
+            reportEpoch = envelope.at().epoch();
+            reportNumber = envelope.number();
+        }
+    }
+
+    /// Returns after how long without a message a site with some heartbeat is out of reach.
+    static long silenceMillis(long heartbeatMillis) {
+        return heartbeatMillis * SILENCE_MILLIS / UpdatePublisher.HEARTBEAT_MILLIS;
     }
 
     void heard(Envelope envelope, long nowMillis, long wallMillis) {
@@ -163,7 +195,8 @@ final class PeerState {
 
     /// Whether the other site goes on talking, and does not hear this one.
     boolean isDeaf() {
-        return heardMillis.orElse(answeredMillis) - answeredMillis >= SILENCE_MILLIS;
+        return heardMillis.orElse(answeredMillis) - answeredMillis
+                >= silenceMillis(agreement().heartbeatMillis());
     }
 
     /// Notes that the other site has the watermark of a revision of this one.
@@ -241,7 +274,9 @@ final class PeerState {
     ///
     /// @param revision the present one of this site
     void restart(Share common, long revision) {
-        checkpoint = PeerCheckpoint.first(common, revision).rallying(rollbackCounter());
+        checkpoint = PeerCheckpoint.first(common, revision)
+                .rallying(rollbackCounter())
+                .under(agreement().refusing(List.of()));
         comparison = Optional.empty();
     }
 
@@ -360,7 +395,11 @@ final class PeerState {
     }
 
     boolean isHeard(long nowMillis) {
-        return heardMillis.isPresent() && nowMillis - heardMillis.getAsLong() < SILENCE_MILLIS;
+        return isHeardWithin(silenceMillis(agreement().heartbeatMillis()), nowMillis);
+    }
+
+    boolean isHeardWithin(long millis, long nowMillis) {
+        return heardMillis.isPresent() && nowMillis - heardMillis.getAsLong() < millis;
     }
 
     long clockAheadMillis() {
@@ -381,6 +420,7 @@ final class PeerState {
     boolean needsSaving() {
         Optional<Watermark> before = saved.flatMap(PeerCheckpoint::has);
         return saved.isEmpty()
+                || !saved.get().agreement().equals(agreement())
                 || saved.get().rollbackCounter().isAtRest() != rollbackCounter().isAtRest()
                 || before.isPresent() != has().isPresent()
                 || (before.isPresent()

@@ -14,6 +14,7 @@ import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
 import dev.longboat.engine.SiteStore;
 import dev.longboat.engine.Snapshot;
+import dev.longboat.rows.RangeSet;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -47,6 +48,11 @@ final class PeerStates {
     private final Runnable restarted;
     private final SortedMap<String, PeerState> byName = new TreeMap<>();
     private Optional<Write> underWay = Optional.empty();
+    private Trust trust = Trust.ANYBODY;
+    private long heartbeatMillis = UpdatePublisher.HEARTBEAT_MILLIS;
+
+    /// The keys that the store is known to take for shared.
+    private Optional<RangeSet> recordedShare = Optional.empty();
 
     /// Doubles with each write that takes longer, or a store that is only slow might never merge.
     private long waitMillis = WAIT_MILLIS;
@@ -81,17 +87,114 @@ final class PeerStates {
         return byName.values();
     }
 
+    Optional<PeerState> find(String name) {
+        return Optional.ofNullable(byName.get(name));
+    }
+
+    Trust trust() {
+        return trust;
+    }
+
+    /// The heartbeat that this site wants.
+    long heartbeatMillis() {
+        return heartbeatMillis;
+    }
+
+    long heartbeatMillisTo(String name) {
+        return find(name).map(it -> it.agreement().heartbeatMillis()).orElse(heartbeatMillis);
+    }
+
+    /// Sets this site's side of all links. Those whose grants change begin anew.
+    void configure(Trust trusted, long wantedHeartbeatMillis) {
+        trust = trusted;
+        heartbeatMillis = wantedHeartbeatMillis;
+        all().stream()
+                .filter(it -> trusted.accepts(it.name()))
+                .forEach(it -> agree(it, it.checkpoint().share(), it.agreement().theirs()));
+    }
+
+    /// See [Publishers].
+    boolean isDirect() {
+        return !trust.confined().isEmpty() || isQuietOrConfined();
+    }
+
+    private boolean isQuietOrConfined() {
+        return heartbeatMillis > UpdatePublisher.HEARTBEAT_MILLIS
+                || all().stream()
+                        .anyMatch(it -> it.agreement().theirs().grants().isPresent());
+    }
+
+    /// Whether a site that this one accepts may send it nothing but broadcasts.
+    boolean needsBroadcasts() {
+        return !isQuietOrConfined()
+                || trust.acceptsAnybody()
+                || all().stream().anyMatch(it -> it.agreement().theirs().level() == LinkTerms.Level.EARLIER);
+    }
+
+    /// @param to empty for all sites
+    LinkTerms termsFor(Optional<String> to) {
+        return new LinkTerms(
+                site.tracks() ? LinkTerms.Level.TRACKING : LinkTerms.Level.UPGRADING,
+                isDirect(),
+                heartbeatMillis,
+                to.map(trust.confined()::get));
+    }
+
+    /// A site that has never been heard is sent no updates. It compares first.
+    Outflow outflowTo(String name) {
+        return find(name)
+                .map(it ->
+                        Outflow.under(it.agreement(), share.and(it.checkpoint().share()), site.name()))
+                .orElseGet(() -> Outflow.toAll(Share.NONE));
+    }
+
+    /// Tells the store which keys are shared: those of the site's share that it may read somewhere.
+    /// If it has dropped keys, its watermarks and those that others have of it claim too much, so
+    /// all sites compare.
+    void recordShare() {
+        RangeSet shared = all().stream()
+                .map(it ->
+                        it.agreement().theirs().grants().map(SiteGrants::read).orElse(RangeSet.ALL))
+                .reduce(RangeSet::union)
+                .orElse(RangeSet.ALL)
+                .intersection(new RangeSet(share.ranges()));
+        if (recordedShare.equals(Optional.of(shared))) {
+            return;
+        }
+        Optional<Operation> change = site.sharing(shared.ranges());
+        if (change.isPresent() && site.hasDropped()) {
+            all().forEach(it -> restart(it, it.checkpoint().share()));
+            saveWith(Transaction.of(change.get(), site.disowning()), Map.of());
+        } else if (change.isPresent()) {
+            saveWith(Transaction.of(change.get()), Map.of());
+        }
+        recordedShare = Optional.of(shared);
+    }
+
     /// Returns the state of the sender of a message. It begins anew if they share other keys now.
     PeerState of(Envelope envelope) {
         Share common = share.and(envelope.share());
         PeerState peerState = byName.computeIfAbsent(
                 envelope.from(),
                 name -> new PeerState(
-                        name, PeerCheckpoint.first(common, site.store().revision()), false));
-        if (!peerState.checkpoint().share().equals(common)) {
+                        name,
+                        PeerCheckpoint.first(common, site.store().revision())
+                                .under(new Agreement(
+                                        termsFor(Optional.of(name)),
+                                        envelope.link().terms(),
+                                        List.of())),
+                        false));
+        peerState.reported(envelope);
+        agree(peerState, common, peerState.report().terms());
+        return peerState;
+    }
+
+    private void agree(PeerState peerState, Share common, LinkTerms theirs) {
+        Agreement before = peerState.agreement();
+        peerState.agree(new Agreement(termsFor(Optional.of(peerState.name())), theirs, before.refused()));
+        if (!peerState.checkpoint().share().equals(common) || !before.carriesTheSame(peerState.agreement())) {
             restart(peerState, common);
         }
-        return peerState;
     }
 
     /// Holds a push back until it can be merged. If all peer states together hold too much, those
@@ -117,7 +220,9 @@ final class PeerStates {
     /// up all its watermarks, and compares with everybody (ME3).
     void setBack(PeerState peerState) {
         restart(peerState, peerState.checkpoint().share());
-        all().forEach(PeerState::doubt);
+        if (!peerState.agreement().isConfined()) { // Nothing is left out for the watermark of such a link.
+            all().forEach(PeerState::doubt);
+        }
         save();
     }
 
@@ -133,7 +238,8 @@ final class PeerStates {
             operations.add(saving(
                     peerState,
                     PeerCheckpoint.first(peerState.checkpoint().share(), revision)
-                            .rallying(peerState.rollbackCounter().interrupted())));
+                            .rallying(peerState.rollbackCounter().interrupted())
+                            .under(peerState.agreement())));
         }
         commit(operations, "");
     }
@@ -176,8 +282,10 @@ final class PeerStates {
     Map<String, Watermark> watermarksFor(PeerState sender) {
         Map<String, Watermark> watermarks = watermarks();
         all().stream()
-                .filter(peerState ->
-                        !peerState.equals(sender) && !peerState.checkpoint().isWhole())
+                .filter(peerState -> !peerState.equals(sender)
+                        && (!peerState.checkpoint().isWhole()
+                                || peerState.agreement().isConfined()
+                                || sender.agreement().isConfined()))
                 .forEach(peerState -> watermarks.remove(peerState.name()));
         return watermarks;
     }
@@ -197,8 +305,7 @@ final class PeerStates {
     /// Returns [PeerCheckpoint#vouchingAfter] for the state of a site; empty if there is no peer
     /// state.
     Optional<Watermark> vouching(String name, long revision) {
-        return Optional.ofNullable(byName.get(name))
-                .flatMap(peerState -> peerState.checkpoint().vouchingAfter(revision));
+        return find(name).flatMap(peerState -> peerState.checkpoint().vouchingAfter(revision));
     }
 
     private void restart(PeerState peerState, Share common) {

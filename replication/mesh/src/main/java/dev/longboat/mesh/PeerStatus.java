@@ -21,11 +21,20 @@ public record PeerStatus(
         OptionalLong behind,
         long waiting,
         Duration clockAhead,
-        Share share) {
+        Share share,
+        LinkStatus link) {
     /// Returns the status of a site that has been introduced, and was never heard.
-    static PeerStatus unheard(String name, long waiting) {
+    static PeerStatus unheard(String name, long waiting, Optional<SiteGrants> granted) {
         return new PeerStatus(
-                name, Optional.empty(), false, false, OptionalLong.empty(), waiting, Duration.ZERO, Share.NONE);
+                name,
+                Optional.empty(),
+                false,
+                false,
+                OptionalLong.empty(),
+                waiting,
+                Duration.ZERO,
+                Share.NONE,
+                LinkStatus.unheard(granted));
     }
 
     /// Says in a word how a site is.
@@ -34,13 +43,14 @@ public record PeerStatus(
         IN_STEP,
         /// They hear each other, and updates are on their way.
         CATCHING_UP,
-        /// For some seconds, it has not been heard or has not heard this site.
+        /// For some heartbeats, it has not been heard or has not heard this site.
         OUT_OF_REACH
     }
 
     public State state() {
         if (isDeaf
-                || silence.filter(it -> it.toMillis() < PeerState.SILENCE_MILLIS)
+                || silence.filter(it -> it.toMillis()
+                                < PeerState.silenceMillis(link.heartbeat().toMillis()))
                         .isEmpty()) {
             return State.OUT_OF_REACH;
         }

@@ -17,6 +17,7 @@ final class PullCursor implements AutoCloseable {
     private final long number;
     private final String requester;
     private final Share share;
+    private final Outflow outflow;
     private Message.PullRequest request;
     private Optional<UpdateBatcher> batcher = Optional.empty();
     private Optional<Message.PullPage> last = Optional.empty();
@@ -29,6 +30,7 @@ final class PullCursor implements AutoCloseable {
         this.number = number;
         this.requester = requester;
         this.share = share;
+        this.outflow = context.peerStates().outflowTo(requester);
         this.request = first;
     }
 
@@ -82,12 +84,15 @@ final class PullCursor implements AutoCloseable {
                 .isPresent()) {
             return end(Message.Outcome.SET_BACK);
         }
+        if (batcher.isEmpty() && predatesGrants()) {
+            return end(Message.Outcome.TOO_OLD);
+        }
         if (batcher.isEmpty() && asksBeyondShare()) {
             return end(Message.Outcome.GIVEN_UP);
         }
         try {
             if (batcher.isEmpty()) {
-                batcher = Optional.of(new UpdateBatcher(context.site(), source(), share, 0));
+                batcher = Optional.of(new UpdateBatcher(context.site(), source(), outflow, 0));
             }
             UpdateBatcher open = batcher.orElseThrow();
             open.oneOf(others + 1);
@@ -109,6 +114,16 @@ final class PullCursor implements AutoCloseable {
         }
     }
 
+    /// An earlier release does not learn that its grants have changed, and would not compare.
+    private boolean predatesGrants() {
+        return request.query() instanceof Message.Follow(long after)
+                && context.peerStates()
+                        .find(requester)
+                        .filter(it -> it.agreement().isConfined()
+                                && after < it.checkpoint().since())
+                        .isPresent();
+    }
+
     /// Keys that are not shared are never sent, but the number of pages would tell where they are.
     /// A requester that only has an older share in mind learns the present one from the answer.
     private boolean asksBeyondShare() {
@@ -119,8 +134,10 @@ final class PullCursor implements AutoCloseable {
 
     private UpdateSource source() {
         return switch (request.query()) {
-            case Message.Follow(long after) -> new UpdateSource.Following(context.site(), after, this::omission);
-            case Message.Compare(List<RangeDigest> digests) -> new UpdateSource.Differing(context.site(), digests);
+            case Message.Follow(long after) ->
+                new UpdateSource.Following(context.site(), after, outflow, this::omission);
+            case Message.Compare(List<RangeDigest> digests) ->
+                new UpdateSource.Differing(context.site(), outflow, digests);
         };
     }
 

@@ -6,7 +6,6 @@ import dev.longboat.api.Rank;
 import dev.longboat.api.Update;
 import dev.longboat.engine.Held;
 import dev.longboat.engine.SiteStore;
-import dev.longboat.engine.UpdateScan;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -21,12 +20,12 @@ record RangeDigest(KeyRange keys, long count, long hash) {
     /// Cuts the beginning of a range into pieces, and returns their digests.
     ///
     /// @param updatesEach a piece ends with the key at which it has so many updates
-    static List<RangeDigest> cut(SiteStore site, KeyRange range, int updatesEach, int piecesMax) {
+    static List<RangeDigest> cut(SiteStore site, Outflow outflow, KeyRange range, int updatesEach, int piecesMax) {
         List<RangeDigest> digests = new ArrayList<>();
         RangeDigest piece = new RangeDigest(range, 0, 0);
         byte[] last = range.storedFrom();
         long keyBytes = 0;
-        try (UpdateScan scan = site.scan(range)) {
+        try (Outflow.Scan scan = outflow.scan(site, range)) {
             for (Optional<Held> next = scan.next(); next.isPresent(); next = scan.next()) {
                 byte[] key = next.get().update().key().stored();
                 if (piece.count >= updatesEach && !Arrays.equals(key, last)) {
@@ -47,9 +46,9 @@ record RangeDigest(KeyRange keys, long count, long hash) {
     }
 
     /// Whether a site holds the same updates of these keys.
-    boolean isTrueOf(SiteStore site) {
+    boolean isTrueOf(SiteStore site, Outflow outflow) {
         RangeDigest own = new RangeDigest(keys, 0, 0);
-        try (UpdateScan scan = site.scan(keys)) {
+        try (Outflow.Scan scan = outflow.scan(site, keys)) {
             for (Optional<Held> next = scan.next(); next.isPresent() && own.count <= count; next = scan.next()) {
                 own = own.with(next.get().update());
             }

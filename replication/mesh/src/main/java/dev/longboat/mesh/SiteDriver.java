@@ -13,6 +13,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// Keeps a store in step with other sites, on the thread `mesh`. The store never waits for it.
@@ -45,6 +46,9 @@ public final class SiteDriver implements AutoCloseable {
     private volatile SiteStatus status = SiteStatus.SILENT;
     private volatile long activeNanos = clock.monotonicNanos();
     private volatile boolean isClosing;
+
+    /// Whether grants may have changed, which must count before the next write is pushed.
+    private final AtomicBoolean hasNewTrust = new AtomicBoolean();
 
     /// The epoch of a start that has failed. The next try takes it, so that tries do not fill the
     /// disk. Confined to the thread `mesh` once that runs.
@@ -155,6 +159,9 @@ public final class SiteDriver implements AutoCloseable {
     private void work(ActiveSite activeSite) throws InterruptedException {
         try {
             long begunNanos = clock.monotonicNanos();
+            if (hasNewTrust.getAndSet(false)) {
+                activeSite.renewTrust();
+            }
             long idleMillis = activeSite.step();
             long endNanos = 2 * clock.monotonicNanos() - begunNanos;
             Optional<byte[]> envelope = await(idleMillis);
@@ -188,10 +195,29 @@ public final class SiteDriver implements AutoCloseable {
     /// @return whether this has replaced another key of that site
     /// @throws IllegalArgumentException when it has the name of this one
     public boolean add(Introduction other) {
+        return add(other, Optional.empty());
+    }
+
+    /// Trusts another site, and confines it to some grants, which replace any earlier ones.
+    ///
+    /// @param grants empty to leave them as they are
+    /// @throws IllegalArgumentException also when a node of the cluster would ignore the grants
+    public boolean add(Introduction other, Optional<SiteGrants> grants) {
+        if (grants.isPresent() && !SiteStore.hasTracked(keyring.store())) {
+            throw new IllegalArgumentException(
+                    "a site can be confined once all nodes of this cluster are upgraded and have been started");
+        }
         if (other.site().equals(options.name())) {
             throw new IllegalArgumentException(other.site() + " is this site itself; introduce it to the others");
         }
-        return keyring.add(other);
+        boolean hasReplaced = keyring.add(other, grants);
+        hasNewTrust.set(true);
+        return hasReplaced;
+    }
+
+    /// Whether this site confines another one.
+    public boolean confines(String site) {
+        return keyring.entries().confined().containsKey(site);
     }
 
     /// Trusts a site no longer, and stops waiting for it. What it has written stays.

@@ -1,17 +1,39 @@
 package dev.longboat.mesh;
 
 import dev.longboat.api.Rank;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /// Says which site a store is, and how it reaches the others. Immutable.
 ///
+/// @param heartbeat how long its links are silent when they are idle
 /// @param surroundings what the site asks its program from time to time
-public record SiteOptions(String name, Share share, BrokerOptions broker, Surroundings surroundings) {
+public record SiteOptions(
+        String name, Share share, BrokerOptions broker, Duration heartbeat, Surroundings surroundings) {
+    public static final Duration HEARTBEAT_USUAL = Duration.ofMillis(UpdatePublisher.HEARTBEAT_MILLIS);
+    static final Duration HEARTBEAT_MAX = Duration.ofHours(1);
+
     /// @throws IllegalArgumentException when no site may have this name or this share
     public SiteOptions {
         Rank.checkSite(name);
         Share.check(share.prefixes());
+        checkHeartbeat(heartbeat);
+    }
+
+    /// Makes the options of a site with the usual heartbeat.
+    public SiteOptions(String name, Share share, BrokerOptions broker, Surroundings surroundings) {
+        this(name, share, broker, HEARTBEAT_USUAL, surroundings);
+    }
+
+    /// Returns a heartbeat if a site may have it.
+    ///
+    /// @throws IllegalArgumentException when it may not
+    public static Duration checkHeartbeat(Duration heartbeat) {
+        if (heartbeat.compareTo(HEARTBEAT_USUAL) < 0 || heartbeat.compareTo(HEARTBEAT_MAX) > 0) {
+            throw new IllegalArgumentException("a heartbeat is a time from 1s to 1h, such as 1m");
+        }
+        return heartbeat;
     }
 
     /// The program around a site. The thread `mesh` calls it.

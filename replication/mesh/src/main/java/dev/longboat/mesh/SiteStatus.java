@@ -108,12 +108,28 @@ public record SiteStatus(
     private String remarks() {
         return damage.map(what -> " The file " + what + ".").orElse("")
                 + peers.stream().map(SiteStatus::remark).collect(Collectors.joining())
+                + peers.stream().map(peer -> peer.link().remarks(peer.name())).collect(Collectors.joining())
+                + upgrades()
                 + (strangers.isEmpty() ? "" : " A stranger on the topic is ignored.");
+    }
+
+    private String upgrades() {
+        List<String> names = peers.stream()
+                .filter(peer -> peer.link().awaitsUpgrade())
+                .map(PeerStatus::name)
+                .toList();
+        return names.isEmpty()
+                ? ""
+                : " These guarantees wait for the upgrade of " + String.join(", ", names)
+                        + ": that unseen writes outlive a shorter history, that removals of unshared keys stay local, and that its link is quiet and private.";
     }
 
     private static String remark(PeerStatus peer) {
         if (peer.isDeaf()) {
             return " " + peer.name() + " does not take this site's messages; introduce this site there.";
+        } else if (peer.silence().isEmpty() && peer.name().contains(".")) {
+            return " If " + peer.name()
+                    + " runs, the broker may split topics at the dot in its name; its rules must allow that.";
         } else if (peer.hasHoles()) {
             return " Some updates of " + peer.name() + " are left out, because a file is damaged there or here.";
         } else if (peer.silence().isPresent() && peer.share().prefixes().isEmpty()) {

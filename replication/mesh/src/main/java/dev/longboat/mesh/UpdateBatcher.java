@@ -1,7 +1,6 @@
 package dev.longboat.mesh;
 
 import dev.longboat.api.CorruptionException;
-import dev.longboat.api.Key;
 import dev.longboat.api.Value;
 import dev.longboat.engine.Held;
 import dev.longboat.engine.SiteStore;
@@ -15,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 
 /// Cuts the updates of an [UpdateSource] into batches. A batch may be allowed to grow until a
 /// revision ends. Long values go in parts, so memory does not grow with them. Confined to the
@@ -29,7 +27,7 @@ final class UpdateBatcher implements AutoCloseable {
 
     private final SiteStore site;
     private final UpdateSource source;
-    private final Predicate<Key> isShared;
+    private final Outflow outflow;
     private final int overhangBytesMax;
     private final Deque<Held> waiting = new ArrayDeque<>();
     private final Map<String, Watermark> omitted = new TreeMap<>();
@@ -41,10 +39,10 @@ final class UpdateBatcher implements AutoCloseable {
     private long offset;
 
     /// @param overhangBytesMax by how much a batch may grow to end with a revision
-    UpdateBatcher(SiteStore site, UpdateSource source, Share share, int overhangBytesMax) {
+    UpdateBatcher(SiteStore site, UpdateSource source, Outflow outflow, int overhangBytesMax) {
         this.site = site;
         this.source = source;
-        this.isShared = share.keys();
+        this.outflow = outflow;
         this.overhangBytesMax = overhangBytesMax;
     }
 
@@ -94,7 +92,7 @@ final class UpdateBatcher implements AutoCloseable {
         int calls = 0;
         do {
             for (Held held : source.next(omitted)) {
-                if (isShared.test(held.update().key())) {
+                if (outflow.sends(held.update())) {
                     waiting.add(held);
                 }
             }

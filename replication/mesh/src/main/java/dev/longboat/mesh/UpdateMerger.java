@@ -14,6 +14,7 @@ import dev.longboat.engine.Sequence;
 import dev.longboat.engine.SiteStore;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.Upload;
+import dev.longboat.rows.UpdateTags;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -40,6 +41,7 @@ final class UpdateMerger implements AutoCloseable {
     private final Store store;
     private final PeerState peerState;
     private final Predicate<Key> isShared;
+    private final Admission admission;
 
     /// The uploads that have not been committed. The last may still lack parts.
     private final Deque<Upload> uploads = new ArrayDeque<>();
@@ -51,6 +53,7 @@ final class UpdateMerger implements AutoCloseable {
         this.context = context;
         this.store = context.site().store();
         this.peerState = peerState;
+        this.admission = new Admission(context.site(), peerState);
         this.isShared = context.share().keys();
     }
 
@@ -168,7 +171,8 @@ final class UpdateMerger implements AutoCloseable {
         UpdatePart first = null;
         for (UpdatePart part : parts) {
             Key key = part.update().key();
-            Optional<NewValue> value = isShared.test(key) ? valueOf(part) : Optional.empty();
+            Optional<NewValue> value =
+                    isShared.test(key) && admission.admits(part.update()) ? valueOf(part) : Optional.empty();
             if (value.isEmpty()) {
                 continue;
             }
@@ -177,7 +181,9 @@ final class UpdateMerger implements AutoCloseable {
             }
             first = first == null || together.isEmpty() || isRemoval(first.update()) ? part : first;
             together.put(key, new Operation.Merge(part.update(), value.get(), ordinals.getOrDefault(key, 0L)));
-            ordinals.put(key, part.update().rank().ordinal());
+            if (!UpdateTags.isNote(part.update())) {
+                ordinals.put(key, part.update().rank().ordinal());
+            }
         }
         if (first != null) {
             transactions.add(transaction(first, together));
@@ -196,7 +202,7 @@ final class UpdateMerger implements AutoCloseable {
                 && one.rank().site().equals(other.rank().site());
         return part.revision() == first.revision()
                 && (isOfSameEpoch || isRemoval(one) || isRemoval(other))
-                && one.author().equals(other.author())
+                && UpdateTags.author(one).equals(UpdateTags.author(other))
                 && !together.containsKey(one.key())
                 && together.size() < UPDATES_TOGETHER_MAX;
     }

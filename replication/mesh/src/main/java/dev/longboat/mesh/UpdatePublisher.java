@@ -7,15 +7,18 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
-/// Pushes what this site writes to all sites, as a best-effort broadcast. It waits for nobody and
-/// repeats nothing: when the connection is down or full, it skips ahead, and the others pull what
-/// they have missed (ME1). Confined to the thread `mesh`.
+/// Pushes what this site writes to all sites, or all that it gets to one of them. It waits for
+/// nobody and repeats nothing: when the connection is down or full, it skips ahead, and the others
+/// pull what they have missed (ME1). Confined to the thread `mesh`.
 final class UpdatePublisher {
     /// How often the site looks for updates to send.
     static final long TICK_MILLIS = 100;
 
-    /// After how long a push goes out even without updates.
+    /// After how long a push goes out even without updates, unless the link is quiet.
     static final long HEARTBEAT_MILLIS = 1000;
+
+    /// For how long a quiet link has the usual heartbeat after a start, an outage or a request.
+    static final long HURRY_MILLIS = 5000;
 
     /// The longest time for which a busy site gathers its updates.
     static final long GATHER_MILLIS_MAX = 500;
@@ -26,6 +29,8 @@ final class UpdatePublisher {
     private static final int MESSAGES_AT_ONCE = 64;
 
     private final MeshContext context;
+    private final Optional<String> to;
+    private final Outflow outflow;
     private UpdateBatcher batcher;
 
     /// The revision with which the last push ended.
@@ -37,7 +42,13 @@ final class UpdatePublisher {
     /// The newest revision that has been told or skipped, and that others need.
     private long written;
 
-    private long nextHeartbeatMillis = Long.MIN_VALUE;
+    /// When the last push was sent; empty if the next one is due at once.
+    private OptionalLong pushedMillis = OptionalLong.empty();
+
+    /// Until when the other site is asked to answer each push.
+    private long hurryEndMillis;
+
+    private boolean owesAnswer;
 
     /// When the updates that waited were last sent.
     private long sentMillis;
@@ -45,18 +56,27 @@ final class UpdatePublisher {
     /// Until when updates are gathered; empty unless the site is busy.
     private OptionalLong gatherEndMillis = OptionalLong.empty();
 
-    UpdatePublisher(MeshContext context) {
+    /// @param to empty for all sites
+    UpdatePublisher(MeshContext context, Optional<String> to, Outflow outflow, long after) {
+        this.to = to;
+        this.outflow = outflow;
         this.context = context;
-        this.told = context.site().begun();
+        this.told = after;
         this.written = told;
         this.batcher = following(told);
         this.sentMillis = context.millis();
+        hurry();
     }
 
     private UpdateBatcher following(long after) {
-        UpdateSource source = new UpdateSource.Following(context.site(), after, context.peerStates()::vouching);
+        UpdateSource source = new UpdateSource.Following(
+                context.site(),
+                after,
+                outflow,
+                (lender, revision) ->
+                        context.peerStates().vouching(lender, revision).filter(_ -> isReceiver(lender)));
         return new UpdateBatcher(
-                context.site(), source, context.share(), context.limits().pushBytes());
+                context.site(), source, outflow, context.limits().pushBytes());
     }
 
     /// Returns the newest revision that others may still have to get from here. What is being
@@ -67,7 +87,26 @@ final class UpdatePublisher {
 
     /// Makes the next push go out even without updates.
     void heartbeatSoon() {
-        nextHeartbeatMillis = Long.MIN_VALUE;
+        pushedMillis = OptionalLong.empty();
+    }
+
+    /// Makes a push go out within a second, even on a quiet link.
+    void answer() {
+        owesAnswer = true;
+    }
+
+    /// Lets both ends of a quiet link send a push each second for a while, so that what has been
+    /// lost is noticed soon.
+    void hurry() {
+        hurryEndMillis = context.millis() + HURRY_MILLIS;
+    }
+
+    private boolean isHeartbeatDue() {
+        long now = context.millis();
+        long pause = to.isEmpty() || owesAnswer || now < hurryEndMillis
+                ? HEARTBEAT_MILLIS
+                : context.peerStates().heartbeatMillisTo(to.get());
+        return pushedMillis.isEmpty() || now - pushedMillis.getAsLong() >= pause;
     }
 
     /// Sends the updates that wait, unless more are being gathered.
@@ -98,6 +137,7 @@ final class UpdatePublisher {
         boolean hasMore = true;
         for (int envelopes = 0; hasMore && envelopes < MESSAGES_AT_ONCE; envelopes++) {
             if (!context.sender().isOpen()) {
+                hurry();
                 skip();
                 break;
             }
@@ -126,7 +166,7 @@ final class UpdatePublisher {
         if (!parts.isEmpty()) {
             written = parts.getLast().revision();
         }
-        if (!parts.isEmpty() || context.millis() >= nextHeartbeatMillis) {
+        if (!parts.isEmpty() || isHeartbeatDue()) {
             send(parts, batch.through());
         }
         return !batcher.isDrained();
@@ -140,18 +180,32 @@ final class UpdatePublisher {
         Message.UpdateBatch batch = new Message.UpdateBatch(parts, through, new TreeMap<>(omitted), false);
         PeerStates peerStates = context.peerStates();
         context.send(
-                Optional.empty(),
+                to,
                 batcher.end().orElseGet(context.site().store()::revision),
                 new Message.Push(
                         told,
                         batch,
-                        peerStates.watermarks(),
-                        peerStates.heard(context.millis()),
-                        peerStates.rollbackCounts(),
-                        peerStates.acks()));
+                        ofReceiver(peerStates.watermarks()),
+                        peerStates.heard(context.millis()).stream()
+                                .filter(this::isReceiver)
+                                .toList(),
+                        ofReceiver(peerStates.rollbackCounts()),
+                        ofReceiver(peerStates.acks())),
+                to.isPresent() && context.millis() < hurryEndMillis);
         omitted.clear();
         told = through;
-        nextHeartbeatMillis = context.millis() + HEARTBEAT_MILLIS;
+        pushedMillis = OptionalLong.of(context.millis());
+        owesAnswer = false;
+    }
+
+    private boolean isReceiver(String site) {
+        return to.orElse(site).equals(site);
+    }
+
+    /// A push to one site names no other, so its length does not grow with their number.
+    private <T> Map<String, T> ofReceiver(Map<String, T> bySite) {
+        bySite.keySet().removeIf(site -> !isReceiver(site));
+        return bySite;
     }
 
     /// Goes on at the present revision, and leaves what has not been told to the pulls of others.

@@ -3,7 +3,6 @@ package dev.longboat.mesh;
 import dev.longboat.engine.Held;
 import dev.longboat.engine.SiteStore;
 import dev.longboat.engine.UpdateFeed;
-import dev.longboat.engine.UpdateScan;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -50,8 +49,9 @@ sealed interface UpdateSource extends AutoCloseable {
             Optional<Watermark> of(String responder, long after);
         }
 
-        Following(SiteStore site, long after, Omission omission) {
+        Following(SiteStore site, long after, Outflow outflow, Omission omission) {
             this.feed = site.follow(after);
+            feed.narrowTo(outflow.keys()::contains);
             this.omission = omission;
             this.last = new UpdateFeed.Batch(List.of(), after, Long.MAX_VALUE);
         }
@@ -86,10 +86,12 @@ sealed interface UpdateSource extends AutoCloseable {
     final class Differing implements UpdateSource {
         private final SiteStore site;
         private final Deque<RangeDigest> digests;
+        private final Outflow outflow;
         private final long begun;
-        private Optional<UpdateScan> scan = Optional.empty();
+        private Optional<Outflow.Scan> scan = Optional.empty();
 
-        Differing(SiteStore site, List<RangeDigest> digests) {
+        Differing(SiteStore site, Outflow outflow, List<RangeDigest> digests) {
+            this.outflow = outflow;
             this.site = site;
             this.digests = new ArrayDeque<>(digests);
             this.begun = site.store().revision();
@@ -100,9 +102,9 @@ sealed interface UpdateSource extends AutoCloseable {
             while (!isDrained()) {
                 if (scan.isEmpty()) {
                     RangeDigest theirs = digests.removeFirst();
-                    scan = theirs.isTrueOf(site) ? scan : Optional.of(site.scan(theirs.keys()));
+                    scan = theirs.isTrueOf(site, outflow) ? scan : Optional.of(outflow.scan(site, theirs.keys()));
                 }
-                Optional<Held> next = scan.flatMap(UpdateScan::next);
+                Optional<Held> next = scan.flatMap(Outflow.Scan::next);
                 if (next.isPresent()) {
                     return List.of(next.get());
                 }
@@ -123,12 +125,12 @@ sealed interface UpdateSource extends AutoCloseable {
 
         @Override
         public boolean isInTheWay() {
-            return scan.filter(UpdateScan::isInTheWay).isPresent();
+            return scan.filter(Outflow.Scan::isInTheWay).isPresent();
         }
 
         @Override
         public void close() {
-            scan.ifPresent(UpdateScan::close);
+            scan.ifPresent(Outflow.Scan::close);
             scan = Optional.empty();
         }
     }

@@ -66,7 +66,7 @@ final class BusySiteTest implements MessageSender {
         becomeBusy();
         put(1);
         tick();
-        assertThat(mesh.written()).isEqualTo(store.revision());
+        assertThat(mesh.written("oslo")).isEqualTo(store.revision());
     }
 
     @Test

@@ -4,6 +4,7 @@ import dev.longboat.api.Key;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +28,16 @@ final class Ledger {
 
     private final Set<Key> erasedKeys = new HashSet<>();
 
+    /// The last put of each key that each site has acknowledged.
+    private final Map<List<Object>, Written> lastWrites = new LinkedHashMap<>();
+
+    /// The keys and values that somebody has had before their eyes when they replaced or removed
+    /// them.
+    private final Set<List<Object>> settled = new HashSet<>();
+
+    /// The sites whose stamps may have gone back, because they have lost their disks.
+    private final Set<String> restored = new HashSet<>();
+
     /// A put or a delete.
     ///
     /// @param value empty for a delete
@@ -45,6 +56,35 @@ final class Ledger {
 
     void wrote(Written change) {
         written.add(change);
+        lastWrites.put(List.of(change.site(), change.key()), change);
+    }
+
+    /// Notes that a site is about to change a key, so that its last write may soon be another.
+    void mayWrite(String site, Key key) {
+        lastWrites.remove(List.of(site, key));
+    }
+
+    /// Takes back the promises of a site for a key, because it drops what it may never have sent.
+    void mayDrop(String site, Key key) {
+        mayWrite(site, key);
+        written.removeIf(it -> it.site().equals(site) && it.key().equals(key));
+    }
+
+    void maySettle(Key key, String value) {
+        settled.add(List.of(key, value));
+    }
+
+    /// Checks that the last put of each site is shown, unless somebody who saw it has settled it.
+    ///
+    /// @param shown the value of a key at some site, and those of its conflicts
+    void checkLastWrites(Key key, Set<String> shown) {
+        for (Written last : lastWrites.values()) {
+            last.value()
+                    .filter(_ -> last.key().equals(key) && !restored.contains(last.site()))
+                    .filter(value -> !erased.contains(value) && !settled.contains(List.of(key, value)))
+                    .ifPresent(value -> world.require(
+                            shown.contains(value), () -> last + " is neither the value nor in a conflict: " + shown));
+        }
     }
 
     void mayTrim(Key key, long ordinal) {
@@ -62,6 +102,7 @@ final class Ledger {
 
     /// Takes back all promises of a site, because its disk is lost.
     void lost(String site) {
+        restored.add(site);
         written.removeIf(it -> it.site().equals(site));
         removed.removeIf(it -> it.site().equals(site));
     }

@@ -19,8 +19,8 @@ final class OtherBrokersTest {
 
     private final Semaphore heard = new Semaphore(0);
     private final ScriptedBroker played = new ScriptedBroker();
-    private final BrokerConnection oslo =
-            BrokerConnection.open(played.options(), "oslo", Optional.of("oslo1"), _ -> heard.release());
+    private final BrokerConnection oslo = BrokerConnection.open(
+            played.options(), "oslo", Optional.of("oslo1"), Listening.USUAL, _ -> heard.release());
 
     OtherBrokersTest() throws IOException {}
 

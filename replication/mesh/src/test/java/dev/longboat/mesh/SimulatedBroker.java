@@ -86,7 +86,7 @@ final class SimulatedBroker {
         int sentIn = life;
         world.after(delay, () -> {
             boolean isHeard = sentIn == life && !cut.contains(receiver) && !deaf.contains(receiver);
-            if (isHeard && passes.test(envelope, receiver)) {
+            if (isHeard && receiver.listensTo(envelope) && passes.test(envelope, receiver)) {
                 receiver.take(envelope);
             }
         });

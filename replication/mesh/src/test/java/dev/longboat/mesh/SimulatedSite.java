@@ -34,6 +34,8 @@ final class SimulatedSite implements Clock, MessageSender {
     private long wallOffsetMillis = 1_767_225_600_000L;
     private Share share = Share.ALL;
     private boolean isRetired;
+    private Trust trust = Trust.ANYBODY;
+    private long heartbeatMillis = UpdatePublisher.HEARTBEAT_MILLIS;
 
     /// How all sites of a simulation are set up.
     record Habits(StoreOptions store, MessageLimits limits) {}
@@ -73,6 +75,23 @@ final class SimulatedSite implements Clock, MessageSender {
         share = next;
     }
 
+    /// Sets whom the site trusts, and its heartbeat.
+    void configure(Trust trusted, long heartbeat) {
+        trust = trusted;
+        heartbeatMillis = heartbeat;
+        running.ifPresent(now -> now.mesh().configure(trusted, heartbeat));
+    }
+
+    /// Whether the site has subscribed to the topic of a message that is for it or for all.
+    boolean listensTo(Envelope envelope) {
+        return envelope.to().isPresent()
+                || running.stream().allMatch(now -> now.mesh().needsBroadcasts());
+    }
+
+    Store store() {
+        return site().orElseThrow().store();
+    }
+
     /// Uses the store before it becomes a site.
     void alone(Consumer<Store> use) {
         try (Store store = Store.open(new StorePorts(disk, this, () -> randomness.nextLong(), false), habits.store())) {
@@ -91,6 +110,7 @@ final class SimulatedSite implements Clock, MessageSender {
         SiteStore site = SiteStore.begin(store, name);
         Running now = new Running(site, new Mesh(site, share, this, this, habits.limits()));
         running = Optional.of(now);
+        configure(trust, heartbeatMillis);
         step(now);
     }
 
@@ -110,7 +130,8 @@ final class SimulatedSite implements Clock, MessageSender {
     }
 
     void take(Envelope envelope) {
-        running.ifPresent(now -> attempt(() -> now.mesh().take(envelope)));
+        running.filter(_ -> trust.accepts(envelope.from()))
+                .ifPresent(now -> attempt(() -> now.mesh().take(envelope)));
     }
 
     /// Does something that may meet the end of the power, and nothing else.

@@ -38,6 +38,9 @@ final class Simulation {
     private final List<Blow> blows = new ArrayList<>();
     private final boolean keepsAll;
 
+    /// Whether the first site wants a slower heartbeat, and so has direct links.
+    private final boolean hasQuietSite;
+
     /// A kind of fault. Each seed has only some of them, so that those come often.
     enum Blow {
         CUT,
@@ -58,9 +61,10 @@ final class Simulation {
         samples = world.samples();
         broker = new SimulatedBroker(world, stations);
         ledger = new Ledger(world);
-        // These two modes are not drawn, so that the seeds which are kept tell their old stories.
+        // These modes are not drawn, so that the seeds which are kept tell their old stories.
         boolean renews = Math.floorMod(seed, 6) == 1;
         boolean mixesRetentions = Math.floorMod(seed, 12) == 2;
+        hasQuietSite = Math.floorMod(seed, 7) == 3;
         client = new SiteClient(world, ledger, renews);
         Retention retention = samples.oneIn(10) ? new Retention.Versions(1 + samples.below(2)) : Retention.all();
         retentions.add(retention);
@@ -197,6 +201,9 @@ final class Simulation {
                 world,
                 broker,
                 new SimulatedSite.Habits(store, habits.limits()));
+        if (hasQuietSite && stations.isEmpty()) {
+            station.configure(Trust.ANYBODY, UpdatePublisher.HEARTBEAT_MILLIS + 1);
+        }
         stations.add(station);
         station.start();
     }
@@ -320,6 +327,7 @@ final class Simulation {
             List<Ledger.Written> kept = SiteViews.kept(site, key);
             List<Ledger.Written> originals = SiteViews.originals(site, key);
             ledger.check(key, kept, keepsAll);
+            sites().forEach(each -> ledger.checkLastWrites(key, SiteViews.shown(each.store(), key)));
             ledger.checkWinner(key, keepsAll && !originals.isEmpty() ? originals : kept, newest);
             if (newest.isPresent()) {
                 ledger.checkUnbeaten(SiteViews.winner(site, key));

@@ -17,6 +17,7 @@ import dev.longboat.testkit.Samples;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// Uses the store of a site as a program would, and tells the [Ledger]. Confined to the test's
@@ -80,9 +81,15 @@ final class SiteClient {
         Key key = world.anyOf(keys);
         Store store = site.store();
         world.note("deeds: " + deed, site.name() + " " + key);
+        if (!SiteStore.shares(store, key)
+                && Set.of(Deed.DELETE, Deed.PURGE, Deed.TRIM, Deed.ERASE, Deed.RETRACT)
+                        .contains(deed)) {
+            cleanUp(site, key, deed);
+            return;
+        }
         switch (deed) {
             case PUT -> {
-                if (renews && samples.oneIn(4)) {
+                if (renews && samples.oneIn(4) && SiteStore.shares(store, key)) {
                     renew(site, key);
                 } else {
                     put(site, List.of(key), samples.oneOf(1, 10));
@@ -95,7 +102,13 @@ final class SiteClient {
             case TRIM -> trim(site, key, new Operation.Trim(KeyRange.only(key), 1 + samples.below(2)));
             case ERASE -> erase(site, key);
             case RETRACT -> retract(site, key);
-            case REVERT -> revert(store);
+            case REVERT -> {
+                KEYS.forEach(each -> mayReplace(site, each));
+                KEYS.stream()
+                        .filter(each -> !SiteStore.shares(store, each))
+                        .forEach(each -> ledger.mayDrop(site.name(), each));
+                revert(store);
+            }
             case FORGET -> {
                 if (store.revision() > store.oldestRevision()) {
                     store.trimTo(store.revision());
@@ -106,6 +119,7 @@ final class SiteClient {
 
     private void put(SiteStore site, List<Key> targets, int times) {
         String name = "v" + (10_000 + puts++);
+        targets.forEach(key -> mayReplace(site, key));
         Operation[] operations = targets.stream()
                 .map(key -> Operation.put(key.text(), name.repeat(times)))
                 .toArray(Operation[]::new);
@@ -117,7 +131,34 @@ final class SiteClient {
         }
     }
 
+    /// Removes versions of a key that is not shared. Only what the site has written itself may be
+    /// lost by that.
+    private void cleanUp(SiteStore site, Key key, Deed deed) {
+        ledger.mayDrop(site.name(), key);
+        KeyRange only = KeyRange.only(key);
+        var _ = site.store()
+                .commit(Transaction.of(
+                        switch (deed) {
+                            case DELETE -> new Operation.Delete(only);
+                            case PURGE -> new Operation.Purge(only);
+                            case TRIM -> new Operation.Trim(only, 1);
+                            default ->
+                                new Operation.Erase(
+                                        key,
+                                        site.store()
+                                                .get(key)
+                                                .map(it -> it.version().revision())
+                                                .orElse(0L));
+                        }));
+    }
+
+    private void mayReplace(SiteStore site, Key key) {
+        ledger.mayWrite(site.name(), key);
+        site.store().get(key).ifPresent(seen -> ledger.maySettle(key, nameOf(seen.value())));
+    }
+
     private void delete(SiteStore site, Key key) {
+        mayReplace(site, key);
         if (site.store().delete(key)) {
             history(site.store(), key).stream()
                     .limit(1)
@@ -155,6 +196,11 @@ final class SiteClient {
     }
 
     private void trim(SiteStore site, Key key, Operation operation) {
+        Set<String> seen = SiteViews.shown(site.store(), key);
+        if (operation instanceof Operation.Trim) {
+            site.store().get(key).ifPresent(newest -> seen.remove(nameOf(newest.value())));
+        }
+        seen.forEach(value -> ledger.maySettle(key, value));
         try (UpdateScan scan = site.scan(KeyRange.only(key))) {
             Stream.generate(scan::next)
                     .takeWhile(Optional::isPresent)

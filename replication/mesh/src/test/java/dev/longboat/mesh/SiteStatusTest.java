@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 /// What a site says about itself.
 final class SiteStatusTest {
-    private static final List<PeerStatus> SILENT = List.of(PeerStatus.unheard("oslo", 0));
+    private static final List<PeerStatus> SILENT = List.of(PeerStatus.unheard("oslo", 0, Optional.empty()));
 
     @Test
     void troubleOfTheStore_hidesNoSiteThatIsOutOfReach() {

@@ -15,11 +15,13 @@ import dev.longboat.engine.SiteStore;
 import dev.longboat.engine.Snapshot;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.UpdateScan;
+import dev.longboat.rows.UpdateTags;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /// What a site shows, in forms that can be compared with those of another. Immutable; holds no
@@ -33,6 +35,17 @@ final class SiteViews {
                 .flatMap(key -> store.get(key).stream())
                 .map(SiteViews::line)
                 .toList();
+    }
+
+    /// Returns the values of a key that a user finds: the newest one, and those in conflicts.
+    static Set<String> shown(Store store, Key key) {
+        Set<String> values = new TreeSet<>();
+        store.get(key).ifPresent(pair -> values.add(SiteClient.nameOf(pair.value())));
+        Conflicts.visit(store, KeyRange.only(key), conflict -> {
+            conflict.rivals().forEach(rival -> values.add(SiteClient.nameOf(rival.value())));
+            return true;
+        });
+        return values;
     }
 
     /// Returns all updates, the conflicts, and what reads up to each ordinal see.
@@ -111,6 +124,7 @@ final class SiteViews {
             return Stream.generate(scan::next)
                     .takeWhile(Optional::isPresent)
                     .map(Optional::orElseThrow)
+                    .filter(held -> !UpdateTags.isNote(held.update()))
                     .toList();
         }
     }

@@ -24,7 +24,7 @@ final class ToldSites implements Sites {
     }
 
     @Override
-    public String change(SiteChange change) {
+    public String change(SiteChange change, String author) {
         return "It is done.";
     }
 }

@@ -169,7 +169,7 @@ final class MosquittoTest {
         String introduction = other.site().orElseThrow().introduction();
         server.site()
                 .orElseThrow()
-                .change(SiteChange.newBuilder().setAdd(introduction).build());
+                .change(SiteChange.newBuilder().setAdd(introduction).build(), "");
     }
 
     @ParameterizedTest
@@ -217,7 +217,7 @@ final class MosquittoTest {
         bergen.close();
         oslo.site()
                 .orElseThrow()
-                .change(SiteChange.newBuilder().setRemove("bergen").build());
+                .change(SiteChange.newBuilder().setRemove("bergen").build(), "");
         await(() -> status(oslo).getSitesCount() == 0);
     }
 
@@ -265,13 +265,13 @@ final class MosquittoTest {
         RunningSite bergen = site("bergen", Map.of(Setting.SITE_KEYS, keys.toString()))
                 .site()
                 .orElseThrow();
-        bergen.change(SiteChange.newBuilder().setAdd(old).build());
+        bergen.change(SiteChange.newBuilder().setAdd(old).build(), "");
 
         assertThatThrownBy(() -> bergen.change(
-                        SiteChange.newBuilder().setAdd("oslo:" + "E".repeat(43)).build()))
+                        SiteChange.newBuilder().setAdd("oslo:" + "E".repeat(43)).build(), ""))
                 .hasMessageContaining("north.site");
         assertThatThrownBy(() ->
-                        bergen.change(SiteChange.newBuilder().setRemove("oslo").build()))
+                        bergen.change(SiteChange.newBuilder().setRemove("oslo").build(), ""))
                 .hasMessageContaining("north.site");
     }
 
@@ -293,7 +293,7 @@ final class MosquittoTest {
         await(() -> {
             bergen.site()
                     .orElseThrow()
-                    .change(SiteChange.newBuilder().setRemove("oslo").build());
+                    .change(SiteChange.newBuilder().setRemove("oslo").build(), "");
             return bergen.store().get(Key.of(Keyspace.SITES, "D")).isPresent();
         });
         bergen.store().put("after", "");

@@ -160,6 +160,7 @@ final class RefusalsTest {
                         "longboat.v1.Access",
                         "longboat.v1.Cluster",
                         "longboat.v1.Sites",
+                        "longboat.v1.Clocks",
                         "keyvalue.KeyValue",
                         "kvs.KVS",
                         "project.KeyValueStore",

@@ -9,6 +9,7 @@ import dev.longboat.server.config.SiteConfig;
 import dev.longboat.server.config.SiteReading;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -42,6 +43,7 @@ final class SiteReadingTest {
                         "longboat",
                         Optional.empty(),
                         Share.ALL,
+                        Duration.ofSeconds(1),
                         Optional.empty(),
                         Map.of()));
         assertThat(faults).isEmpty();

@@ -35,6 +35,7 @@ import dev.longboat.engine.Caller;
 import dev.longboat.engine.Conflicts;
 import dev.longboat.engine.Scrub;
 import dev.longboat.engine.Store;
+import dev.longboat.engine.StoreClock;
 import dev.longboat.engine.StoreSpace;
 import dev.longboat.engine.Upload;
 import dev.longboat.engine.Watch;
@@ -398,6 +399,31 @@ public final class GuardedStore {
                 store,
                 keys,
                 conflict -> !principal.rights().allow(Right.READ, conflict.key()) || visitor.test(conflict));
+    }
+
+    /// Tells what sites have to do with a key. May block on disk.
+    public KeyOrigin origin(Key key) {
+        require(Right.READ, key);
+        return KeyOrigin.of(store, key);
+    }
+
+    /// See [StoreClock#ahead].
+    public Duration clockAhead() {
+        requireAnyRight();
+        return StoreClock.of(store).ahead();
+    }
+
+    /// See [StoreClock#now].
+    public Instant now() {
+        return StoreClock.of(store).now();
+    }
+
+    /// See [StoreClock#correct].
+    public Duration correctClock() {
+        requireOnAll(Right.ADMIN, "correct the clock of the store");
+        Duration back = StoreClock.of(store).correct();
+        notes.accept("settings", "the time of commits was set back by " + back.toSeconds() + " seconds");
+        return back;
     }
 
     /// Puts the value of a version that is in a conflict again. Blocks until that is durable.

@@ -26,7 +26,7 @@ public record NoSite(String name, String verdict) implements Sites {
     }
 
     @Override
-    public String change(SiteChange change) {
+    public String change(SiteChange change, String author) {
         throw refusal();
     }
 

@@ -22,6 +22,7 @@ public interface Sites {
 
     /// Adds or removes a trusted site, and says what has been done. May block.
     ///
+    /// @param author that of the deletes which the change may make
     /// @throws RefusedException with the reason why that is impossible
-    String change(SiteChange change);
+    String change(SiteChange change, String author);
 }

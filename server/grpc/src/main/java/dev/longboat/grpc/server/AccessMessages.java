@@ -18,7 +18,7 @@ import java.util.Optional;
 
 /// Translates users, roles and tokens into messages, and users and roles back. Immutable; holds no
 /// state.
-final class AccessMessages {
+public final class AccessMessages {
     private AccessMessages() {}
 
     static User user(dev.longboat.proto.v1.User message) {
@@ -31,7 +31,7 @@ final class AccessMessages {
                 message.getGrantsList().stream().map(AccessMessages::grant).toList());
     }
 
-    private static Grant grant(dev.longboat.proto.v1.Grant message) {
+    public static Grant grant(dev.longboat.proto.v1.Grant message) {
         Right right = switch (message.getRight()) {
             case READ -> Right.READ;
             case WRITE -> Right.WRITE;
@@ -62,7 +62,7 @@ final class AccessMessages {
                 .build();
     }
 
-    static dev.longboat.proto.v1.Grant message(Grant grant) {
+    public static dev.longboat.proto.v1.Grant message(Grant grant) {
         dev.longboat.proto.v1.Grant.Builder message = dev.longboat.proto.v1.Grant.newBuilder()
                 .setRight(
                         switch (grant.right()) {

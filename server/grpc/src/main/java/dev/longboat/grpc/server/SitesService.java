@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import dev.longboat.access.GuardedStore;
+import dev.longboat.access.KeyOrigin;
 import dev.longboat.access.Principal;
 import dev.longboat.api.Conflict;
 import dev.longboat.api.CorruptionException;
@@ -23,6 +24,8 @@ import dev.longboat.grpc.method.UnaryMethod;
 import dev.longboat.proto.v1.BringBackRequest;
 import dev.longboat.proto.v1.ConflictsRequest;
 import dev.longboat.proto.v1.ConflictsResponse;
+import dev.longboat.proto.v1.DescribeKeyRequest;
+import dev.longboat.proto.v1.KeyDescription;
 import dev.longboat.proto.v1.Rival;
 import dev.longboat.proto.v1.SiteChange;
 import dev.longboat.proto.v1.SiteChanged;
@@ -87,6 +90,17 @@ public final class SitesService implements BindableService {
                                         responder,
                                         () -> responder.answer(Reply.of(conflicts(responder.store(), request))))))
                 .method(
+                        SitesGrpc.getDescribeMethod(),
+                        received(DescribeKeyRequest.parser()),
+                        new UnaryMethod<>(
+                                resources,
+                                (request, responder) -> resources
+                                        .readers()
+                                        .read(
+                                                responder,
+                                                () -> responder.answer(
+                                                        Reply.of(description(responder.store(), request))))))
+                .method(
                         SitesGrpc.getBringBackMethod(),
                         received(BringBackRequest.parser()),
                         this.<BringBackRequest>writing(
@@ -107,6 +121,15 @@ public final class SitesService implements BindableService {
         return resources.sites().status();
     }
 
+    private static KeyDescription description(GuardedStore store, DescribeKeyRequest request) {
+        KeyOrigin origin = store.origin(Keys.of(request.getKey()));
+        KeyDescription.Builder answer = KeyDescription.newBuilder().setShared(origin.isShared());
+        origin.leasedElsewhere()
+                .ifPresent(put -> answer.setLeaseSite(put.rank().site())
+                        .setLeaseTtlMs(put.lease().orElseThrow().ttlMillis()));
+        return answer.build();
+    }
+
     private SiteInvitation invitation(GuardedStore store) {
         store.requireReadingAll();
         return SiteInvitation.newBuilder()
@@ -116,7 +139,7 @@ public final class SitesService implements BindableService {
 
     private SiteChanged change(Principal by, SiteChange change) {
         resources.access().requireAdmin(by, "change the sites");
-        String done = resources.sites().change(change);
+        String done = resources.sites().change(change, by.name());
         resources.access().noteSiteChange(by, done);
         return SiteChanged.newBuilder().setMessage(done).build();
     }
@@ -168,7 +191,7 @@ public final class SitesService implements BindableService {
         }
     }
 
-    private static <M extends Message> ReceivedMarshaller<M> received(Parser<M> parser) {
+    static <M extends Message> ReceivedMarshaller<M> received(Parser<M> parser) {
         return new ReceivedMarshaller<>(ReceivedMarshaller.Decoder.of(parser), Limits.REQUEST_BYTES_MAX);
     }
 }

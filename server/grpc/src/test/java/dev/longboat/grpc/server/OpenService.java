@@ -97,6 +97,7 @@ public final class OpenService implements AutoCloseable {
                     .addService(new AccessService(resources))
                     .addService(new ClusterService(resources))
                     .addService(new SitesService(resources))
+                    .addService(new ClocksService(resources))
                     .build()
                     .start();
         } catch (IOException e) {

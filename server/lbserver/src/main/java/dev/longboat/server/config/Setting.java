@@ -93,6 +93,7 @@ public enum Setting {
     SHARE("share", "PREFIX", "all", "the keys that the site sends and takes, by prefixes, separated by commas"),
     SITE_KEYS(
             "site-keys", "DIR", "off", "a folder into which the site writes its public key, and whose keys it trusts"),
+    SITE_HEARTBEAT("site-heartbeat", "TIME", "1s", "how long an idle link is silent; 1m suits a link that costs money"),
     MQTT("mqtt", "URL", "mqtt://localhost:1883", "the broker of --site: mqtts://HOST:PORT, or mqtt:// without TLS"),
     MQTT_TOPIC("mqtt-topic", "TOPIC", "longboat", "the topic under which the sites write to each other"),
     MQTT_CLIENT_ID("mqtt-client-id", "ID", "auto", "the site's client id at the broker; auto is TOPIC/SITE"),

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +32,7 @@ public record SiteConfig(
         String topic,
         Optional<String> clientId,
         Share share,
+        Duration heartbeat,
         Optional<Path> keys,
         Map<Setting, Path> files) {
     private static final int PORT = 1883;

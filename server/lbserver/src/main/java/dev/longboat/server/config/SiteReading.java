@@ -3,8 +3,11 @@ package dev.longboat.server.config;
 import dev.longboat.api.Rank;
 import dev.longboat.mesh.BrokerOptions;
 import dev.longboat.mesh.Share;
+import dev.longboat.mesh.SiteOptions;
+import dev.longboat.text.Durations;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -37,15 +40,19 @@ public record SiteReading(Map<Setting, Given> given, boolean isInsecure, BiConsu
         Optional<String> clientId =
                 has(Setting.MQTT_CLIENT_ID) ? read(Setting.MQTT_CLIENT_ID, SiteReading::clientId) : Optional.empty();
         Optional<Share> share = has(Setting.SHARE) ? read(Setting.SHARE, SiteReading::share) : Optional.of(Share.ALL);
+        Optional<Duration> heartbeat = read(
+                Setting.SITE_HEARTBEAT,
+                text -> SiteOptions.checkHeartbeat(Durations.parse(text).orElse(Duration.ZERO)));
         Optional<Path> keys = path(Setting.SITE_KEYS);
         Map<Setting, Path> files = files(broker);
-        return Stream.of(name, broker, topic, share).allMatch(Optional::isPresent)
+        return Stream.of(name, broker, topic, share, heartbeat).allMatch(Optional::isPresent)
                 ? Optional.of(new SiteConfig(
                         name.orElseThrow(),
                         broker.orElseThrow(),
                         topic.orElseThrow(),
                         clientId,
                         share.orElseThrow(),
+                        heartbeat.orElseThrow(),
                         keys,
                         files))
                 : Optional.empty();

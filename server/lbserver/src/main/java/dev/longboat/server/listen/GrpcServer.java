@@ -12,6 +12,7 @@ import dev.longboat.grpc.method.ForeignCalls;
 import dev.longboat.grpc.method.GrpcSetup;
 import dev.longboat.grpc.server.AccessService;
 import dev.longboat.grpc.server.AdminService;
+import dev.longboat.grpc.server.ClocksService;
 import dev.longboat.grpc.server.ClusterService;
 import dev.longboat.grpc.server.LongboatService;
 import dev.longboat.grpc.server.SitesService;
@@ -20,6 +21,7 @@ import dev.longboat.proto.kvs.KVSGrpc;
 import dev.longboat.proto.project.KeyValueStoreGrpc;
 import dev.longboat.proto.v1.AccessGrpc;
 import dev.longboat.proto.v1.AdminGrpc;
+import dev.longboat.proto.v1.ClocksGrpc;
 import dev.longboat.proto.v1.ClusterGrpc;
 import dev.longboat.proto.v1.LongboatGrpc;
 import dev.longboat.proto.v1.NodeState;
@@ -174,6 +176,7 @@ public final class GrpcServer implements Listener {
                     .addService(new AccessService(resources))
                     .addService(new ClusterService(resources))
                     .addService(new SitesService(resources))
+                    .addService(new ClocksService(resources))
                     .addService(new BasicService(resources, config.largeAnswerBytesMax(), ZoneId.systemDefault()))
                     .addService(new CounterService(resources))
                     .addService(new ForeignCalls(resources, resources.access(), GuardedStore::requireReadingAll)
@@ -290,6 +293,7 @@ public final class GrpcServer implements Listener {
                 AccessGrpc.getServiceDescriptor(),
                 ClusterGrpc.getServiceDescriptor(),
                 SitesGrpc.getServiceDescriptor(),
+                ClocksGrpc.getServiceDescriptor(),
                 KeyValueGrpc.getServiceDescriptor(),
                 KeyValueStoreGrpc.getServiceDescriptor(),
                 dev.longboat.proto.alias.KeyValueStoreGrpc.getServiceDescriptor(),

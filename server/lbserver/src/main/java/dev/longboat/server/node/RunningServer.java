@@ -160,6 +160,7 @@ public final class RunningServer implements Running {
             throws ConfigException, IOException {
         Store store = backing.store();
         store.leftOut().ifPresent(sentence -> LOGGER.log(System.Logger.Level.WARNING, sentence));
+        ClockWarning.of(store).ifPresent(sentence -> LOGGER.log(System.Logger.Level.WARNING, sentence));
         store.scrub().bytesPerSecond(config.scrubBytesPerSecond());
         store.scrub().repeatAfterHours(config.scrubHours());
         Protection protection = protect(config, listening, backing, startup.rootUser(), former);

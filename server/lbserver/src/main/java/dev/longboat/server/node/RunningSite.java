@@ -1,6 +1,8 @@
 package dev.longboat.server.node;
 
 import dev.longboat.access.Access;
+import dev.longboat.access.Right;
+import dev.longboat.api.KeyRange;
 import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.StoreException;
 import dev.longboat.calls.NoSite;
@@ -11,18 +13,22 @@ import dev.longboat.engine.SiteStore;
 import dev.longboat.engine.Store;
 import dev.longboat.grpc.Failure;
 import dev.longboat.grpc.RefusedException;
+import dev.longboat.grpc.server.AccessMessages;
 import dev.longboat.mesh.BrokerOptions;
 import dev.longboat.mesh.Introduction;
 import dev.longboat.mesh.PeerStatus;
 import dev.longboat.mesh.Share;
 import dev.longboat.mesh.SiteDriver;
+import dev.longboat.mesh.SiteGrants;
 import dev.longboat.mesh.SiteOptions;
 import dev.longboat.proto.v1.ErrorReason;
+import dev.longboat.proto.v1.Grant;
 import dev.longboat.proto.v1.NodeState;
 import dev.longboat.proto.v1.OtherSite;
 import dev.longboat.proto.v1.SiteChange;
 import dev.longboat.proto.v1.SiteStatus;
 import dev.longboat.proto.v1.Stranger;
+import dev.longboat.rows.RangeSet;
 import dev.longboat.server.config.ConfigException;
 import dev.longboat.server.config.SiteConfig;
 import dev.longboat.server.listen.Backing;
@@ -30,7 +36,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// This server as a site, as its APIs report it. Safe for concurrent use. Lifetime: must be
 /// closed before the store.
@@ -106,7 +114,8 @@ public final class RunningSite implements Sites, AutoCloseable {
                 access,
                 SiteConfig.isLoopback(config.broker()) && config.keys().isEmpty() && !wantsCertificates,
                 config.keys().map(KeyFolder::new));
-        SiteOptions options = new SiteOptions(config.name(), config.share(), config.brokerOptions(), around);
+        SiteOptions options =
+                new SiteOptions(config.name(), config.share(), config.brokerOptions(), config.heartbeat(), around);
         try {
             return new RunningSite(backing.store(), SiteDriver.start(backing.store(), options), around);
         } catch (IllegalArgumentException e) {
@@ -185,8 +194,8 @@ public final class RunningSite implements Sites, AutoCloseable {
         SiteOptions options = driver.options();
         return SiteStatus.newBuilder()
                 .setName(options.name())
-                .setHealth(SiteStatus.Health.valueOf(status.health().name()))
-                .setVerdict(status.verdict())
+                .setHealth(health(status))
+                .setVerdict(status.verdict() + remarks(status))
                 .setBroker(options.broker().url())
                 .setTopic(options.broker().topic())
                 .addAllShare(options.share().prefixes())
@@ -204,7 +213,51 @@ public final class RunningSite implements Sites, AutoCloseable {
 
     @Override
     public SiteStatus.Health health() {
-        return SiteStatus.Health.valueOf(driver.status().health().name());
+        return health(driver.status());
+    }
+
+    private SiteStatus.Health health(dev.longboat.mesh.SiteStatus status) {
+        SiteStatus.Health health = SiteStatus.Health.valueOf(status.health().name());
+        return health == SiteStatus.Health.HEALTHY && ClockWarning.of(store).isPresent()
+                ? SiteStatus.Health.DEGRADED
+                : health;
+    }
+
+    /// Returns what the verdict says about this site itself.
+    private String remarks(dev.longboat.mesh.SiteStatus status) {
+        boolean isUnheard = status.peers().stream().anyMatch(PeerStatus::isDeaf)
+                && driver.options().name().contains(".");
+        return (isUnheard
+                        ? " Or the broker splits topics at the dot in this site's name, which earlier releases cannot handle."
+                        : "")
+                + (SiteStore.mayTrack(store)
+                        ? ""
+                        : " Unseen writes are kept, and removals of unshared keys stay local, once all nodes of this cluster are upgraded.")
+                + ClockWarning.of(store).map(" "::concat).orElse("");
+    }
+
+    private static List<Grant> messages(SiteGrants grants) {
+        return Stream.of(
+                        messages(Right.READ, grants.read().minus(grants.write())),
+                        messages(Right.WRITE, grants.write().minus(grants.admin())),
+                        messages(Right.ADMIN, grants.admin()))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private static List<Grant> messages(Right right, RangeSet keys) {
+        return keys.ranges().stream()
+                .map(range -> AccessMessages.message(new dev.longboat.access.Grant(right, range)))
+                .toList();
+    }
+
+    private static SiteGrants grants(List<Grant> messages) {
+        Function<Right, List<KeyRange>> keys = right -> messages.stream()
+                .map(AccessMessages::grant)
+                .filter(grant -> grant.right() == right)
+                .map(grant -> grant.keys())
+                .toList();
+        return SiteGrants.of(keys.apply(Right.READ), keys.apply(Right.WRITE), keys.apply(Right.ADMIN));
     }
 
     private static OtherSite message(PeerStatus peer) {
@@ -216,6 +269,13 @@ public final class RunningSite implements Sites, AutoCloseable {
                 .setWaiting(peer.waiting())
                 .setClockAheadMs(peer.clockAhead().toMillis())
                 .addAllShare(peer.share().prefixes())
+                .setHeartbeatMs(peer.link().heartbeat().toMillis())
+                .addAllGranted(peer.link().granted().map(RunningSite::messages).orElse(List.of()))
+                .addAllGrantedHere(
+                        peer.link().grantedHere().map(RunningSite::messages).orElse(List.of()))
+                .addAllRefused(peer.link().refused())
+                .addAllRefusedThere(peer.link().refusedThere())
+                .setAwaitsUpgrade(peer.link().awaitsUpgrade())
                 .build();
     }
 
@@ -225,10 +285,15 @@ public final class RunningSite implements Sites, AutoCloseable {
     }
 
     @Override
-    public String change(SiteChange change) {
+    public String change(SiteChange change, String author) {
         try {
             return switch (change.getChangeCase()) {
-                case ADD -> add(Introduction.parse(change.getAdd()));
+                case ADD -> add(Introduction.parse(change.getAdd()), Optional.empty());
+                case CONFINE ->
+                    add(
+                            Introduction.parse(change.getConfine().getIntroduction()),
+                            Optional.of(grants(change.getConfine().getGrantsList())));
+                case RETIRE -> retire(change.getRetire(), author);
                 case REMOVE -> remove(change.getRemove());
                 case CHANGE_NOT_SET -> throw new IllegalArgumentException("the request names no change: add or remove");
             };
@@ -237,16 +302,44 @@ public final class RunningSite implements Sites, AutoCloseable {
         }
     }
 
-    private String add(Introduction other) {
+    private String add(Introduction other, Optional<SiteGrants> grants) {
         refuseIfInFolder(
                 "another key of " + other.site(),
                 it -> it.site().equals(other.site())
                         && !it.equals(other)
                         && !it.site().equals(driver.options().name()));
-        return driver.add(other)
-                ? other.site() + " is trusted with its new key, and no longer with the old one."
-                : other.site() + " is trusted. Unless you have done so, run this there: lbclient site add "
-                        + driver.introduction();
+        boolean wasConfined = driver.confines(other.site());
+        boolean hasNewKey = driver.add(other, grants);
+        String limits = grants.isPresent()
+                ? confinement(wasConfined)
+                : wasConfined ? " It keeps its grants; to lift them, remove it first." : "";
+        return hasNewKey
+                ? other.site() + " is trusted with its new key, and no longer with the old one." + limits
+                : other.site() + " is trusted." + limits
+                        + " Unless you have done so, run this there: lbclient site add " + driver.introduction();
+    }
+
+    private String confinement(boolean wasConfined) {
+        return (wasConfined
+                        ? " These grants replace its earlier ones, and what was refused is accepted if they allow it."
+                        : " It is confined to these grants.")
+                + (around.isOpen()
+                        ? " But this site accepts any other name without an introduction; --site-keys ends that."
+                        : "");
+    }
+
+    /// A site that has been removed before may still have keys to end.
+    private String retire(String name, String author) {
+        if (name.equals(driver.options().name())) {
+            throw new IllegalArgumentException(name + " is this site itself; retire it at another one");
+        }
+        refuseIfInFolder(name, it -> it.site().equals(name));
+        boolean wasKnown = driver.remove(name);
+        long ended = SiteStore.endLeasesOf(store, name, author);
+        if (!wasKnown && ended == 0) {
+            throw new IllegalArgumentException("no site " + name + " is known here");
+        }
+        return name + " is retired. Keys that had a lease there and are now deleted: " + ended + ". " + afterRemoval();
     }
 
     private String remove(String name) {
@@ -254,10 +347,14 @@ public final class RunningSite implements Sites, AutoCloseable {
         if (!driver.remove(name)) {
             throw new IllegalArgumentException("no site " + name + " is known here");
         }
-        return name + " is forgotten, and what it wrote stays. "
-                + (around.isOpen()
-                        ? "If it is still running it comes back, because this site accepts anybody."
-                        : "Remove it at the other sites too.");
+        return name + " is forgotten, and what it wrote stays, even keys with a lease there; --retire ends those. "
+                + afterRemoval();
+    }
+
+    private String afterRemoval() {
+        return around.isOpen()
+                ? "If it is still running it comes back, because this site accepts anybody."
+                : "Remove it at the other sites too.";
     }
 
     private void refuseIfInFolder(String what, Predicate<Introduction> isMeant) {

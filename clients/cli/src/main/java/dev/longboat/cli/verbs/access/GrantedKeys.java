@@ -6,12 +6,15 @@ import dev.longboat.cli.run.Call;
 import dev.longboat.client.Grant;
 import dev.longboat.client.Key;
 import dev.longboat.client.KeyRange;
+import dev.longboat.client.Right;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
 /// The words for the keys of a grant: `all`, `key:KEY`, `prefix:PREFIX` or `range:FROM..TO`. In a
 /// range, an empty TO is the end of the store. Immutable; holds nothing.
-final class GrantedKeys {
+public final class GrantedKeys {
     private static final String ALL = "all";
     private static final String KEY = "key:";
     private static final String PREFIX = "prefix:";
@@ -19,6 +22,15 @@ final class GrantedKeys {
     private static final String TO = "..";
 
     private GrantedKeys() {}
+
+    /// Returns the grants that the options `--read`, `--write` and `--admin` name.
+    public static List<Grant> grants(Call call, List<String> read, List<String> write, List<String> admin) {
+        List<Grant> grants = new ArrayList<>();
+        read.forEach(keys -> grants.add(new Grant(Right.READ, of(call, "--read", keys))));
+        write.forEach(keys -> grants.add(new Grant(Right.WRITE, of(call, "--write", keys))));
+        admin.forEach(keys -> grants.add(new Grant(Right.ADMIN, of(call, "--admin", keys))));
+        return grants;
+    }
 
     /// Returns the keys that a word selects. Only `all` selects every key, so that a script whose
     /// variable is not set does not grant them all.
@@ -62,7 +74,7 @@ final class GrantedKeys {
     }
 
     /// Returns a grant as the option that gives it: `--read prefix:app/`.
-    static String option(Grant grant) {
+    public static String option(Grant grant) {
         return "--" + right(grant) + " " + shown(grant.keys());
     }
 

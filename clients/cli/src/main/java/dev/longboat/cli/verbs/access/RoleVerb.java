@@ -117,10 +117,7 @@ public final class RoleVerb implements Verb {
 
     /// Returns the grants that the options name.
     private List<Grant> given(Call call) {
-        List<Grant> grants = new ArrayList<>();
-        read.forEach(keys -> grants.add(new Grant(Right.READ, GrantedKeys.of(call, "--read", keys))));
-        write.forEach(keys -> grants.add(new Grant(Right.WRITE, GrantedKeys.of(call, "--write", keys))));
-        admin.forEach(keys -> grants.add(new Grant(Right.ADMIN, GrantedKeys.of(call, "--admin", keys))));
+        List<Grant> grants = GrantedKeys.grants(call, read, write, admin);
         switch (action) {
             case set, grant_permission, revoke_permission -> {
                 if (grants.isEmpty()) {

@@ -7,11 +7,17 @@ import dev.longboat.cli.output.Records;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
+import dev.longboat.cli.verbs.access.GrantedKeys;
+import dev.longboat.client.Grant;
+import dev.longboat.client.SiteLink;
 import dev.longboat.client.SiteStatus;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /// Shows how a site is: a short table and a verdict for people, and everything for programs.
 /// Immutable.
@@ -43,12 +49,30 @@ record SitePage(SiteStatus status) {
             call.say("refused: %s", ShownText.of(status.verdict()));
             return ExitCode.REFUSED;
         }
-        Records rows = new Records("sites", "name", "state", "share");
+        Map<String, String> grants = call.client().sites().links().stream()
+                .filter(link -> !link.granted().isEmpty() || !link.grantedHere().isEmpty())
+                .collect(Collectors.toMap(SiteLink::name, link -> grants(call, link)));
+        Records rows = grants.isEmpty()
+                ? new Records("sites", "name", "state", "share")
+                : new Records("sites", "name", "state", "share", "grants");
         for (SiteStatus.Other site : status.sites()) {
-            rows.row(site.name(), state(site), share(site.share()));
+            Object[] cells = {
+                site.name(), state(site), share(site.share()), Phrase.exactly(grants.getOrDefault(site.name(), ""))
+            };
+            rows.row(Arrays.copyOf(cells, rows.columns().size()));
         }
         call.report().records(new Facts(), rows);
         return ExitCode.OK;
+    }
+
+    private static String grants(Call call, SiteLink link) {
+        String here =
+                link.grantedHere().isEmpty() ? "" : call.words().told("to this site: %s", options(link.grantedHere()));
+        return (options(link.granted()) + " " + here).strip();
+    }
+
+    private static String options(List<Grant> grants) {
+        return grants.stream().map(GrantedKeys::option).collect(Collectors.joining(" "));
     }
 
     private Records brief() {

@@ -7,9 +7,11 @@ import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
+import dev.longboat.cli.verbs.access.GrantedKeys;
 import dev.longboat.cli.verbs.history.ConflictTable;
 import dev.longboat.client.BroughtBack;
 import dev.longboat.client.ConflictPage;
+import dev.longboat.client.Grant;
 import dev.longboat.client.SiteCalls;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -33,7 +35,9 @@ import picocli.CommandLine.Parameters;
             "  lbclient site status",
             "  lbclient site invite                 (prints the command for the other sites)",
             "  lbclient site add oslo:KEY",
+            "  lbclient site add shop1:KEY --read prefix:prices/ --write prefix:shop/1/",
             "  lbclient site remove oslo",
+            "  lbclient site remove shop1 --retire",
             "  lbclient site conflicts prices/",
             "  lbclient site bring-back price oslo  (what oslo wrote becomes the newest)"
         })
@@ -79,6 +83,28 @@ public final class SiteVerb implements Verb {
             description = "bring-back: the conflict; default the newest in which that site has a part.")
     private @Nullable Long ordinal;
 
+    @Option(
+            names = "--read",
+            paramLabel = "KEYS",
+            description =
+                    "add: confine the site, and send it these keys: all, key:KEY, prefix:PREFIX or range:FROM..TO.")
+    private List<String> read = new ArrayList<>();
+
+    @Option(
+            names = "--write",
+            paramLabel = "KEYS",
+            description = "add: also accept its puts and deletes of these keys.")
+    private List<String> write = new ArrayList<>();
+
+    @Option(
+            names = "--admin",
+            paramLabel = "KEYS",
+            description = "add: also accept its trims, erases and purges of these keys.")
+    private List<String> admin = new ArrayList<>();
+
+    @Option(names = "--retire", description = "remove: also delete the keys that have a lease at that site.")
+    private boolean retire;
+
     @Override
     public boolean isRawForPipes() {
         return action == Action.invite;
@@ -96,13 +122,23 @@ public final class SiteVerb implements Verb {
         if (words.size() > action.wordsMax) {
             throw new UsageException("%s takes no %s", action, words.get(action.wordsMax));
         }
+        List<Grant> grants = GrantedKeys.grants(call, read, write, admin);
+        if (!grants.isEmpty() && action != Action.add) {
+            throw new UsageException("%s takes no %s", action, GrantedKeys.option(grants.getFirst()));
+        }
+        if (retire && action != Action.remove) {
+            throw new UsageException("%s takes no %s", action, "--retire");
+        }
         SiteCalls sites = call.client().sites();
         return switch (action) {
             case status -> new SitePage(sites.status()).show(call);
             case list -> new SitePage(sites.status()).list(call);
             case invite -> invited(call, sites.invite());
-            case add -> changed(call, sites.add(word(0, "NAME:KEY")));
-            case remove -> changed(call, sites.remove(word(0, "NAME")));
+            case add ->
+                changed(
+                        call,
+                        grants.isEmpty() ? sites.add(word(0, "NAME:KEY")) : sites.add(word(0, "NAME:KEY"), grants));
+            case remove -> changed(call, retire ? sites.retire(word(0, "NAME")) : sites.remove(word(0, "NAME")));
             case conflicts -> conflicts(call, sites.conflicts(call.key(words.isEmpty() ? "" : words.getFirst())));
             case bring_back -> broughtBack(call, sites.bringBack(call.key(word(0, "KEY")), word(1, "SITE"), meant));
         };

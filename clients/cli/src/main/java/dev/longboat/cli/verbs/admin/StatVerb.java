@@ -3,6 +3,7 @@ package dev.longboat.cli.verbs.admin;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
+import dev.longboat.client.LongboatException;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 
@@ -16,6 +17,11 @@ public final class StatVerb implements Verb {
     @Override
     public ExitCode run(Call call) throws IOException {
         call.report().stat(call.client().stat());
+        try {
+            var _ = ClockVerb.warnIfAhead(call, call.client().clock().read());
+        } catch (LongboatException _) {
+            // The statistics stand without this, which a server of an earlier release does not tell.
+        }
         return ExitCode.OK;
     }
 }

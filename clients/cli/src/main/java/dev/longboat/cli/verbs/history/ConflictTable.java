@@ -32,7 +32,9 @@ public record ConflictTable(ConflictPage page) {
             Phrase outcome = Phrase.of("won");
             boolean isReplaced = conflict.isReplaced();
             for (Conflict.Rival rival : conflict.rivals()) {
-                Phrase told = isReplaced ? Phrase.of("won, replaced") : outcome;
+                Phrase told = rival.isDelete()
+                        ? Phrase.of("won, a delete")
+                        : isReplaced ? Phrase.of("won, replaced") : outcome;
                 brief.row(conflict.key(), conflict.ordinal(), told, rival.site(), time(rival), shown(rival));
                 whole.row(
                         conflict.key(),

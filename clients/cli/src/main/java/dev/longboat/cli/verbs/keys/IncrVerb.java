@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Add to the whole number that a key holds, and print the sum.",
             "A key that does not exist counts as 0. Nothing is lost when several programs add at once. The key keeps",
-            "its time to live."
+            "its time to live. Sites do not add up: give each site a key of its own, and add these when you read."
         },
         footer = {
             "",
@@ -38,6 +38,10 @@ public final class IncrVerb implements Verb {
     @Override
     public ExitCode run(Call call) throws IOException {
         Key counter = call.key(key);
+        if (call.client().sites().describe(counter).isShared()) {
+            call.say(
+                    "warning: this key is shared, and what several sites add to one key does not add up; let only one site count in each key");
+        }
         while (true) {
             try {
                 Transacted<Long> sum = call.client().transactAndReport(tx -> add(call, tx, counter));

@@ -12,6 +12,7 @@ import dev.longboat.client.Commit;
 import dev.longboat.client.Condition;
 import dev.longboat.client.Condition.Is;
 import dev.longboat.client.Key;
+import dev.longboat.client.KeySharing;
 import dev.longboat.client.KeyValue;
 import dev.longboat.client.KeyVersion;
 import dev.longboat.client.LeaseStatus;
@@ -89,7 +90,13 @@ public final class TtlVerb implements Verb {
                     .milliseconds("ttl_ms", lease.get().lease().ttl())
                     .number("lease", now.lease());
         } else {
-            facts.said("remaining", Phrase.of("unlimited"));
+            KeySharing sharing = call.client().sites().describe(now.key());
+            sharing.leaseSite()
+                    .ifPresentOrElse(
+                            site -> facts.said("remaining", Phrase.of("until its lease at another site ends"))
+                                    .milliseconds("ttl_ms", sharing.leaseTtl())
+                                    .text("site", site),
+                            () -> facts.said("remaining", Phrase.of("unlimited")));
         }
         call.report().facts(facts);
         return ExitCode.OK;

@@ -1,0 +1,44 @@
+package dev.longboat.client;
+
+import dev.longboat.proto.v1.ClockState;
+import dev.longboat.proto.v1.ClocksGrpc;
+import dev.longboat.proto.v1.CorrectClockRequest;
+import dev.longboat.proto.v1.ReadClockRequest;
+import java.time.Duration;
+import java.time.Instant;
+
+/// The calls about the time with which a store stamps its commits. After one start with a clock
+/// that was ahead, that time stands still in the future until somebody corrects it. Safe for
+/// concurrent use.
+public final class ClockCalls {
+    private final CallDriver calls;
+
+    ClockCalls(CallDriver calls) {
+        this.calls = calls;
+    }
+
+    /// Compares the last commit with the server's clock.
+    public ClockReading read() {
+        return calls.run(new UnaryCall<>(
+                ClocksGrpc.getReadClockMethod(),
+                Effect.READ,
+                ReadClockRequest.getDefaultInstance(),
+                ClockCalls::reading));
+    }
+
+    /// Gives new commits the time of the server's clock, which must be right. Stored stamps stay. It
+    /// needs the right `ADMIN` on all keys.
+    ///
+    /// @return the reading before the correction
+    public ClockReading correct() {
+        return calls.run(new UnaryCall<>(
+                ClocksGrpc.getCorrectClockMethod(),
+                Effect.WRITE,
+                CorrectClockRequest.getDefaultInstance(),
+                ClockCalls::reading));
+    }
+
+    private static ClockReading reading(ClockState wire) {
+        return new ClockReading(Instant.ofEpochMilli(wire.getTimeMs()), Duration.ofMillis(wire.getAheadMs()));
+    }
+}

@@ -1,0 +1,12 @@
+package dev.longboat.mesh;
+
+import java.util.List;
+
+/// What each message says about the link on which it travels. Immutable.
+///
+/// @param refused some keys whose updates the sender has refused from the receiver
+/// @param storeAheadMillis how far the sender's last commit is ahead of its clock
+/// @param asks whether the sender wants a heartbeat soon
+record LinkReport(LinkTerms terms, List<String> refused, long storeAheadMillis, boolean asks) {
+    static final LinkReport EARLIER = new LinkReport(LinkTerms.EARLIER, List.of(), 0, false);
+}

@@ -1,0 +1,79 @@
+package dev.longboat.mesh;
+
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.Update;
+import dev.longboat.engine.Held;
+import dev.longboat.engine.SiteStore;
+import dev.longboat.engine.UpdateScan;
+import dev.longboat.rows.RangeSet;
+import dev.longboat.rows.UpdateTags;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+
+/// Says which updates go to another site, in pushes, pages and digests alike (ME6). Immutable.
+///
+/// @param hasNotes whether the receiver understands the notes of `UpdateTags`
+/// @param onlyOf the name of this site if the receiver confines it, and so takes only its own
+///     updates. Those beyond its grants are sent all the same, so that both show the refusal
+record Outflow(RangeSet keys, boolean hasNotes, Optional<String> onlyOf) {
+    static Outflow toAll(Share share) {
+        return new Outflow(new RangeSet(share.ranges()), true, Optional.empty());
+    }
+
+    static Outflow under(Agreement agreement, Share share, String ownName) {
+        RangeSet readable = agreement.ours().grants().map(SiteGrants::read).orElse(RangeSet.ALL);
+        return new Outflow(
+                readable.intersection(new RangeSet(share.ranges())),
+                agreement.hasNotes(),
+                agreement.theirs().grants().map(_ -> ownName));
+    }
+
+    boolean sends(Update update) {
+        return keys.contains(update.key())
+                && (hasNotes || !UpdateTags.isNote(update))
+                && (onlyOf.isEmpty() || UpdateTags.isSettlement(update) || SiteGrants.isMadeAt(onlyOf.get(), update));
+    }
+
+    /// Opens a scan of the updates of a range that both sites should hold.
+    Scan scan(SiteStore site, KeyRange range) {
+        return new Scan(site, keys.intersection(RangeSet.of(range)), hasNotes);
+    }
+
+    /// An [UpdateScan] of several ranges. Confined to one thread. Lifetime: must be closed.
+    static final class Scan implements AutoCloseable {
+        private final SiteStore site;
+        private final Deque<KeyRange> ranges;
+        private final boolean hasNotes;
+        private Optional<UpdateScan> open = Optional.empty();
+
+        private Scan(SiteStore site, RangeSet keys, boolean hasNotes) {
+            this.site = site;
+            this.ranges = new ArrayDeque<>(keys.ranges());
+            this.hasNotes = hasNotes;
+        }
+
+        Optional<Held> next() {
+            while (open.isPresent() || !ranges.isEmpty()) {
+                open = open.or(() -> Optional.of(site.scan(ranges.removeFirst())));
+                Optional<Held> next = open.flatMap(UpdateScan::next);
+                if (next.isEmpty()) {
+                    close();
+                } else if (hasNotes || !UpdateTags.isNote(next.get().update())) {
+                    return next;
+                }
+            }
+            return Optional.empty();
+        }
+
+        boolean isInTheWay() {
+            return open.filter(UpdateScan::isInTheWay).isPresent();
+        }
+
+        @Override
+        public void close() {
+            open.ifPresent(UpdateScan::close);
+            open = Optional.empty();
+        }
+    }
+}

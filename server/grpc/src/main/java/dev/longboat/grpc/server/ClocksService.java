@@ -1,0 +1,62 @@
+package dev.longboat.grpc.server;
+
+import dev.longboat.access.GuardedStore;
+import dev.longboat.calls.CallResources;
+import dev.longboat.calls.OneByOne;
+import dev.longboat.calls.ReaderPool;
+import dev.longboat.calls.Reply;
+import dev.longboat.grpc.method.ServiceAssembly;
+import dev.longboat.grpc.method.UnaryMethod;
+import dev.longboat.proto.v1.ClockState;
+import dev.longboat.proto.v1.ClocksGrpc;
+import dev.longboat.proto.v1.CorrectClockRequest;
+import dev.longboat.proto.v1.ReadClockRequest;
+import io.grpc.BindableService;
+import io.grpc.ServerServiceDefinition;
+import java.time.Duration;
+
+/// Implements the service `longboat.v1.Clocks`. Its handlers never block. Safe for concurrent use.
+public final class ClocksService implements BindableService {
+    private final CallResources resources;
+    private final ReaderPool turns;
+
+    public ClocksService(CallResources resources) {
+        this.resources = resources;
+        this.turns = OneByOne.pool(resources.readers());
+    }
+
+    @Override
+    public ServerServiceDefinition bindService() {
+        return new ServiceAssembly(ClocksGrpc.getServiceDescriptor())
+                .method(
+                        ClocksGrpc.getReadClockMethod(),
+                        SitesService.received(ReadClockRequest.parser()),
+                        new UnaryMethod<>(
+                                resources,
+                                (_, responder) -> resources
+                                        .readers()
+                                        .read(
+                                                responder,
+                                                () -> responder.answer(state(
+                                                        responder.store(),
+                                                        responder.store().clockAhead())))))
+                .method(
+                        ClocksGrpc.getCorrectClockMethod(),
+                        SitesService.received(CorrectClockRequest.parser()),
+                        new UnaryMethod<>(
+                                resources,
+                                (_, responder) -> turns.write(
+                                        responder,
+                                        () -> responder.done(state(
+                                                responder.store(),
+                                                responder.store().correctClock())))))
+                .build();
+    }
+
+    private static Reply state(GuardedStore store, Duration ahead) {
+        return Reply.of(ClockState.newBuilder()
+                .setTimeMs(store.now().toEpochMilli())
+                .setAheadMs(ahead.toMillis())
+                .build());
+    }
+}
