@@ -1,7 +1,9 @@
 package dev.longboat.rig;
 
+import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -20,6 +22,7 @@ public final class Relay implements Closeable {
     private final LongAdder bytes = new LongAdder();
     private final int target;
     private volatile boolean isCut;
+    private volatile OutputStream capture = OutputStream.nullOutputStream();
 
     private Relay(int target) throws IOException {
         this.target = target;
@@ -39,6 +42,13 @@ public final class Relay implements Closeable {
     /// Returns how many bytes it has carried in both directions, without the headers of TCP.
     public long bytes() {
         return bytes.sum();
+    }
+
+    /// Returns a stream that gets all bytes of both directions from now on.
+    public ByteArrayOutputStream capture() {
+        ByteArrayOutputStream captured = new ByteArrayOutputStream();
+        capture = captured;
+        return captured;
     }
 
     /// Ends all connections, and every new one until [#heal].
@@ -85,6 +95,7 @@ public final class Relay implements Closeable {
             int count;
             while ((count = from.getInputStream().read(buffer)) >= 0) {
                 bytes.add(count);
+                capture.write(buffer, 0, count);
                 to.getOutputStream().write(buffer, 0, count);
             }
         } catch (IOException _) {
