@@ -162,7 +162,7 @@ final class ChangeScan {
         }
         change.isRoutine |= isInEveryNamespace(write.key());
         if (change.type == Change.Type.MADE) {
-            FieldManager manager = FieldManager.of(KubeObject.ABSENT, write.after(), List.of());
+            Attribution manager = Attribution.of(KubeObject.ABSENT, write.after(), List.of());
             change.detail = new Change.Detail(List.of(), List.of(), manager.name());
             change.isRoutine |= manager.isController() && !write.key().isIn(ObjectKey.NODES);
         }
@@ -182,7 +182,7 @@ final class ChangeScan {
         List<List<String>> paths = isReadable
                 ? StoredObject.of(write.previous().orElseThrow()).differences(StoredObject.of(write.version()))
                 : List.of();
-        FieldManager manager = FieldManager.of(write.before(), write.after(), paths);
+        Attribution manager = Attribution.of(write.before(), write.after(), paths);
         if ((isReadable && (paths.isEmpty() || manager.isController())) || comesAndGoes(write.key(), write.after())) {
             return;
         }

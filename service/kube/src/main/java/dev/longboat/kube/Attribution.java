@@ -10,31 +10,31 @@ import tools.jackson.databind.JsonNode;
 /// Who has written a version, as far as its `managedFields` tell. They do not record who has only
 /// removed a field. Immutable.
 ///
-/// @param name empty if it is unknown
+/// @param name that of the field manager; empty if it is unknown
 /// @param isController whether it is Kubernetes itself, the object's owner, or a writer of status
-record FieldManager(String name, boolean isController) {
+record Attribution(String name, boolean isController) {
     private static final Set<String> KUBERNETES =
             Set.of("kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet");
 
     /// Finds the entry that a write has renewed. Times are whole seconds, so the second write of a
     /// second renews none; then it is the newest entry, if that owns a changed path.
-    static FieldManager of(KubeObject before, KubeObject after, List<List<String>> paths) {
+    static Attribution of(KubeObject before, KubeObject after, List<List<String>> paths) {
         String latest = entries(before)
                 .map(entry -> text(entry, "time"))
                 .max(Comparator.naturalOrder())
                 .orElse("");
-        Set<List<String>> known = entries(before).map(FieldManager::identity).collect(Collectors.toSet());
+        Set<List<String>> known = entries(before).map(Attribution::identity).collect(Collectors.toSet());
         List<JsonNode> recent = entries(after)
                 .filter(entry ->
                         text(entry, "time").isEmpty() || text(entry, "time").compareTo(latest) >= 0)
-                .sorted(Comparator.comparing(FieldManager::isOfStatus))
+                .sorted(Comparator.comparing(Attribution::isOfStatus))
                 .toList();
         return Stream.concat(
                         recent.stream().filter(entry -> !known.contains(identity(entry))),
                         recent.stream().filter(entry -> paths.stream().anyMatch(path -> owns(entry, path))))
                 .findFirst()
-                .map(entry -> new FieldManager(text(entry, "manager"), isOfController(entry, after)))
-                .orElseGet(() -> new FieldManager("", false));
+                .map(entry -> new Attribution(text(entry, "manager"), isOfController(entry, after)))
+                .orElseGet(() -> new Attribution("", false));
     }
 
     private static boolean isOfController(JsonNode entry, KubeObject object) {
