@@ -1,6 +1,7 @@
 package dev.longboat.raft;
 
 import dev.longboat.api.NotLeadingException;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /// Something that waits for the thread of a node. Immutable but for its future.
@@ -10,6 +11,12 @@ sealed interface Call {
 
     /// A message of another node, which has taken this many bytes.
     record Receive(Envelope envelope, int bytes) implements Call {
+        @Override
+        public void refuse() {}
+    }
+
+    /// What [Node#noteGone] was told.
+    record Gone(NodeId node, Set<NodeId> inTouch) implements Call {
         @Override
         public void refuse() {}
     }

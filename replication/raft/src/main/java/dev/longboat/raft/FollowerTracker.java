@@ -225,6 +225,12 @@ final class FollowerTracker {
                 && progress.index() >= Math.max(log.base().index(), log.last().index() - Raft.ENTRIES_MAX);
     }
 
+    /// Whether a node has said that it could take puts as the leader.
+    boolean takesPuts(NodeId node) {
+        Progress progress = known.get(node);
+        return progress != null && progress.capacity().includes(WriteCapacity.PUTS);
+    }
+
     /// Whether a node has confirmed all that is applied here.
     boolean hasAllApplied(NodeId node) {
         Progress progress = known.get(node);

@@ -69,6 +69,10 @@ final class ForwardClient {
     /// Whether the lead has ended, so that only answers are awaited.
     private boolean isOver;
 
+    /// Whether the deposed leader has said that it does not know an outcome. To hear that again is
+    /// no reason to wait longer.
+    private boolean isLeftToTheLog;
+
     private long heardMillis;
     private long remindedMillis;
     private long repeatedMillis;
@@ -114,15 +118,19 @@ final class ForwardClient {
         if (answers.session() != session) {
             return;
         }
-        heardMillis = sender.millis();
+        if (!isLeftToTheLog) {
+            heardMillis = sender.millis();
+        }
         while (next - untaken.size() < answers.taken()) {
             untakenBytes -= weigh(untaken.removeFirst());
         }
         for (Message.ForwardReply answer : answers.answers()) {
-            if (answer.bytes().hasRemaining()) {
-                answer(answer.number(), answer.bytes(), answered);
-            } else {
+            if (!answer.bytes().hasRemaining()) {
                 putBack(answer.number());
+            } else if (answers.isOver() && logWillTell(answer)) {
+                isLeftToTheLog = true;
+            } else {
+                answer(answer.number(), answer.bytes(), answered);
             }
         }
         if (answers.isOver()) {
@@ -134,6 +142,11 @@ final class ForwardClient {
             repeatedMillis = sender.millis();
             send(false, List.copyOf(untaken));
         }
+    }
+
+    private boolean logWillTell(Message.ForwardReply answer) {
+        Sent sent = awaited.get(answer.number());
+        return sent != null && sent.errand().getsSlip() && Errand.isInDoubt(answer.bytes());
     }
 
     /// Learns from the entries that have been applied since the last call.

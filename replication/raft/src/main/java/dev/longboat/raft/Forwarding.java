@@ -58,6 +58,8 @@ final class Forwarding {
 
     /// Gives the answers that are due, and passes on the errands that wait.
     void step(Optional<KnownLeader> knownLeader) {
+        // A leader without a majority has waited for some of the time before it stepped down.
+        errands.settleLastBatch(MessageSender.PATIENCE_MILLIS - MessageSender.SILENCE_MILLIS);
         if (forwardClient != null) {
             forwardClient.readLog(
                     (errand, answer) -> answered.addLast(new Answered(errand, answer, 0, sender.millis())));

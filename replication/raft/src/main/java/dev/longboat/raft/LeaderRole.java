@@ -6,6 +6,7 @@ import dev.longboat.engine.ReplicaEntry;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -96,6 +97,16 @@ final class LeaderRole {
     boolean giveWay() {
         FollowerTracker followers = raft.followers();
         return isOn() && handOverToOneOf(followers.successors().filter(followers::hasAllApplied));
+    }
+
+    /// Hands over to the best of these voters that is not full.
+    ///
+    /// @return whether this node leads, and one of them could take over
+    boolean giveWayTo(List<NodeId> voters) {
+        FollowerTracker followers = raft.followers();
+        return isOn()
+                && handOverToOneOf(
+                        followers.successors().filter(voters::contains).filter(followers::takesPuts));
     }
 
     void add(Call.Reconfigure reconfigure) {

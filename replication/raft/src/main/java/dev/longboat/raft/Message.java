@@ -88,6 +88,17 @@ sealed interface Message {
     /// Concerns damage.
     record Repair(RepairMessage content) implements Message {}
 
+    /// Tells a voter that the process of this term's leader has ended, as far as the sender can see.
+    ///
+    /// @param last the last entry of the sender
+    record LeaderGone(int term, EntryId last) implements Message {}
+
+    /// Asks a voter how quick its disk is.
+    record SyncTimeRequest() implements Message {}
+
+    /// Answers a [SyncTimeRequest] with [SyncTimes#highMillis].
+    record SyncTimeReply(long millis) implements Message {}
+
     /// Asks the leader of a term for a part of an entry.
     record PartRequest(int term, long index, int number) implements Message {}
 

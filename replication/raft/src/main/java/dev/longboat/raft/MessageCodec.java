@@ -40,6 +40,9 @@ final class MessageCodec {
     private static final byte FORWARD_REPLIES = 16;
     private static final byte ROLLBACK_PROBE = 17;
     private static final byte ROLLED_BACK = 18;
+    private static final byte LEADER_GONE = 19;
+    private static final byte SYNC_TIME_REQUEST = 20;
+    private static final byte SYNC_TIME_REPLY = 21;
 
     private static final byte REPAIR = 23;
 
@@ -92,6 +95,11 @@ final class MessageCodec {
             case Message.AppendReply answer -> packAppendReply(answer, target.put(APPEND_REPLY));
             case Message.Repair(var content) -> RepairCodec.pack(content, target.put(REPAIR));
             case Message.StaleTerm(var term) -> target.put(STALE_TERM).put(term);
+            case Message.LeaderGone(var term, var last) ->
+                pack(last, target.put(LEADER_GONE).put(term));
+            case Message.SyncTimeRequest() -> target.put(SYNC_TIME_REQUEST);
+            case Message.SyncTimeReply(var millis) ->
+                target.put(SYNC_TIME_REPLY).put(millis);
             case Message.PartRequest wanted -> packWanted(wanted, target.put(PART_REQUEST));
             case Message.PartReply(var wanted, var bytes) ->
                 packWanted(wanted, target.put(PART_REPLY)).put(bytes);
@@ -124,6 +132,9 @@ final class MessageCodec {
             case APPEND_REPLY -> appended(source);
             case REPAIR -> new Message.Repair(RepairCodec.unpack(source));
             case STALE_TERM -> new Message.StaleTerm(source.u32());
+            case LEADER_GONE -> new Message.LeaderGone(source.u32(), id(source));
+            case SYNC_TIME_REQUEST -> new Message.SyncTimeRequest();
+            case SYNC_TIME_REPLY -> new Message.SyncTimeReply(source.u64());
             case PART_REQUEST -> partRequest(source);
             case PART_REPLY -> new Message.PartReply(partRequest(source), source.view());
             case READ_INDEX_REQUEST -> new Message.ReadIndexRequest(source.u64());

@@ -19,10 +19,13 @@ import dev.longboat.engine.StoreSeed;
 import dev.longboat.engine.internal.repair.StoppedStore;
 import dev.longboat.raft.internal.DamageReport;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// One of several nodes that hold the same store. No acknowledged change is lost while a majority
@@ -65,6 +68,7 @@ public final class Node implements AutoCloseable {
     private volatile boolean isSetBack;
     private volatile boolean closing;
     private volatile int othersLeasesHeldMax = Integer.MAX_VALUE;
+    private volatile Consumer<CompletableFuture<?>> writeObserver = _ -> {};
 
     /// Whether reads wait in the inbox without waking the thread. The answer that they must wait
     /// for anyway will wake it.
@@ -323,6 +327,31 @@ public final class Node implements AutoCloseable {
         raftReplica.repairs().hear(other);
     }
 
+    /// The features that every member has announced to this node.
+    public Features announcedByAll() {
+        return memberFeatures.byAll(status.members());
+    }
+
+    /// Says that the process of another node seems to have ended: all its connections are closed,
+    /// and its port refuses. If a majority says so of the leader, they elect another one at once.
+    ///
+    /// @param inTouch the nodes whose connections have lasted meanwhile. Only they are told, so
+    ///     that a failure of the whole network deposes nobody
+    public void noteGone(NodeId other, Set<NodeId> inTouch) {
+        call(new Call.Gone(other, Set.copyOf(inTouch)));
+    }
+
+    /// How long a sync takes here, if that is far longer than at a majority of the voters.
+    public Optional<Duration> slowSync() {
+        return Optional.of(Duration.ofMillis(raftReplica.slowSyncMillis())).filter(Duration::isPositive);
+    }
+
+    /// Sets the one observer that gets what [Replica.Host#noteWrite] is told. A quorum needs it for
+    /// its subscriptions; programs have no use for it.
+    public void observeWrites(Consumer<CompletableFuture<?>> observer) {
+        writeObserver = observer;
+    }
+
     /// The features that the store uses. A node without one of them cannot hold it.
     public Features featuresInUse() {
         return raftReplica.featuresInUse();
@@ -523,7 +552,12 @@ public final class Node implements AutoCloseable {
 
         @Override
         public Features announcedByAll() {
-            return memberFeatures.byAll(status.members());
+            return Node.this.announcedByAll();
+        }
+
+        @Override
+        public void noteWrite(CompletableFuture<?> done) {
+            writeObserver.accept(done);
         }
 
         @Override

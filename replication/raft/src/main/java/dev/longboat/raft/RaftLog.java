@@ -33,6 +33,10 @@ final class RaftLog {
     private final NavigableMap<Long, MembershipEntry> notes = new TreeMap<>();
 
     private final SlipCache slips = new SlipCache();
+    private final SyncTimes syncTimes;
+
+    /// Whether an entry has been added since the last sync.
+    private boolean hasUnsynced;
 
     /// The entry before the first one that is kept.
     private EntryId base;
@@ -58,7 +62,8 @@ final class RaftLog {
 
     /// @param loadedWeightMax how much of the newest applied entries stays in memory. A majority
     ///     has them, but another node is usually about to be sent them
-    RaftLog(Replica replica, Cluster cluster, long loadedWeightMax) {
+    RaftLog(Replica replica, Cluster cluster, long loadedWeightMax, SyncTimes syncTimes) {
+        this.syncTimes = syncTimes;
         this.loadedWeightMax = loadedWeightMax;
         this.replica = replica;
         MembershipEntry membership =
@@ -159,6 +164,7 @@ final class RaftLog {
 
     /// Takes the entry that was appended to the journal last.
     void add(ReplicaEntry entry) {
+        hasUnsynced = true;
         entries.put(entry.index(), entry);
         weight += entry.weight();
         heaviestWeight = Math.max(heaviestWeight, entry.weight());
@@ -194,13 +200,20 @@ final class RaftLog {
     }
 
     void sync() throws IOException {
+        long begunMillis = hasUnsynced ? syncTimes.now() : 0;
         replica.sync();
+        if (hasUnsynced) {
+            hasUnsynced = false;
+            syncTimes.noteSync(begunMillis);
+        }
     }
 
     /// Applies an entry. This is called for each one in turn.
     void commit(long index) throws IOException {
         replica.commit(index);
-        find(index).ifPresent(this::keepLoaded);
+        ReplicaEntry applied = find(index).orElseThrow();
+        keepLoaded(applied);
+        replica.errands().noteApplied(applied, slipsOf(applied));
         if (notes.containsKey(index)) {
             notes.headMap(index, false).clear();
         }

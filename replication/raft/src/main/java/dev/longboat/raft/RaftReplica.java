@@ -39,6 +39,9 @@ final class RaftReplica implements Closeable {
     private final Forwarding forwarding;
     private final ForwardServer forwardServer;
     private final GracefulShutdown shutdown;
+    private final EarlyElection earlyElection;
+    private final SyncTimes syncTimes;
+    private final SlowDiskCheck slowDiskCheck;
     private final CompletableFuture<Void> exchanged = new CompletableFuture<>();
     private boolean isStarted;
     private boolean closed;
@@ -58,13 +61,16 @@ final class RaftReplica implements Closeable {
         this.replica = replica;
         this.backlogBytes = options.backlogBytes();
         this.segmentBytes = options.store().segmentBytes();
-        this.log = new RaftLog(replica, sender.cluster(), options.loadedBytes());
+        this.syncTimes = new SyncTimes(sender::millis);
+        this.log = new RaftLog(replica, sender.cluster(), options.loadedBytes(), syncTimes);
         this.raft = new Raft(sender, log, directory, options.messageBytes());
         this.leaderRole = new LeaderRole(sender, replica, log, raft);
         this.repairs = new Repairs(
                 sender, new Repairs.Parts(replica, log, raft, leaderRole, directory), context, options, openFailure);
         this.snapshotSources = new SnapshotSources(sender, replica, options.messageBytes(), context.features());
         this.readIndexQueue = new ReadIndexQueue(sender);
+        this.earlyElection = new EarlyElection(sender, log, raft);
+        this.slowDiskCheck = new SlowDiskCheck(sender, log, syncTimes, leaderRole);
         this.forwarding = new Forwarding(sender, replica, log, options.windowBytes());
         this.delay = delay;
         this.followerRole = new FollowerRole(sender, replica, log, raft, directory, delay, forwarding, repairs);
@@ -91,6 +97,10 @@ final class RaftReplica implements Closeable {
     /// The future that the node completes when another instance has taken the place of this one.
     CompletableFuture<Void> exchanged() {
         return exchanged;
+    }
+
+    long slowSyncMillis() {
+        return slowDiskCheck.slowMillis();
     }
 
     boolean isClosed() {
@@ -129,17 +139,20 @@ final class RaftReplica implements Closeable {
             switch (inbox.take()) {
                 case Call.Receive receive ->
                     read(receive.envelope().from(), receive.envelope().message());
+                case Call.Gone gone -> earlyElection.take(gone);
                 case Call.Read(var passed) -> readIndexQueue.add(passed);
                 case Call.Reconfigure reconfigure -> leaderRole.add(reconfigure);
                 case Call.Retire wish -> shutdown.add(wish);
             }
         }
+        earlyElection.step();
         raft.advance();
         leaderRole.settle();
         readIndexQueue.pass(replica);
         forwardServer.step();
         forwarding.step(raft.lead());
         shutdown.step();
+        slowDiskCheck.step();
         boolean more = leaderRole.proceed(); // It waits for the disk, so all answers have left before.
         ask();
         raft.dispatch();
@@ -152,9 +165,19 @@ final class RaftReplica implements Closeable {
             log.dropUnreadable(); // Whoever lacks these entries must make a copy.
         }
         shortenBacklog();
-        more |= replica.tend();
+        more |= tend();
         repairs.step(followerRole.copy().isPresent());
-        return more ? 0 : raft.millisToNext();
+        return more ? 0 : Math.min(raft.millisToNext(), earlyElection.millisToNext());
+    }
+
+    /// Pieces of large values rightly take long. Any other wait here is one for the disk.
+    private boolean tend() throws IOException {
+        long begunMillis = syncTimes.now();
+        boolean hasWritten = replica.tend();
+        if (!hasWritten) {
+            syncTimes.noteUpkeep(begunMillis);
+        }
+        return hasWritten;
     }
 
     /// On a full disk the backlog gives way. The leader keeps one more segment of garbage for a
@@ -186,6 +209,7 @@ final class RaftReplica implements Closeable {
             case Message.AppendEntries append -> {
                 followerRole.take(from, append);
                 rollbackDetector.note(from, append);
+                earlyElection.noteLeaderAlive();
             }
             case Message.AppendReply answer -> {
                 if (raft.leadsIn(answer.term())) {
@@ -198,6 +222,9 @@ final class RaftReplica implements Closeable {
             case Message.RequestVote voteRequest -> followerRole.take(from, voteRequest);
             case Message.VoteReply vote -> raft.count(from, vote);
             case Message.RaftRpc other -> raft.handle(from, other);
+            case Message.LeaderGone gone -> earlyElection.take(from, gone);
+            case Message.SyncTimeRequest _ -> slowDiskCheck.answer(from);
+            case Message.SyncTimeReply reply -> slowDiskCheck.take(from, reply);
             case Message.PartRequest wanted -> leaderRole.send(from, wanted);
             case Message.PartReply part -> followerRole.take(from, part);
             case Message.ReadIndexRequest wanted -> leaderRole.confirm(wanted, index -> sender.send(from, index));

@@ -127,7 +127,7 @@ final class StoreRepair implements Closeable {
         if (now.target == null) {
             StoreSeed.adoptStoreId(now.fetch.disk());
             Replica opened = context.opening().apply(now.fetch.disk());
-            now.target = new Target(opened, new RaftLog(opened, sender.cluster(), 0));
+            now.target = new Target(opened, new RaftLog(opened, sender.cluster(), 0, new SyncTimes(sender::millis)));
         }
         Target target = now.target;
         if (target.log().last().isBefore(log.last())) {

@@ -16,7 +16,8 @@
 ///   dies, [ForwardOutcomes] finds in the [SlipCache] which of them were done.
 /// - *Membership and leadership transfer.* A [Reform] must pass the [MembershipChecks], for which a
 ///   [WritePause] lets followers catch up. A [MembershipEntry] begins each term and records each
-///   change. [GracefulShutdown] steps down before a planned stop.
+///   change. [GracefulShutdown] steps down before a planned stop. The [EarlyElection] replaces a
+///   leader whose process has ended, and the [SlowDiskCheck] one whose [SyncTimes] are long.
 /// - *Copied directories.* The [RollbackDetector] notices a member that has lost what it confirmed.
 ///   The [DuplicateIdResolver] decides which of two processes with one id is the node.
 /// - *Damage.* [Repairs] gets good copies from other nodes, and a [SnapshotCheck] finds bad ones.
@@ -51,6 +52,8 @@
 /// - RA16. A node whose log is whole votes and confirms entries while it is repaired.
 /// - RA17. A node that damage may have cost entries elects nobody who lacks them.
 /// - RA18. A node reports the damage that it has found until it is gone, also after a restart.
+/// - RA19. A write with a `WriteId` is applied at most once, only in the id's term, and never after
+///   a node has said that it was not applied.
 @NullMarked
 package dev.longboat.raft;
 

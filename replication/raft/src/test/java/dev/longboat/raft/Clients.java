@@ -18,6 +18,7 @@ import dev.longboat.api.StoreFailedException;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
 import dev.longboat.engine.Caller;
+import dev.longboat.engine.Features;
 import dev.longboat.engine.Store;
 import dev.longboat.testkit.History;
 import dev.longboat.testkit.KeyAnswer;
@@ -48,11 +49,13 @@ final class Clients {
     private final Samples samples;
     private final Ledger ledger;
     private final Rot rot;
+    private final List<Machine> machines;
     private final List<Register> registers =
             Stream.of("a", "b").map(Register::new).toList();
     private int calls;
     private int unanswered;
     private int failures;
+    private boolean hasRemoteWrites = true;
 
     /// A caller for each store, with the revisions that its writes have made, by their numbers.
     private final Map<Store, Writer> writers = new WeakHashMap<>();
@@ -70,8 +73,9 @@ final class Clients {
         }
     }
 
-    Clients(World world, Ledger ledger, Rot rot) {
+    Clients(World world, Ledger ledger, Rot rot, List<Machine> machines) {
         this.rot = rot;
+        this.machines = machines;
         this.world = world;
         this.samples = world.samples();
         this.ledger = ledger;
@@ -79,6 +83,11 @@ final class Clients {
 
     boolean areAnswered() {
         return unanswered == 0;
+    }
+
+    /// Makes no more writes over a bad network, which may fail although the cluster is well.
+    void endRemoteWrites() {
+        hasRemoteWrites = false;
     }
 
     /// How many calls have failed.
@@ -128,14 +137,19 @@ final class Clients {
         int number = calls;
         Writer writer = writers.computeIfAbsent(node.store(), _ -> new Writer(new Caller(), new TreeMap<>()));
         boolean isForwarded = node.status().role() != NodeStatus.Role.LEADING;
+        boolean isRemote = hasRemoteWrites && node.announcedByAll().containsAll(Features.WRITE_IDS) && samples.oneIn(4);
         await(
-                node.store().commitAsync(transaction, writer.caller()),
+                isRemote
+                        ? new RemoteWrite(world, machines, number, transaction).sendTo(node)
+                        : node.store().commitAsync(transaction, writer.caller()),
                 commit -> {
                     world.note(isForwarded ? "writes answered at a follower" : "writes answered", call);
                     register.history.told(asked, answer(commit));
                     if (commit.changed()) {
                         register.seen = value;
-                        checkOrder(writer.revisions(), number, commit.revision());
+                        if (!isRemote) {
+                            checkOrder(writer.revisions(), number, commit.revision());
+                        }
                         ledger.changed(commit.revision(), Map.of(register.key, value));
                     }
                 },

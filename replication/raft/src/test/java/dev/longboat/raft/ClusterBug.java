@@ -43,6 +43,13 @@ enum ClusterBug implements Runnable {
     SLIPS_THAT_ARE_LOST_COUNT_AS_NONE(Mutation.replaced("raft.RaftLog", "slipsOf", "SlipCache.of")),
     LEADER_RETIRES_WITHOUT_A_SUCCESSOR(Mutation.dropped("raft.GracefulShutdown", "isNeeded", "LeaderRole.handOver")),
 
+    // Writes of remote clients
+    LATE_ATTEMPT_IS_APPLIED_IN_ANY_TERM(Mutation.notLookedAt("engine.WriteFence", "admit", "WriteFence.leadsInTermOf")),
+    VOID_ATTEMPT_IS_NOT_FENCED(Mutation.notLookedAt("engine.WriteFence", "resolve", "WriteFence.fence")),
+    DUPLICATE_IS_APPLIED_AGAIN(Mutation.dropped("engine.WriteFence", "end", "SequencedSet.add")),
+    MISSING_SLIP_IS_TAKEN_FOR_NOT_APPLIED(
+            Mutation.notLookedAt("engine.ClientSlips", "find", "ClientSlips.hasAllSince")),
+
     // Reads
     FAILED_CONDITION_IS_TOLD_UNCONFIRMED(Mutation.replaced("raft.LeaderRole", "begin", "Raft.confirm")),
     LEADER_READS_WITHOUT_A_MAJORITY(Mutation.replaced("raft.Raft", "confirm", "RaftNodeImpl.query")),

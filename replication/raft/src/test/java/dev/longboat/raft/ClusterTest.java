@@ -28,6 +28,10 @@ final class ClusterTest {
                     .containsKeys(
                             "writes of unknown outcome",
                             "writes answered at a follower",
+                            "remote writes delayed",
+                            "remote writes duplicated",
+                            "remote writes found applied",
+                            "remote writes found void",
                             "planned stops",
                             "parts",
                             "reverts",

@@ -8,7 +8,9 @@ import dev.longboat.testkit.Samples;
 import dev.longboat.testkit.SimDisk;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /// Brings the faults. Each seed has only some kinds of them, so that those come often. Confined to
 /// the test's thread.
@@ -64,7 +66,12 @@ final class Nemesis {
         List<Machine> all = simulation.machines();
         SimulatedNetwork network = simulation.network();
         switch (blow) {
-            case ISOLATION -> isolate(victim);
+            case ISOLATION -> {
+                isolate(victim);
+                if (samples.oneIn(3)) {
+                    reportGone(victim); // No promise may depend on such a report being true.
+                }
+            }
             case PARTITION -> {
                 List<Machine> side = List.of(victim, world.anyOf(all));
                 separate(
@@ -82,7 +89,10 @@ final class Nemesis {
             }
             case STORM -> network.storm(samples.oneOf(4, 10, 30));
             case STOP -> restart(victim, Machine::stop);
-            case KILL -> restart(victim, Machine::kill);
+            case KILL -> {
+                restart(victim, Machine::kill);
+                reportGone(victim);
+            }
             case POWER_CUT -> restart(victim, Machine::cutPower);
             case TORN_WRITE -> victim.harm(disk -> tear(disk, samples.oneOf(2, 10, 60)));
             case BLACKOUT -> all.forEach(each -> restart(each, Machine::cutPower));
@@ -102,6 +112,20 @@ final class Nemesis {
                         Fault.nth(CallKind.WRITE, 1 + samples.below(5), new FaultEffect.InputOutput(samples.oneIn(2))),
                         Fault.nth(CallKind.SYNC, 1 + samples.below(3), new FaultEffect.LostSync()))));
             case WIPE -> simulation.operator().replaceDisk(victim);
+        }
+    }
+
+    /// Lets the network tell the nodes that a process has ended.
+    private void reportGone(Machine victim) {
+        Set<NodeId> others = simulation.machines().stream()
+                .filter(other -> !other.equals(victim))
+                .map(Machine::id)
+                .collect(Collectors.toSet());
+        for (Machine machine : simulation.machines()) {
+            if (!machine.equals(victim)) {
+                world.after(
+                        samples.below(100), () -> machine.node().ifPresent(node -> node.noteGone(victim.id(), others)));
+            }
         }
     }
 

@@ -99,7 +99,7 @@ final class Simulation {
         network = new SimulatedNetwork(world, auditor);
         ledger = new Ledger(world, cluster);
         ages = new Ages(world, machines);
-        clients = new Clients(world, ledger, rot);
+        clients = new Clients(world, ledger, rot, machines);
         program = new Program(world, ledger, clients);
         operator = new Operator(this, world);
         nemesis = new Nemesis(this, world);
@@ -196,6 +196,8 @@ final class Simulation {
             world.note("seeds that rightly wait for an operator", cluster);
             return;
         }
+
+        clients.endRemoteWrites();
         if (operator.canSpareOne()) {
             hasReforms = false;
             nemesis.isolate(world.anyOf(machines));

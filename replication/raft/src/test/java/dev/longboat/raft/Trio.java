@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
@@ -211,6 +212,15 @@ final class Trio implements NodeRunner, AutoCloseable {
         clock.advance(time);
         nodes.values().stream().filter(node -> !node.id().equals(busy)).forEach(this::step);
         isInStep = wasInStep;
+    }
+
+    /// Lets time pass in which no node does anything, from within a step.
+    void stall(Duration time) {
+        clock.advance(time);
+    }
+
+    long millis() {
+        return TimeUnit.NANOSECONDS.toMillis(clock.monotonicNanos());
     }
 
     /// Lets the nodes take steps while the clock stands still.

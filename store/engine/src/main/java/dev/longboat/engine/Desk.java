@@ -1,5 +1,6 @@
 package dev.longboat.engine;
 
+import dev.longboat.api.Commit;
 import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.StoreException;
@@ -14,6 +15,7 @@ import dev.longboat.rows.Stored;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -104,20 +106,22 @@ public final class Desk implements AutoCloseable {
         try {
             Request<?> request = Request.of(item, uploads);
             Caller caller = seats.computeIfAbsent(item.u8(), _ -> new Caller());
-            return request instanceof Request.Transact it ? begin(itemNumber, it, caller) : begin(request, caller);
+            return begin(itemNumber, request, caller);
         } catch (StoreException | IllegalArgumentException e) {
             return CompletableFuture.failedFuture(e);
         }
     }
 
-    private CompletableFuture<ByteBuffer> begin(long itemNumber, Request.Transact request, Caller caller) {
-        return errands.carryOut(
-                        request.transaction(), caller, commit -> new Slip(number, itemNumber, packed(request, commit)))
-                .thenApply(commit -> packed(request, commit));
+    private <T> CompletableFuture<ByteBuffer> begin(long itemNumber, Request<T> request, Caller caller) {
+        return errands.carryOut(request, caller, commit -> List.of(new Slip(number, itemNumber, packed(commit))))
+                .thenApply(result -> packed(request, result));
     }
 
-    private <T> CompletableFuture<ByteBuffer> begin(Request<T> request, Caller caller) {
-        return errands.carryOut(request, caller).thenApply(result -> packed(request, result));
+    /// Returns the answer to a transaction.
+    static ByteBuffer packed(Commit commit) {
+        Packer answer = new Packer().put(true);
+        ResultCodec.pack(commit, answer);
+        return ByteBuffer.wrap(answer.finish());
     }
 
     private static <T> ByteBuffer packed(Request<T> request, T result) {

@@ -1,5 +1,6 @@
 package dev.longboat.engine;
 
+import dev.longboat.api.Commit;
 import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.Operation;
@@ -44,6 +45,9 @@ public final class Errand {
 
     /// The parts; null until it is first sent.
     private @Nullable List<Part> parts;
+
+    /// What this node has made of its transaction as the leader; null until that is in an entry.
+    private @Nullable Commit evaluated;
 
     /// A request with the future of its caller.
     record Asked<T>(Request<T> request, CompletableFuture<T> done) {
@@ -93,14 +97,14 @@ public final class Errand {
 
     /// Whether it puts a value that lies in this node's journal, and is kept there until it ends.
     public boolean hasLargeValue() {
-        return asked.request() instanceof Request.Transact(var transaction)
+        return asked.request() instanceof Request.Transact(var transaction, var _)
                 && TransactionCodec.operations(transaction)
                         .anyMatch(each -> each instanceof Operation.Write put && put.value() instanceof UploadedValue);
     }
 
     /// How many results its answer may have; at least one.
     public int operationCount() {
-        return asked.request() instanceof Request.Transact(var transaction)
+        return asked.request() instanceof Request.Transact(var transaction, var _)
                 ? Math.max(1, operationCount(transaction))
                 : 1;
     }
@@ -122,7 +126,7 @@ public final class Errand {
     /// Whether its answer may be very long. That of a revert or an undo names only a few keys.
     public boolean mayAnswerLong() {
         return switch (asked.request()) {
-            case Request.Transact(var transaction) ->
+            case Request.Transact(var transaction, var _) ->
                 TransactionCodec.operations(transaction).anyMatch(Errand::mayAnswerLong);
             case Request.ListLeases it -> it.limit() > 1;
             case Request.RevertRange _,
@@ -134,6 +138,7 @@ public final class Errand {
                     Request.ChangeTrim _,
                     Request.Advance _,
                     Request.Configure _,
+                    Request.Resolve _,
                     Request.Renew _ -> false;
         };
     }
@@ -156,23 +161,34 @@ public final class Errand {
     }
 
     /// Carries it out on this node, which leads. If the lead ends before it has begun, it waits
-    /// again at its old place.
+    /// again at its old place. If it ends later, a transaction waits in the [LastBatch].
     public void runHere() {
+        evaluated = null;
         runHere(asked);
     }
 
     private <T> void runHere(Asked<T> it) {
-        var _ = errands.carryOut(it.request(), caller).whenComplete((result, failure) -> {
+        var _ = errands.carryOut(it.request(), caller, this::noteEvaluated).whenComplete((result, failure) -> {
             if (failure == null) {
                 it.done().complete(result);
             } else if (Failures.unwrapped(failure) instanceof NotLeadingException lost && !lost.perhapsDone()) {
                 putBack();
+            } else if (Failures.unwrapped(failure) instanceof NotLeadingException
+                    && it.request() instanceof Request.Transact request
+                    && request.id().isEmpty()) { // A client with an id asks the next leader itself.
+                errands.lastBatch().await(this, Optional.ofNullable(evaluated).map(Desk::packed));
             } else if (Failures.unwrapped(failure) instanceof ResourceExhaustedException full) {
                 fail(Failures.ofLeader(full));
             } else {
                 it.done().completeExceptionally(Failures.unwrapped(failure));
             }
         });
+    }
+
+    /// Remembers the result in place of a slip, which no other node needs.
+    private List<Slip> noteEvaluated(Commit commit) {
+        evaluated = commit;
+        return List.of();
     }
 
     /// Returns an item, from number 0 on. If it cannot be made, the errand ends with the reason and
@@ -194,7 +210,7 @@ public final class Errand {
     }
 
     private List<Part> gatherParts() {
-        if (!(asked.request() instanceof Request.Transact(var transaction))) {
+        if (!(asked.request() instanceof Request.Transact(var transaction, var _))) {
             return List.of();
         }
         Map<Long, Stored.Uploaded> uploads = new LinkedHashMap<>();
@@ -230,6 +246,12 @@ public final class Errand {
         } else {
             fail(ResultCodec.failure(source));
         }
+    }
+
+    /// Whether an answer only says that the leader does not know the outcome.
+    public static boolean isInDoubt(ByteBuffer answer) {
+        Unpacker source = new Unpacker(answer);
+        return !source.flag() && ResultCodec.failure(source) instanceof NotLeadingException;
     }
 
     /// Lets it wait again at its old place, because it has certainly not been done.

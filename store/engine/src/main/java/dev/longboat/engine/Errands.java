@@ -36,6 +36,10 @@ public final class Errands {
     private final Replica.Host host;
     private final ReplicaWriter writer;
     private final Clock clock;
+    private final ClientSlips clientSlips =
+            new ClientSlips(ClientSlips.shareOf(Runtime.getRuntime().maxMemory()));
+    private final WriteFence fence;
+    private final LastBatch lastBatch;
 
     @GuardedBy("this")
     private final Queue<Errand> waiting = new PriorityQueue<>(IN_TURN);
@@ -69,10 +73,40 @@ public final class Errands {
         this.host = host;
         this.writer = writer;
         this.clock = clock;
+        this.fence = new WriteFence(writer, clientSlips);
+        this.lastBatch = new LastBatch(clock);
     }
 
     void attach(Store open) {
         store = open;
+        clientSlips.startAt(open.revision());
+    }
+
+    ClientSlips clientSlips() {
+        return clientSlips;
+    }
+
+    WriteFence fence() {
+        return fence;
+    }
+
+    LastBatch lastBatch() {
+        return lastBatch;
+    }
+
+    /// Learns what an entry says about the outcome of writes. To be called for each one in turn,
+    /// when it has been applied.
+    ///
+    /// @param slips all of its slips; empty if they are not known
+    public void noteApplied(ReplicaEntry entry, Optional<List<Slip>> slips) {
+        clientSlips.applied(entry.term(), store().state().revision(), slips);
+        lastBatch.applied(entry);
+    }
+
+    /// Answers or puts back the errands that were under way here when this node lost the lead, if
+    /// their outcome is known by now. After this time it is told as unknown.
+    public void settleLastBatch(long patienceMillis) {
+        lastBatch.settle(TimeUnit.MILLISECONDS.toNanos(patienceMillis));
     }
 
     OpenStore store() {
@@ -161,9 +195,13 @@ public final class Errands {
 
     /// Carries out a request on this node. Unless the node leads, the future fails with a
     /// [NotLeadingException].
-    <T> CompletableFuture<T> carryOut(Request<T> request, Caller caller) {
+    ///
+    /// @param slips is called for a transaction when its entry has been made
+    @SuppressWarnings("unchecked") // The result of a transaction is a commit.
+    <T> CompletableFuture<T> carryOut(Request<T> request, Caller caller, Function<Commit, List<Slip>> slips) {
         Store here = Objects.requireNonNull(store);
         return switch (request) {
+            case Request.Transact transact -> (CompletableFuture<T>) transact(transact, caller, slips);
             case Request.Batched<T> change -> {
                 CompletableFuture<T> done = new CompletableFuture<>();
                 writer.proposeHere(change.proposal(caller, done));
@@ -174,10 +212,29 @@ public final class Errands {
         };
     }
 
-    /// Like [#carryOut(Request, Caller)], for a transaction whose entry is to have a slip.
-    CompletableFuture<Commit> carryOut(Transaction transaction, Caller caller, Function<Commit, Slip> slip) {
+    private CompletableFuture<Commit> transact(
+            Request.Transact request, Caller caller, Function<Commit, List<Slip>> slips) {
+        Transaction transaction = request.transaction();
+        if (request.id().isEmpty()) {
+            return propose(transaction, caller, slips);
+        }
+        WriteId id = request.id().get();
+        Function<Commit, List<Slip>> withClientSlip = commit -> {
+            List<Slip> all = new ArrayList<>(slips.apply(commit));
+            all.add(ClientSlips.slip(id, transaction.author(), commit));
+            return all;
+        };
+        return fence.admit(
+                id,
+                transaction.author(),
+                store().state().revision(),
+                () -> propose(transaction, caller, withClientSlip));
+    }
+
+    private CompletableFuture<Commit> propose(
+            Transaction transaction, Caller caller, Function<Commit, List<Slip>> slips) {
         CompletableFuture<Commit> done = new CompletableFuture<>();
-        writer.proposeHere(new Proposal.Transact(transaction, caller, 0, done, Optional.of(slip)));
+        writer.proposeHere(new Proposal.Transact(transaction, caller, 0, done, Optional.of(slips)));
         return done;
     }
 

@@ -43,6 +43,9 @@ public record Features(long bits) {
     /// A node checks each snapshot that it fetches. It is only announced, and is in no manifest.
     public static final Features CHECKED_SNAPSHOTS = new Features(0x1000);
 
+    /// Requests with a [WriteId], and their slips. It is only announced, and is in no manifest.
+    public static final Features WRITE_IDS = new Features(0x10000);
+
     /// What this release announces.
     public static final Features SUPPORTED = LEASE_UPKEEP
             .union(TRIM_STATE)
@@ -50,6 +53,7 @@ public record Features(long bits) {
             .union(SEEDED)
             .union(LAST_WRITES)
             .union(CLOCK_CORRECTIONS)
+            .union(WRITE_IDS)
             .union(BACKUP_LINES)
             .union(CHECKED_SNAPSHOTS)
             .union(LARGE_COMMITS);

@@ -74,6 +74,11 @@ public final class Replica implements AutoCloseable {
         /// that this replica may have confirmed.
         default void beforeDamagedEndIsCut(String description) throws IOException {}
 
+        /// Is told of each change on the thread that asks for it.
+        ///
+        /// @param done fails with the reason if the change is refused or its outcome is unknown
+        default void noteWrite(CompletableFuture<?> done) {}
+
         /// Whether the calling thread is the one that runs the replica, and so must not wait for
         /// it.
         boolean isRunningHere();
@@ -89,7 +94,7 @@ public final class Replica implements AutoCloseable {
     public sealed interface Batch {
         /// They are in this entry, the last of the log. They may be answered when it is applied.
         ///
-        /// @param slips one for each transaction in it that has come to a desk
+        /// @param slips for the transactions in it that have come to a desk or have a [WriteId]
         record Changing(ReplicaEntry entry, List<Slip> slips) implements Batch {}
 
         /// They change nothing. They may be answered when a majority has confirmed the lead.

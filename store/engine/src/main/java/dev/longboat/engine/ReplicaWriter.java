@@ -182,7 +182,7 @@ final class ReplicaWriter implements Writer, Replicator, Leader {
     @Override
     public void propose(Proposal proposal) {
         switch (proposal) {
-            case Proposal.Transact it -> ask(it);
+            case Proposal.Transact it -> ask(it, Optional.empty());
             case Proposal.Trim it -> ask(new Request.Trim(it.revision()), it, it.done());
             case Proposal.Advance it -> ask(Features.ETCD_SETUP, new Request.Advance(it.revision()), it, it.done());
             case Proposal.ChangeTrim it -> ask(Features.TRIM_STATE, new Request.ChangeTrim(it.change()), it, it.done());
@@ -196,13 +196,13 @@ final class ReplicaWriter implements Writer, Replicator, Leader {
     }
 
     /// What cannot travel is refused at a leader too, because the lead may end before its turn.
-    private void ask(Proposal.Transact proposal) {
+    void ask(Proposal.Transact proposal, Optional<WriteId> id) {
         Optional<StoreException> refusal = TransactionCodec.refusal(proposal.transaction());
         if (refusal.isPresent()) {
             wired().writeBudget().release(proposal.bytes());
             proposal.fail(refusal.get());
         } else {
-            ask(new Request.Transact(proposal.transaction()), proposal, proposal.done());
+            ask(new Request.Transact(proposal.transaction(), id), proposal, proposal.done());
         }
     }
 
@@ -218,7 +218,13 @@ final class ReplicaWriter implements Writer, Replicator, Leader {
 
     private <T> void ask(Request<T> request, Proposal proposal, CompletableFuture<T> done) {
         var _ = done.whenComplete((_, _) -> wired().writeBudget().release(proposal.bytes()));
+        host.noteWrite(done);
         var _ = errands.ask(request, proposal.caller(), done);
+    }
+
+    @Override
+    public void expectWrite(CompletableFuture<?> prepared) {
+        host.noteWrite(prepared);
     }
 
     /// Accepts a proposal that is never sent to another node. One that needs the lead takes no
@@ -336,7 +342,7 @@ final class ReplicaWriter implements Writer, Replicator, Leader {
             for (Committer.Answer answer : lane.answers()) {
                 Commit commit = answer.commit();
                 if (commit != null && answer.proposal() instanceof Proposal.Transact it) {
-                    it.slip().ifPresent(slip -> slips.add(slip.apply(commit)));
+                    it.slips().ifPresent(making -> slips.addAll(making.apply(commit)));
                 }
             }
         }
@@ -356,6 +362,7 @@ final class ReplicaWriter implements Writer, Replicator, Leader {
     @Override
     public void commit(EntryLog log) {
         proposed = Optional.of(ReplicaEntry.keepLast(log));
+        errands.lastBatch().proposed(proposed.get());
     }
 
     @Override
@@ -380,6 +387,7 @@ final class ReplicaWriter implements Writer, Replicator, Leader {
 
     synchronized void lead(long led) {
         term = OptionalLong.of(led);
+        errands.fence().beginTerm(led);
     }
 
     /// Does what [Replica#follow] says.
@@ -403,6 +411,7 @@ final class ReplicaWriter implements Writer, Replicator, Leader {
         errands.close();
         repairWaits.damage().close();
         follow();
+        errands.settleLastBatch(0);
         refuse(local, new StoreClosedException("the store is closed"));
         wired().health().everybodyTold();
     }
@@ -497,6 +506,8 @@ final class ReplicaWriter implements Writer, Replicator, Leader {
     @Override
     public <T> T perform(Request.Work<T> work, Store here) {
         checkMayWait();
+        CompletableFuture<T> done = new CompletableFuture<>();
+        host.noteWrite(done); // It stays open if the work is done here, and so counts as applied.
         try {
             if (term.isPresent()) {
                 return work.run(here);
@@ -506,7 +517,7 @@ final class ReplicaWriter implements Writer, Replicator, Leader {
                 throw e;
             }
         }
-        return await(errands.ask(work, new Caller(), new CompletableFuture<>()));
+        return await(errands.ask(work, new Caller(), done));
     }
 
     @Override

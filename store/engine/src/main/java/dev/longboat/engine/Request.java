@@ -52,6 +52,8 @@ sealed interface Request<T> {
     byte CONFIGURE_TRIM = 27;
     byte ADVANCE = 30;
     byte COMMIT_LARGE = 32;
+    byte TRANSACT_WITH_ID = 40;
+    byte RESOLVE = 41;
 
     /// Writes the kind and the fields.
     void pack(Packer target);
@@ -68,7 +70,10 @@ sealed interface Request<T> {
     static Request<?> of(Unpacker source, Map<Long, UploadedValue> uploads) {
         byte kind = source.u8();
         return switch (kind) {
-            case TRANSACT -> new Transact(TransactionCodec.unpack(source, uploads));
+            case TRANSACT -> new Transact(TransactionCodec.unpack(source, uploads), Optional.empty());
+            case TRANSACT_WITH_ID ->
+                new Transact(TransactionCodec.unpack(source, uploads), Optional.of(WriteId.unpack(source)));
+            case RESOLVE -> new Resolve(WriteId.unpack(source), source.text());
             case TRIM -> new Trim(source.u64());
             case CONFIGURE -> new Configure(SettingsCodec.decode(source.view()));
             case REVERT ->
@@ -115,15 +120,12 @@ sealed interface Request<T> {
     }
 
     /// Commits a transaction.
-    record Transact(Transaction transaction) implements Batched<Commit> {
-        @Override
-        public Proposal proposal(Caller caller, CompletableFuture<Commit> done) {
-            return new Proposal.Transact(transaction, caller, 0, done);
-        }
+    record Transact(Transaction transaction, Optional<WriteId> id) implements Request<Commit> {
 
         @Override
         public void pack(Packer target) {
-            TransactionCodec.pack(transaction, target.put(TRANSACT));
+            TransactionCodec.pack(transaction, target.put(id.isPresent() ? TRANSACT_WITH_ID : TRANSACT));
+            id.ifPresent(it -> it.pack(target));
         }
 
         @Override
@@ -138,6 +140,29 @@ sealed interface Request<T> {
                     version -> transaction.keepsPrevious()
                             ? new NamedValue(here, version).kept()
                             : new NamedValue(here, version));
+        }
+    }
+
+    /// Asks for the final outcome of an author's write.
+    record Resolve(WriteId id, String author) implements FromMemory<WriteOutcome> {
+        @Override
+        public CompletableFuture<WriteOutcome> answer(OpenStore store) {
+            return ((ReplicaWriter) store.writer()).errands().fence().resolve(id, author);
+        }
+
+        @Override
+        public void pack(Packer target) {
+            id.pack(target.put(RESOLVE)).put(author);
+        }
+
+        @Override
+        public void pack(WriteOutcome result, Packer target) {
+            target.put(result.kind()).put(result.commit());
+        }
+
+        @Override
+        public WriteOutcome unpack(Unpacker source, OpenStore here) {
+            return new WriteOutcome(source.oneOf(WriteOutcome.Kind.values()), source.view());
         }
     }
 

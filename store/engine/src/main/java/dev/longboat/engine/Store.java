@@ -111,7 +111,7 @@ public final class Store implements AtomicOperations, AutoCloseable {
 
     /// The parts of the store. [StoreRestore] and tests also use them directly.
     final OpenStore parts;
-    private final Intake intake;
+    final Intake intake;
     final EnginePort port = new EnginePort(this);
     private final OpenCursors cursors = new OpenCursors();
     private final Compressor compressor;

@@ -53,10 +53,16 @@ public record Intake(
 
     /// Commits a transaction without waiting for it.
     public CompletableFuture<Commit> commitAsync(Transaction transaction, Caller caller) {
+        return commitAsync(transaction, caller, writer::propose);
+    }
+
+    /// Like [#commitAsync(Transaction, Caller)], with another way to hand it to the writer.
+    public CompletableFuture<Commit> commitAsync(
+            Transaction transaction, Caller caller, Consumer<Proposal.Transact> proposing) {
         TransactionSize size = TransactionSize.of(transaction);
         Copies copies = new Copies(caller);
         return copies.tryKeep(size.longKeyBytes())
-                ? commitAsync(transaction, size, caller, copies)
+                ? commitAsync(transaction, size, caller, copies, proposing)
                 : CompletableFuture.failedFuture(copies.refusal());
     }
 
@@ -65,16 +71,25 @@ public record Intake(
     /// @param copies are released when the commit has ended
     public CompletableFuture<Commit> commitAsync(
             Transaction transaction, TransactionSize size, Caller caller, Copies copies) {
+        return commitAsync(transaction, size, caller, copies, writer::propose);
+    }
+
+    private CompletableFuture<Commit> commitAsync(
+            Transaction transaction,
+            TransactionSize size,
+            Caller caller,
+            Copies copies,
+            Consumer<Proposal.Transact> proposing) {
         try {
             if (!largeValues.fit(size)) {
                 return given(upload(transaction, size, caller, copies)
-                        .thenCompose(ready -> propose(ready, caller))
+                        .thenCompose(ready -> propose(ready, caller, proposing))
                         .whenComplete((_, _) -> copies.release()));
             }
             Transaction compressed = largeValues.compressed(transaction, copies);
             long bytes = roomFor(caller, size.heapBytes());
             return writeBudget.tryTake(bytes)
-                    ? given(copies.releasedAfter(propose(compressed, caller, bytes, writer::propose)))
+                    ? given(copies.releasedAfter(propose(compressed, caller, bytes, proposing)))
                     : CompletableFuture.failedFuture(writeBudget.refusal());
         } catch (RuntimeException e) {
             copies.release();
@@ -111,6 +126,7 @@ public record Intake(
             return CompletableFuture.failedFuture(writeBudget.refusal());
         }
         CompletableFuture<Ready> done = new CompletableFuture<>();
+        writer.expectWrite(done);
         callers.execute(() -> {
             try {
                 done.complete(new Ready(largeValues.upload(transaction, caller, copies), bytes));
@@ -125,14 +141,18 @@ public record Intake(
     /// Proposes a prepared transaction, which decides its place among the others. The future
     /// completes on the store-journal thread.
     public CompletableFuture<Commit> propose(Ready ready, Caller caller) {
-        CompletableFuture<Commit> done = propose(ready.fitting().transaction(), caller, ready.bytes(), writer::propose);
+        return propose(ready, caller, writer::propose);
+    }
+
+    private CompletableFuture<Commit> propose(Ready ready, Caller caller, Consumer<Proposal.Transact> proposing) {
+        CompletableFuture<Commit> done = propose(ready.fitting().transaction(), caller, ready.bytes(), proposing);
         return ready.fitting().uploads().isEmpty()
                 ? done
                 : done.whenComplete((_, _) -> ready.fitting().close());
     }
 
     private CompletableFuture<Commit> propose(
-            Transaction transaction, Caller caller, long bytes, Consumer<Proposal> proposing) {
+            Transaction transaction, Caller caller, long bytes, Consumer<Proposal.Transact> proposing) {
         CompletableFuture<Commit> done = new CompletableFuture<>();
         // This is asked first, because the proposal makes the writer busy.
         boolean mustWait = !writer.isIdle();

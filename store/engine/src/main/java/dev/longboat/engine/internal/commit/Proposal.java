@@ -14,6 +14,7 @@ import dev.longboat.journal.Pointer;
 import dev.longboat.journal.Position;
 import dev.longboat.rows.Draft;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -37,13 +38,13 @@ public sealed interface Proposal {
 
     /// A transaction to evaluate.
     ///
-    /// @param slip makes its slip, if it has come to a `Desk`
+    /// @param slips makes its slips at a leader, when its entry has been made
     record Transact(
             Transaction transaction,
             Caller caller,
             long bytes,
             CompletableFuture<Commit> done,
-            Optional<Function<Commit, Slip>> slip)
+            Optional<Function<Commit, List<Slip>>> slips)
             implements Proposal {
         /// A transaction of this node.
         public Transact(Transaction transaction, Caller caller, long bytes, CompletableFuture<Commit> done) {

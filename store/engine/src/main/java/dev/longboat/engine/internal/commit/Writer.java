@@ -27,6 +27,11 @@ public interface Writer extends AutoCloseable {
         propose(proposal);
     }
 
+    /// Is told on a caller's thread of a write that another thread will propose.
+    ///
+    /// @param prepared fails if the write will not be proposed
+    default void expectWrite(CompletableFuture<?> prepared) {}
+
     /// Returns whether a proposal that came now would be carried out at once. This is only a hint,
     /// and a writer that cannot tell, such as that of a replica, says no.
     default boolean isIdle() {
