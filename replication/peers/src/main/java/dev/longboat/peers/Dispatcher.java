@@ -19,6 +19,7 @@ record Dispatcher(
         TicketIssuer ticketIssuer,
         MembershipAdmin membershipAdmin,
         ReplicaCheck replicaCheck,
+        ExitDetector exitDetector,
         Optional<ClusterSecret> secret)
         implements InboundConnection.Handler {
     /// The refusal by which every release answers a question of a later one.
@@ -35,7 +36,11 @@ record Dispatcher(
         Answer.Builder answer = Answer.newBuilder();
         try {
             return switch (question.getKindCase()) {
-                case HELLO -> answer.setHello(handshaker.answer(question.getHello(), from));
+                case HELLO -> {
+                    answer.setHello(handshaker.answer(question.getHello(), from));
+                    exitDetector.noteInbound(from);
+                    yield answer;
+                }
                 case PROOF -> answer.setProof(SecretHandshake.respond(question.getProof(), from.connection(), secret));
                 case CLAIM -> answer.setWelcome(welcome(question.getClaim(), from));
                 case CHANGE ->

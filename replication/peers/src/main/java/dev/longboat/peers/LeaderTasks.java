@@ -92,7 +92,15 @@ final class LeaderTasks {
     private void handOverForClock(Node node, Map<NodeId, Long> free) {
         ClockSkewCheck.successor(aheadMillis(node))
                 .filter(median -> !diskSpaceCheck.isNearlyFull(free.getOrDefault(median, -1L))) // It would hand back.
+                .filter(median -> !hasSlowDisk(median)) // So would this one.
                 .ifPresent(median -> handOver(node, median, "this machine's clock is more than a second off"));
+    }
+
+    private boolean hasSlowDisk(NodeId other) {
+        return connectedPeers
+                .find(other)
+                .filter(peer -> peer.peerHello().state().getSlowDisk())
+                .isPresent();
     }
 
     private void handOver(Node node, NodeId successor, String reason) {

@@ -95,9 +95,16 @@ public final class Member implements Membership, Closeable {
                 duplicateShutdown,
                 memberDirectory.clock(),
                 new Handshaker.OwnOptions(options.node().store().leasesHeldMax(), Seeding.isGiven(seed)));
+        ExitDetector exitDetector = new ExitDetector(connectedPeers, nodeHealth::node);
         this.dialers = new PeerDialers(
                 address -> new PeerDialer(
-                        address, transport, handshaker, connectedPeers, duplicateGuard, memberDirectory.clock()),
+                        address,
+                        transport,
+                        handshaker,
+                        connectedPeers,
+                        duplicateGuard,
+                        exitDetector,
+                        memberDirectory.clock()),
                 driver);
         this.membershipAdmin = new MembershipAdmin(book, nodeHealth, connectedPeers, driver);
         this.replicaCheck = new ReplicaCheck(memberDirectory, book, nodeHealth, connectedPeers, driver);
@@ -109,6 +116,7 @@ public final class Member implements Membership, Closeable {
                 ticketIssuer,
                 membershipAdmin,
                 replicaCheck,
+                exitDetector,
                 transport.secret()));
         MemberTasks memberTasks = new MemberTasks(memberDirectory, book, transport, handshaker, nodeHealth, dialers);
         ClusterJoin clusterJoin = new ClusterJoin(

@@ -122,6 +122,11 @@ final class NodeHealth {
                     .setTrouble(waiting.orElse(state.getName() + " is starting."))
                     .build();
         }
+        open.get()
+                .slowSync()
+                .ifPresent(sync -> state.setSlowDisk(true)
+                        .addWarnings("The disk of " + state.getName() + " is slow: a sync takes " + sync.toMillis()
+                                + " ms."));
         NodeStatus status = open.get().status();
         Optional<String> trouble = trouble(knownPeers, status).or(() -> closedDoors(status));
         NodeDamage damage = DamageRules.of(open.get().damage(), connectedPeers.peerHellos(), trouble.isEmpty());
@@ -139,6 +144,7 @@ final class NodeHealth {
                 .setLeader(status.leader().map(knownPeers::name).orElse(""))
                 .setLeaderId(status.leader().map(NodeId::toString).orElse(""))
                 .setAppliedIndex(status.appliedIndex())
+                .setTakesWriteIds(open.get().announcedByAll().containsAll(Features.WRITE_IDS))
                 .setRevision(open.get().store().revision())
                 .build();
     }

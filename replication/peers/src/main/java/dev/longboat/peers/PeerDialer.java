@@ -2,6 +2,7 @@ package dev.longboat.peers;
 
 import dev.longboat.disk.Clock;
 import dev.longboat.proto.peers.Answer;
+import dev.longboat.raft.NodeId;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.util.Optional;
@@ -27,6 +28,7 @@ final class PeerDialer implements Runnable, AutoCloseable {
     private final Handshaker handshaker;
     private final ConnectedPeers connectedPeers;
     private final DuplicateGuard duplicateGuard;
+    private final ExitDetector exitDetector;
     private final Clock clock;
     private final Semaphore nudges = new Semaphore(0);
     private final AtomicReference<CompletableFuture<Optional<PeerHello>>> next =
@@ -37,6 +39,11 @@ final class PeerDialer implements Runnable, AutoCloseable {
     private CompletableFuture<Optional<PeerHello>> round = new CompletableFuture<>();
 
     private long redialMillis = REDIAL_MILLIS_MIN;
+
+    /// The node that answers on the present connection, and the last one that was lost.
+    private Optional<NodeId> met = Optional.empty();
+
+    private Optional<ExitDetector.Loss> loss = Optional.empty();
 
     /// Who is at the address, as the log calls it.
     private String other = "the node";
@@ -50,7 +57,9 @@ final class PeerDialer implements Runnable, AutoCloseable {
             Handshaker handshaker,
             ConnectedPeers connectedPeers,
             DuplicateGuard duplicateGuard,
+            ExitDetector exitDetector,
             Clock clock) {
+        this.exitDetector = exitDetector;
         this.address = address;
         this.transport = transport;
         this.handshaker = handshaker;
@@ -72,7 +81,10 @@ final class PeerDialer implements Runnable, AutoCloseable {
             round = next.getAndSet(new CompletableFuture<>());
             try (OutboundConnection outbound = transport.dial(address)) {
                 converse(outbound);
-            } catch (ConnectException _) {
+            } catch (ConnectException e) {
+                if (e instanceof PeerTransport.PortClosedException) {
+                    loss.ifPresent(exitDetector::noteRefused);
+                }
                 // This is usual while a node is down, and the status tells of it.
                 connectedPeers.noteRefusal(address, Optional.empty());
                 duplicateGuard.noteSilence(address);
@@ -105,6 +117,8 @@ final class PeerDialer implements Runnable, AutoCloseable {
             }
         } finally {
             connectedPeers.lose(outbound);
+            loss = met.map(exitDetector::lossOf).or(() -> loss);
+            met = Optional.empty();
         }
     }
 
@@ -134,6 +148,7 @@ final class PeerDialer implements Runnable, AutoCloseable {
                 : OptionalLong.empty();
         connectedPeers.meet(new ConnectedPeers.ConnectedPeer(peerHello, outbound, ahead));
         other = peerHello.name();
+        met = Optional.of(peerHello.id());
         if (!complaint.isEmpty()) {
             complaint = "";
             LOGGER.log(System.Logger.Level.INFO, other + " at " + address + " answers again");

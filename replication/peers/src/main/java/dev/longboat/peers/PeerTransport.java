@@ -8,6 +8,7 @@ import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.handler.ssl.NotSslRecordException;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// driver. Safe for concurrent use.
 final class PeerTransport {
     private static final int CONNECT_MILLIS = 2000;
+    private static final String NO_CONNECTION = "no connection can be made";
     private static final WriteBufferWaterMark IN_FLIGHT = new WriteBufferWaterMark(512 << 10, 1 << 20);
 
     private final PeersDriver driver;
@@ -195,6 +197,17 @@ final class PeerTransport {
             return made.join();
         }
         var _ = made.thenAccept(OutboundConnection::close);
-        throw new ConnectException("no connection can be made");
+        boolean isRefused = connected.cause() instanceof ConnectException
+                && !(connected.cause() instanceof ConnectTimeoutException);
+        throw isRefused ? new PortClosedException() : new ConnectException(NO_CONNECTION);
+    }
+
+    /// The machine has answered that nothing listens on the port.
+    static final class PortClosedException extends ConnectException {
+        private static final long serialVersionUID = 1L;
+
+        PortClosedException() {
+            super(NO_CONNECTION);
+        }
     }
 }

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -46,6 +47,9 @@ abstract class MemberFixture {
 
     /// The free space that disks tell in place of their own, by their directories.
     final Map<String, Long> freeBytes = new ConcurrentHashMap<>();
+
+    /// Where the monotonic clocks stand still, so that no timeout ends; empty while they run.
+    volatile OptionalLong stoppedNanos = OptionalLong.empty();
 
     @TempDir
     Path folder;
@@ -79,7 +83,7 @@ abstract class MemberFixture {
 
             @Override
             public long monotonicNanos() {
-                return System.nanoTime();
+                return stoppedNanos.orElseGet(System::nanoTime);
             }
         };
         opened.add(Member.open(

@@ -39,6 +39,7 @@ import dev.longboat.engine.StoreClock;
 import dev.longboat.engine.StoreSpace;
 import dev.longboat.engine.Upload;
 import dev.longboat.engine.Watch;
+import dev.longboat.engine.WriteId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -163,6 +164,17 @@ public final class GuardedStore {
             done = sharedLeases().explained(transaction, done);
         }
         return principal.name().isEmpty() ? done : done.thenApply(commit -> noted(transaction, commit));
+    }
+
+    /// See [WriteId#commit]. The transaction must remove no versions, because that is not noted.
+    public CompletableFuture<Optional<Commit>> commitAsync(Transaction transaction, Caller caller, WriteId id) {
+        return id.commit(store, admitted(transaction), caller);
+    }
+
+    /// See [WriteId#resolve]. A principal finds only its own writes, and only those that it could
+    /// still make.
+    public CompletableFuture<Optional<Commit>> resolve(Transaction transaction, WriteId id) {
+        return id.resolve(store, admitted(transaction));
     }
 
     /// Notes if a transaction has removed versions, because no version is left to name its author.

@@ -2,6 +2,7 @@ package dev.longboat.calls;
 
 import dev.longboat.api.Commit;
 import dev.longboat.api.Transaction;
+import dev.longboat.engine.Caller;
 import dev.longboat.grpc.Failure;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -52,17 +53,18 @@ public final class Writing {
     /// Like [#commit(Responder, Supplier, Consumer)], but a failure goes to `failed`.
     public static void commit(
             Responder responder, Supplier<Transaction> transaction, Consumer<Commit> done, Consumer<Failure> failed) {
+        Caller caller = responder.connectionBudget().caller();
         start(
                 responder,
-                () -> {
-                    Transaction made = transaction.get();
-                    SlowCalls.handed(responder, made);
-                    return responder
-                            .store()
-                            .commitAsync(made, responder.connectionBudget().caller());
-                },
+                () -> responder.store().commitAsync(handed(responder, transaction.get()), caller),
                 done,
                 failed);
+    }
+
+    /// Notes for the list of slow calls that a transaction goes to the store now, and returns it.
+    public static Transaction handed(Responder responder, Transaction transaction) {
+        SlowCalls.handed(responder, transaction);
+        return transaction;
     }
 
     /// Runs the code that answers a write that is done. If that fails, the caller still learns that

@@ -64,6 +64,7 @@ public final class LongboatService implements BindableService {
         ReaderPool looks = OneByOne.pool(resources.readers());
         RevertOperations reverts = new RevertOperations(resources, looks);
         SurveyOperations surveys = new SurveyOperations(resources, looks);
+        PointOperations resolving = new PointOperations(resources, WriteMode.RESOLVE);
         return new ServiceAssembly(LongboatGrpc.getServiceDescriptor())
                 .method(LongboatGrpc.getSetMethod(), received(SetCommand::decode), unary(operations.points()::set))
                 .method(
@@ -78,6 +79,15 @@ public final class LongboatService implements BindableService {
                         LongboatGrpc.getTransactMethod(),
                         received(Transaction.parser()),
                         unary(operations.transactions()::transact))
+                .method(LongboatGrpc.getResolveSetMethod(), received(SetCommand::decode), unary(resolving::set))
+                .method(
+                        LongboatGrpc.getResolveDeleteMethod(),
+                        received(DeleteRequest.parser()),
+                        unary(resolving::delete))
+                .method(
+                        LongboatGrpc.getResolveTransactMethod(),
+                        received(Transaction.parser()),
+                        unary(new TransactOperation(resources, WriteMode.RESOLVE)::transact))
                 .method(
                         LongboatGrpc.getStatMethod(),
                         received(StatRequest.parser()),

@@ -8,8 +8,8 @@ record NativeOperations(
         PointOperations points, TransactOperation transactions, StatOperation statistics, HistoryOperations history) {
     static NativeOperations of(CallResources resources) {
         return new NativeOperations(
-                new PointOperations(resources),
-                new TransactOperation(resources),
+                new PointOperations(resources, WriteMode.COMMIT),
+                new TransactOperation(resources, WriteMode.COMMIT),
                 new StatOperation(resources),
                 new HistoryOperations(resources));
     }

@@ -33,15 +33,18 @@ import java.util.function.Function;
 final class PointOperations {
     private final CallResources resources;
     private final CallStatistics statistics;
+    private final WriteMode mode;
 
-    PointOperations(CallResources resources) {
+    PointOperations(CallResources resources, WriteMode mode) {
+        this.mode = mode;
         this.resources = resources;
         this.statistics = resources.statistics();
     }
 
     void set(SetCommand command, Responder responder) {
-        Writing.commit(
+        mode.run(
                 responder,
+                command.writeId(),
                 () -> {
                     Transaction set = Transaction.of(LeaseOperations.put(
                             responder.store(),
@@ -72,8 +75,9 @@ final class PointOperations {
     }
 
     void delete(DeleteRequest request, Responder responder) {
-        Writing.commit(
+        mode.run(
                 responder,
+                request.getWriteId(),
                 () -> {
                     Transaction delete = Transaction.of(new Operation.Delete(KeyRange.only(Keys.of(request.getKey()))));
                     return request.getReturnPrevious() ? delete.keepingPrevious() : delete;

@@ -1,14 +1,18 @@
 package dev.longboat.grpc.server;
 
 import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.DiscardUnknownFieldsParser;
+import com.google.protobuf.ExtensionRegistryLite;
+import com.google.protobuf.Parser;
 import com.google.protobuf.WireFormat;
 import dev.longboat.proto.v1.SetRequest;
+import dev.longboat.proto.v1.WriteId;
 import java.io.IOException;
 
 /// A `SetRequest`, decoded by hand so that its value is copied from the transport directly into the
 /// array that the store keeps. Its fields have not been checked yet. Immutable.
 @SuppressWarnings("ArrayRecordComponent") // is never compared
-record SetCommand(byte[] key, byte[] value, long lease, boolean returnPrevious, long ttlMs) {
+record SetCommand(byte[] key, byte[] value, long lease, boolean returnPrevious, long ttlMs, WriteId writeId) {
     private static final byte[] NOTHING = {};
     private static final int KEY = tag(SetRequest.KEY_FIELD_NUMBER, WireFormat.WIRETYPE_LENGTH_DELIMITED);
     private static final int VALUE = tag(SetRequest.VALUE_FIELD_NUMBER, WireFormat.WIRETYPE_LENGTH_DELIMITED);
@@ -16,6 +20,8 @@ record SetCommand(byte[] key, byte[] value, long lease, boolean returnPrevious, 
     private static final int RETURN_PREVIOUS = tag(SetRequest.RETURN_PREVIOUS_FIELD_NUMBER, WireFormat.WIRETYPE_VARINT);
 
     private static final int TTL_MS = tag(SetRequest.TTL_MS_FIELD_NUMBER, WireFormat.WIRETYPE_VARINT);
+    private static final int WRITE_ID = tag(SetRequest.WRITE_ID_FIELD_NUMBER, WireFormat.WIRETYPE_LENGTH_DELIMITED);
+    private static final Parser<WriteId> WRITE_IDS = DiscardUnknownFieldsParser.wrap(WriteId.parser());
 
     static SetCommand decode(CodedInputStream in) throws IOException {
         byte[] key = NOTHING;
@@ -23,6 +29,7 @@ record SetCommand(byte[] key, byte[] value, long lease, boolean returnPrevious, 
         long lease = 0;
         boolean returnPrevious = false;
         long ttlMs = 0;
+        WriteId writeId = WriteId.getDefaultInstance();
         for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
             if (tag == KEY) {
                 key = in.readByteArray();
@@ -34,11 +41,17 @@ record SetCommand(byte[] key, byte[] value, long lease, boolean returnPrevious, 
                 returnPrevious = in.readBool();
             } else if (tag == TTL_MS) {
                 ttlMs = in.readInt64();
+            } else if (tag == WRITE_ID) {
+                writeId = writeId(in);
             } else if (!in.skipField(tag)) {
                 break;
             }
         }
-        return new SetCommand(key, value, lease, returnPrevious, ttlMs);
+        return new SetCommand(key, value, lease, returnPrevious, ttlMs, writeId);
+    }
+
+    static WriteId writeId(CodedInputStream in) throws IOException {
+        return in.readMessage(WRITE_IDS, ExtensionRegistryLite.getEmptyRegistry());
     }
 
     private static int tag(int field, int wireType) {

@@ -21,6 +21,7 @@ import dev.longboat.grpc.method.Received;
 import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.proto.v1.SetResponse;
 import dev.longboat.proto.v1.SetStreamHead;
+import dev.longboat.proto.v1.WriteId;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
@@ -65,6 +66,7 @@ final class SetStreamMethod implements ServerCallHandler<Received<UploadPart>, R
         private Operation.@Nullable Put asked;
 
         private @Nullable Upload upload;
+        private WriteId writeId = WriteId.getDefaultInstance();
         private long bytesTotal;
         private int bytesInFlight;
 
@@ -107,6 +109,7 @@ final class SetStreamMethod implements ServerCallHandler<Received<UploadPart>, R
             switch (part) {
                 case UploadPart.Head(SetStreamHead first) -> start(first);
                 case UploadPart.Chunk(byte[] bytes) -> append(bytes);
+                case UploadPart.Id(WriteId id) -> writeId = id;
                 case UploadPart.Nothing _ -> throw outOfOrder("a part is neither a head nor a chunk");
             }
             if (!ended) {
@@ -269,9 +272,8 @@ final class SetStreamMethod implements ServerCallHandler<Received<UploadPart>, R
             }
             committing = true;
             Operation whole = new Operation.Put(put.key(), value, put.lease(), put.ttlMillis());
-            var _ = admission
-                    .store()
-                    .commitAsync(Transaction.of(whole), budget.caller())
+            var _ = WriteMode.COMMIT
+                    .begin(admission.store(), Transaction.of(whole), budget.caller(), writeId)
                     .whenComplete((commit, thrown) -> {
                         if (thrown != null) {
                             committed(Optional.empty(), thrown);

@@ -7,7 +7,6 @@ import dev.longboat.calls.CallResources;
 import dev.longboat.calls.Failures;
 import dev.longboat.calls.Limits;
 import dev.longboat.calls.Responder;
-import dev.longboat.calls.Writing;
 import dev.longboat.grpc.Failure;
 import dev.longboat.proto.v1.Operation;
 import dev.longboat.proto.v1.RangeRequest;
@@ -32,8 +31,10 @@ final class TransactOperation {
     private static final int GATHERED_BYTES_MAX = Limits.INLINE_BYTES_MAX;
 
     private final CallResources resources;
+    private final WriteMode mode;
 
-    TransactOperation(CallResources resources) {
+    TransactOperation(CallResources resources, WriteMode mode) {
+        this.mode = mode;
         this.resources = resources;
     }
 
@@ -41,8 +42,9 @@ final class TransactOperation {
     /// answered, so room for them is taken before it begins.
     void transact(Transaction transaction, Responder responder) {
         ReservedResponder reserved = new ReservedResponder(responder);
-        Writing.commit(
+        mode.run(
                 reserved,
+                transaction.getWriteId(),
                 () -> {
                     var decoded = TransactionDecoder.decode(transaction, LeaseOperations.ids(responder.store()));
                     reserved.reserve(Math.min(bytesGathered(transaction), GATHERED_BYTES_MAX));

@@ -6,6 +6,7 @@ import com.google.protobuf.ExtensionRegistryLite;
 import com.google.protobuf.WireFormat;
 import dev.longboat.proto.v1.SetStreamHead;
 import dev.longboat.proto.v1.SetStreamRequest;
+import dev.longboat.proto.v1.WriteId;
 import java.io.IOException;
 
 /// A `SetStreamRequest`, decoded by hand so that a chunk is copied only once. Immutable.
@@ -16,6 +17,9 @@ sealed interface UploadPart {
     /// The next bytes of the value.
     @SuppressWarnings("ArrayRecordComponent") // is never compared
     record Chunk(byte[] bytes) implements UploadPart {}
+
+    /// The id with which the value is committed.
+    record Id(WriteId id) implements UploadPart {}
 
     /// A part that is neither a head nor a chunk.
     record Nothing() implements UploadPart {}
@@ -29,6 +33,8 @@ sealed interface UploadPart {
                 part = new Head(in.readMessage(
                         DiscardUnknownFieldsParser.wrap(SetStreamHead.parser()),
                         ExtensionRegistryLite.getEmptyRegistry()));
+            } else if (tag == tag(SetStreamRequest.WRITE_ID_FIELD_NUMBER)) {
+                part = new Id(SetCommand.writeId(in));
             } else if (!in.skipField(tag)) {
                 break;
             }

@@ -167,7 +167,7 @@ final class CallScript implements ScriptInterpreter, AutoCloseable {
     }
 
     private void begin(String method, String text, Responder responder) throws IOException {
-        PointOperations points = new PointOperations(resources);
+        PointOperations points = new PointOperations(resources, WriteMode.COMMIT);
         HistoryOperations history = new HistoryOperations(resources);
         LeaseOperations leases = new LeaseOperations(resources);
         RevertOperations reverts = new RevertOperations(resources, resources.readers());
@@ -179,7 +179,7 @@ final class CallScript implements ScriptInterpreter, AutoCloseable {
                                 parse(text, SetRequest.class).toByteString().newCodedInput()),
                         responder);
             case "Transact" ->
-                new TransactOperation(resources)
+                new TransactOperation(resources, WriteMode.COMMIT)
                         .transact(parse(text, dev.longboat.proto.v1.Transaction.class), responder);
             case "Get" -> points.get(parse(text, GetRequest.class), responder);
             case "Delete" -> points.delete(parse(text, DeleteRequest.class), responder);
