@@ -85,7 +85,7 @@ final class Bookmark implements ClientInterceptor {
     }
 
     /// Returns the revision that an answer names, or 0.
-    private static long revisionOf(Object answer) {
+    static long revisionOf(Object answer) {
         return switch (answer) {
             case GetResponse get -> get.getRevision();
             case SetResponse set -> set.getWritten().getRevision();

@@ -5,6 +5,7 @@ import dev.longboat.proto.v1.ErrorReason;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
+import io.grpc.Context;
 import io.grpc.Deadline;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
@@ -17,6 +18,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -35,9 +37,16 @@ final class CallDriver {
     private final boolean severalNodes;
     private final OpenStreams streams;
     private final Transactor<KeyValue> transactor;
+    private final WriteIdDriver writeIds;
 
     CallDriver(ManagedChannel channel, ClientOptions options, boolean severalNodes, OpenStreams streams) {
-        this(channel, options, severalNodes, streams, new Transactor<>());
+        this(
+                channel,
+                options,
+                severalNodes,
+                streams,
+                new Transactor<>(),
+                channel instanceof Nodes nodes ? nodes.writeIds() : new WriteIdDriver(() -> {}));
     }
 
     private CallDriver(
@@ -45,7 +54,9 @@ final class CallDriver {
             ClientOptions options,
             boolean severalNodes,
             OpenStreams streams,
-            Transactor<KeyValue> transactor) {
+            Transactor<KeyValue> transactor,
+            WriteIdDriver writeIds) {
+        this.writeIds = writeIds;
         this.transactor = transactor;
         this.streams = streams;
         this.severalNodes = severalNodes;
@@ -57,7 +68,7 @@ final class CallDriver {
 
     /// Returns a driver on the same channel whose reads have another freshness.
     CallDriver reading(Freshness freshness) {
-        return new CallDriver(channel, options.freshness(freshness), severalNodes, streams, transactor);
+        return new CallDriver(channel, options.freshness(freshness), severalNodes, streams, transactor, writeIds);
     }
 
     Transactor<KeyValue> transactor() {
@@ -76,6 +87,15 @@ final class CallDriver {
         return options;
     }
 
+    WriteIdDriver writeIds() {
+        return writeIds;
+    }
+
+    /// Returns among how many nodes a call can choose by [Nodes#ENDPOINT].
+    int nodeCount() {
+        return channel instanceof Nodes nodes ? nodes.count() : 0;
+    }
+
     boolean hasSeveralNodes() {
         return severalNodes;
     }
@@ -88,7 +108,7 @@ final class CallDriver {
     /// Returns whether a call may be sent again after its attempt number `attempt`, counted from 1,
     /// has failed. A store that has failed is the end of a single server, but not of a cluster.
     boolean mayRepeat(LongboatException failure, int attempt) {
-        return attempt < retry.attemptsMax()
+        return (attempt < retry.attemptsMax() || Failures.isVoidAttempt(failure))
                 && Failures.mayRepeat(failure)
                 && (severalNodes || !failure.reason().equals(ErrorReason.STORE_FAILED.name()));
     }
@@ -128,13 +148,36 @@ final class CallDriver {
     }
 
     private <Q, R, T> T once(UnaryCall<Q, R, T> call, Deadline deadline) {
-        SendTracer tracer = new SendTracer();
-        ClientCall<Q, R> sending = asking.newCall(call.method(), callOptions(deadline, tracer));
-        try {
-            return call.decoder().apply(UnaryReply.to(sending, call.request()).await());
-        } catch (CompletionException e) {
-            throw failure(Objects.requireNonNull(e.getCause()), call.effect(), tracer.sent());
+        if (lacksTerm(call)) {
+            var unused = await(writeIds.refresh(this, deadline), Effect.READ);
         }
+        SendTracer tracer = new SendTracer();
+        WriteAttempt write = new WriteAttempt(this);
+        try {
+            return call.decoder()
+                    .apply(write.answered(
+                            send(call, write, callOptions(deadline, tracer)).await()));
+        } catch (CompletionException e) {
+            LongboatException failure = failure(Objects.requireNonNull(e.getCause()), call.effect(), tracer.sent());
+            if (!write.failed(failure)) {
+                throw failure;
+            }
+            return call.decoder().apply(await(write.<R>resolve(failure, deadline), Effect.WRITE));
+        }
+    }
+
+    private boolean lacksTerm(UnaryCall<?, ?, ?> call) {
+        return !severalNodes && WriteAttempt.takesId(call.request()) && writeIds.isStale();
+    }
+
+    /// With several nodes a write gets its id only when it leaves, because it may first wait for an
+    /// election.
+    private <Q, R> UnaryReply<R> send(UnaryCall<Q, R, ?> call, WriteAttempt write, CallOptions sending) {
+        if (severalNodes && WriteAttempt.takesId(call.request())) {
+            CallOptions identifying = sending.withOption(RoutedCall.BEFORE_SENDING, write::identify);
+            return UnaryReply.to(asking.newCall(call.method(), identifying), call.request());
+        }
+        return UnaryReply.to(asking.newCall(call.method(), sending), write.identify(call.request()));
     }
 
     /// Sends a call whose stream of answers the caller's thread will wait for.
@@ -147,7 +190,9 @@ final class CallDriver {
     ///
     /// @return false if the call must not be sent again, or if there is no time for it
     boolean pauseBeforeRetry(LongboatException failure, int attempt, Deadline deadline) {
-        return mayRepeat(failure, attempt) && !Failures.hasWaited(failure) && pause(attempt, deadline);
+        return mayRepeat(failure, attempt)
+                && !Failures.hasWaited(failure)
+                && pause(delayMs(failure, attempt), deadline);
     }
 
     /// Waits before a broken stream is resumed. Unlike [#pauseBeforeRetry], it does not limit the
@@ -155,7 +200,7 @@ final class CallDriver {
     ///
     /// @return false if the stream must not be resumed, or if there is no time for it
     boolean pauseBeforeResuming(LongboatException failure, int attempt, Deadline deadline) {
-        return mayRepeat(failure, 1) && pause(attempt, deadline);
+        return mayRepeat(failure, 1) && pause(delayMs(attempt), deadline);
     }
 
     /// Returns the exception that tells the caller why a call failed.
@@ -165,8 +210,7 @@ final class CallDriver {
         return Failures.of(thrown, effect, sent, channel);
     }
 
-    private boolean pause(int attempt, Deadline deadline) {
-        long delayMs = delayMs(attempt);
+    private boolean pause(long delayMs, Deadline deadline) {
         return deadline.timeRemaining(TimeUnit.MILLISECONDS) > delayMs && pause(delayMs);
     }
 
@@ -183,6 +227,11 @@ final class CallDriver {
             Thread.currentThread().interrupt();
             return false;
         }
+    }
+
+    /// A leader that has declared a first attempt void is ready for the second one.
+    private long delayMs(LongboatException failure, int attempt) {
+        return attempt == 1 && Failures.isVoidAttempt(failure) ? 0 : delayMs(attempt);
     }
 
     long delayMs(int attempt) {
@@ -216,18 +265,47 @@ final class CallDriver {
         if (future.isDone()) {
             return;
         }
-        SendTracer tracer = new SendTracer();
-        ClientCall<Q, R> sending = asking.newCall(call.method(), callOptions(deadline, tracer));
-        cancelWith(future, sending);
-        CompletableFuture<R> whole = UnaryReply.to(sending, call.request()).whole();
-        CompletableFuture<?> unused = whole.whenComplete((answer, thrown) -> {
-            if (thrown == null) {
-                Delivery.run(() -> complete(future, call, answer));
-                return;
+        Consumer<Throwable> failed = thrown -> {
+            if (!(thrown instanceof LongboatException failure
+                    && retryLater(failure, attempt, deadline, () -> attempt(call, future, deadline, attempt + 1)))) {
+                Delivery.run(() -> future.completeExceptionally(thrown));
             }
+        };
+        if (lacksTerm(call)) {
+            Runnable sending = Context.current().wrap(() -> sendFor(future, call, deadline, failed));
+            when(writeIds.refresh(this, deadline), unused -> sending.run(), failed);
+        } else {
+            sendFor(future, call, deadline, failed);
+        }
+    }
+
+    private <Q, R, T> void sendFor(
+            CompletableFuture<T> future, UnaryCall<Q, R, T> call, Deadline deadline, Consumer<Throwable> failed) {
+        if (future.isDone()) {
+            return;
+        }
+        SendTracer tracer = new SendTracer();
+        WriteAttempt write = new WriteAttempt(this);
+        UnaryReply<R> reply = send(call, write, callOptions(deadline, tracer));
+        cancelWith(future, reply.call());
+        Consumer<R> answered = answer -> Delivery.run(() -> complete(future, call, write.answered(answer)));
+        when(reply.whole(), answered, thrown -> {
             LongboatException failure = failure(thrown, call.effect(), tracer.sent());
-            if (!retryLater(failure, attempt, deadline, () -> attempt(call, future, deadline, attempt + 1))) {
-                Delivery.run(() -> future.completeExceptionally(failure));
+            if (write.failed(failure) && !future.isDone()) {
+                when(endingWith(future, write.<R>resolve(failure, deadline)), answered, failed);
+            } else {
+                failed.accept(failure);
+            }
+        });
+    }
+
+    /// Passes on the result of a future, or its failure.
+    static <T> void when(CompletableFuture<T> future, Consumer<? super T> done, Consumer<Throwable> failed) {
+        CompletableFuture<?> unused = future.whenComplete((result, thrown) -> {
+            if (thrown == null) {
+                done.accept(result);
+            } else {
+                failed.accept(thrown);
             }
         });
     }
@@ -261,13 +339,18 @@ final class CallDriver {
     ///
     /// @return false if the call must not be sent again, or if there is no time for it
     private boolean retryLater(LongboatException failure, int attempt, Deadline deadline, Runnable next) {
-        long delayMs = delayMs(attempt);
+        long delayMs = delayMs(failure, attempt);
         if (!mayRepeat(failure, attempt) || deadline.timeRemaining(TimeUnit.MILLISECONDS) <= delayMs) {
             return false;
         }
+        reconnectLater(delayMs, next);
+        return true;
+    }
+
+    /// Runs a task after a delay, and lets the channel connect again meanwhile.
+    void reconnectLater(long delayMs, Runnable next) {
         channel.resetConnectBackoff();
         later(delayMs, next);
-        return true;
     }
 
     private static <R, T> void complete(CompletableFuture<T> future, UnaryCall<?, R, T> call, R answer) {

@@ -81,7 +81,7 @@ final class DiscoveredNodes {
                 .toList());
         for (NodeLink link : links.values()) {
             link.review(nowMs);
-            link.release(nowMs, best.health());
+            link.release(nowMs, best);
             if (isInUse || link.hasCalls()) {
                 link.ask(nowMs, Nodes.CALM_PERIOD_MS);
             } else {

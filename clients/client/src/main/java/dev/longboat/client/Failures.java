@@ -135,6 +135,12 @@ final class Failures {
         }
     }
 
+    /// Returns whether a cluster has said that the write with an id was not applied and never will
+    /// be. Its repetition is not limited by the number of attempts.
+    static boolean isVoidAttempt(LongboatException failure) {
+        return failure.reason().equals(ErrorReason.WRITE_NOT_APPLIED.name());
+    }
+
     /// Returns whether a call has used up its time by waiting for a node.
     static boolean hasWaited(LongboatException failure) {
         return failure.getCause() instanceof TimeoutException;

@@ -22,6 +22,7 @@ final class LargeSet implements ClientResponseObserver<SetStreamRequest, SetResp
     private final CallDriver calls;
     private final Operation.Put set;
     private final SendTracer tracer;
+    private final WriteAttempt write;
     private final CompletableFuture<OperationResult.Put> future;
     private @Nullable SetResponse answer;
     private boolean begun;
@@ -32,6 +33,7 @@ final class LargeSet implements ClientResponseObserver<SetStreamRequest, SetResp
             CallDriver calls, Operation.Put set, SendTracer tracer, CompletableFuture<OperationResult.Put> future) {
         this.calls = calls;
         this.set = set;
+        this.write = new WriteAttempt(calls);
         this.tracer = tracer;
         this.future = future;
     }
@@ -67,6 +69,7 @@ final class LargeSet implements ClientResponseObserver<SetStreamRequest, SetResp
                 stream.onNext(SetStreamRequest.newBuilder().setChunk(chunk).build());
                 sentBytes += chunk.size();
             } else {
+                write.lastPart(set.key()).ifPresent(stream::onNext);
                 committing = true;
                 stream.onCompleted();
             }
@@ -96,6 +99,19 @@ final class LargeSet implements ClientResponseObserver<SetStreamRequest, SetResp
     @Override
     public void onError(Throwable thrown) {
         LongboatException failure = calls.failure(thrown, Effect.WRITE, committing && tracer.sent());
+        if (write.failed(failure) && !future.isDone()) {
+            CallDriver.when(write.<SetResponse>resolve(failure, calls.deadline()), this::resolved, this::fail);
+        } else {
+            fail(failure);
+        }
+    }
+
+    private void resolved(SetResponse response) {
+        onNext(response);
+        onCompleted();
+    }
+
+    private void fail(Throwable failure) {
         Delivery.run(() -> future.completeExceptionally(failure));
     }
 

@@ -29,7 +29,8 @@ import java.util.function.Supplier;
 ///
 /// If the server cannot be reached or is overloaded, the client sends a call again, with growing
 /// pauses and until the deadline. It does so only if that is safe: for reads, and for writes that
-/// certainly changed nothing. [ClientOptions] sets the limits.
+/// certainly changed nothing. [ClientOptions] sets the limits. If the answer of a cluster to a put,
+/// a delete or a transaction is lost, the client finds out the outcome, so that it happens once.
 ///
 /// With several endpoints, which must be nodes of one cluster, calls go to the leader, or else to
 /// any node that is ready. While there is none, as during an election, they wait until their

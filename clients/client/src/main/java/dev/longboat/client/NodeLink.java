@@ -31,6 +31,10 @@ final class NodeLink {
     /// meanwhile has an unknown outcome, so calls do better to wait for its successor.
     private static final long SUCCESSION_MS = 2500;
 
+    /// How long a deposed leader may fail to notice it before its calls are given up. Its disk most
+    /// likely hangs, so it would never answer them.
+    private static final long DEPOSED_MS = 500;
+
     private final Endpoint endpoint;
     private final Supplier<ManagedChannel> connect;
     private final Runnable wakeMonitor;
@@ -49,7 +53,14 @@ final class NodeLink {
     private @Nullable LongboatException failure;
     private String trouble = "";
     private String id = "";
+    private @Nullable NodeState news;
     private boolean isAlone;
+    private boolean hasSlowDisk;
+    private boolean claimsLead;
+
+    /// Since when it claims the lead beside the leader of a later term; -1 while it does not.
+    private long deposedMs = -1;
+
     private long term;
     private long askedMs;
     private long quietSinceMs;
@@ -112,6 +123,17 @@ final class NodeLink {
         return !isAlone && (health == NodeHealth.SERVES || health == NodeHealth.LEADS);
     }
 
+    boolean hasSlowDisk() {
+        return hasSlowDisk;
+    }
+
+    /// Returns what the node has last said of itself, once.
+    Optional<NodeState> takeNews() {
+        Optional<NodeState> taken = Optional.ofNullable(news);
+        news = null;
+        return taken;
+    }
+
     long term() {
         return term;
     }
@@ -157,7 +179,10 @@ final class NodeLink {
             health = failure instanceof LongboatException.Unavailable ? NodeHealth.UNREACHABLE : NodeHealth.REFUSES;
             return;
         }
-        boolean leads = state.getReady() && state.getRole() == NodeState.Role.LEADER;
+        news = state;
+        hasSlowDisk = state.getSlowDisk();
+        claimsLead = state.getRole() == NodeState.Role.LEADER;
+        boolean leads = state.getReady() && claimsLead;
         failure = null;
         trouble = state.getTrouble();
         id = state.getId();
@@ -192,16 +217,24 @@ final class NodeLink {
     /// Ends the calls that wait here in vain, so that they can go on at another node. A node that
     /// is not ready still answers its calls, but its watches would hear of no more changes.
     ///
-    /// @param best the best health that any node has
-    void release(long nowMs, NodeHealth best) {
-        long patienceMs = best == NodeHealth.LEADS && hasCalls() ? SILENCE_MS_BESIDE_LEADER : SILENCE_MS_MAX;
-        if (health == NodeHealth.NOT_READY && best.takesCalls()) {
-            calls.forEach(call -> call.endIfWatch(trouble()));
-        } else if (health == NodeHealth.SILENT && question != null && nowMs - quietSinceMs >= patienceMs) {
+    /// @param best the node in the best health
+    void release(long nowMs, NodeLink best) {
+        boolean isBesideLeader = best.health == NodeHealth.LEADS && hasCalls();
+        long patienceMs = isBesideLeader ? SILENCE_MS_BESIDE_LEADER : SILENCE_MS_MAX;
+        if (!(isBesideLeader && health.answers() && claimsLead && term < best.term)) {
+            deposedMs = -1;
+        } else if (deposedMs < 0) {
+            deposedMs = nowMs;
+        }
+        if ((deposedMs >= 0 && nowMs - deposedMs >= DEPOSED_MS)
+                || (health == NodeHealth.SILENT && question != null && nowMs - quietSinceMs >= patienceMs)) {
             ManagedChannel silent = channel;
             channel = connect.get();
             question = null;
+            deposedMs = -1;
             silent.shutdownNow();
+        } else if (health == NodeHealth.NOT_READY && best.health.takesCalls()) {
+            calls.forEach(call -> call.endIfWatch(trouble()));
         }
     }
 

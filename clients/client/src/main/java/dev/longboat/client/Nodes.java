@@ -30,10 +30,17 @@ final class Nodes extends ManagedChannel {
 
     private static final long URGENT_PERIOD_MS = 50;
 
+    /// The usual value of [#ENDPOINT], which stands for the chosen node.
+    static final int CHOSEN = -1;
+
+    /// Sends a call to the endpoint at this place in the list, however that node is.
+    static final CallOptions.Key<Integer> ENDPOINT = CallOptions.Key.createWithDefault("endpoint", CHOSEN);
+
     private record Waiting(RoutedCall<?, ?> call, Deadline patience) {}
 
     private final NodeMonitorDriver monitor = new NodeMonitorDriver(this);
     private final Queue<Waiting> waiting = new ConcurrentLinkedQueue<>();
+    private final WriteIdDriver writeIds = new WriteIdDriver(this::doubtChosen);
     private final List<NodeLink> links;
     private final DiscoveredNodes discovered;
     private final ReadBalancer spread;
@@ -75,10 +82,26 @@ final class Nodes extends ManagedChannel {
                 : new RoutedCall<>(this, method, options);
     }
 
-    /// Sends a call to the chosen node, or lets it wait for one.
-    void place(RoutedCall<?, ?> call) {
+    WriteIdDriver writeIds() {
+        return writeIds;
+    }
+
+    /// Returns how many endpoints the client was given.
+    int count() {
+        return links.size();
+    }
+
+    private void doubtChosen() {
         NodeLink node = chosen;
-        if (node != null && node.takesCalls()) {
+        if (node != null) {
+            node.doubt();
+        }
+    }
+
+    /// Sends a call to an [#ENDPOINT], or lets it wait until a node is chosen.
+    void place(RoutedCall<?, ?> call, int endpoint) {
+        NodeLink node = endpoint == CHOSEN ? chosen : links.get(endpoint);
+        if (node != null && (endpoint != CHOSEN || node.takesCalls())) {
             call.sendTo(node);
             return;
         }
@@ -103,13 +126,16 @@ final class Nodes extends ManagedChannel {
         boolean leads = best.health() == NodeHealth.LEADS;
         boolean willDo = best.health().takesCalls()
                 && (leads || best.equals(chosen) || links.stream().noneMatch(link -> link.mayLead(nowMs)));
+        if (willDo) {
+            best.takeNews().ifPresent(writeIds::note);
+        }
         chosen = willDo ? best : null;
         waiting.removeIf(each -> settle(each, best, willDo));
 
         boolean urgent = !waiting.isEmpty() || links.stream().anyMatch(link -> link.hasCalls() && !link.takesCalls());
         long periodMs = urgent ? URGENT_PERIOD_MS : CALM_PERIOD_MS;
         for (NodeLink link : links) {
-            link.release(nowMs, best.health());
+            link.release(nowMs, best);
             if (!leads || link.health() == NodeHealth.LEADS || link.hasCalls() || spread.isInUse(nowMs)) {
                 link.ask(nowMs, periodMs);
             } else {

@@ -10,11 +10,15 @@ import io.grpc.Status.Code;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +28,8 @@ import org.jspecify.annotations.Nullable;
 /// With a single server, the pipeline ends with its stream. In a cluster it has one stream after
 /// another, each called a leg. A leg is left when its node refuses an operation or is no longer the
 /// chosen one. New operations are then held back until the leg has ended, and go out on the next
-/// leg behind those that are sent again. So writes keep their order (K13).
+/// leg behind those that are sent again. So writes keep their order (K13). Between two legs, the
+/// cluster is asked for the outcome of the writes whose answers were lost.
 final class Pipeline {
     /// An operation that has not been answered yet. What changes in it is guarded by `sendLock`.
     private static final class Pending<T> {
@@ -37,8 +42,11 @@ final class Pipeline {
         /// Until when it may be sent again; null if it never is.
         private @Nullable Deadline deadline;
 
-        /// Why the node of the present leg has not done it; null if it has not said so.
+        /// Why the node of the present leg has failed it; null if it has not said so.
         private @Nullable LongboatException refusal;
+
+        /// Its last attempt; null if it is no write to a cluster, or has not left yet.
+        private volatile @Nullable WriteAttempt write;
 
         private boolean isOnLeg;
         private int attempts;
@@ -48,6 +56,12 @@ final class Pipeline {
             this.effect = effect;
             this.bytes = bytes;
             this.decoder = decoder;
+        }
+
+        /// Takes a failure, and returns whether the cluster may know better.
+        boolean isResolvable(LongboatException failure) {
+            WriteAttempt attempt = write;
+            return attempt != null && attempt.failed(failure);
         }
 
         void answer(SessionResponse response) {
@@ -184,7 +198,8 @@ final class Pipeline {
     /// be sent again.
     private boolean holdBack(Leg from, Pending<?> operation, LongboatException refusal) {
         synchronized (sendLock) {
-            if (!(refusal instanceof LongboatException.Unavailable) || !mayRepeat(operation, refusal)) {
+            if (!operation.isResolvable(refusal)
+                    && !(refusal instanceof LongboatException.Unavailable && mayRepeat(operation, refusal))) {
                 return false;
             }
             operation.refusal = refusal;
@@ -197,6 +212,41 @@ final class Pipeline {
         return operation.deadline != null
                 && !operation.deadline.isExpired()
                 && calls.mayRepeat(failure, operation.attempts);
+    }
+
+    /// Asks for the outcomes that a leg has left unknown. New operations are held back meanwhile.
+    private void resolveAfter(Leg ended, LongboatException cause) {
+        boolean sent = ended.tracer.sent();
+        Map<Pending<?>, LongboatException> unknown = new LinkedHashMap<>();
+        synchronized (sendLock) {
+            ended.isLeft = true;
+            // Newest first, so that no write is applied after an earlier one was declared void.
+            for (Pending<?> operation : new TreeMap<>(pending).descendingMap().values()) {
+                if (broken == null && operation.isOnLeg && operation.write != null) {
+                    unknown.put(operation, failure(operation, cause, sent));
+                }
+            }
+        }
+        CompletableFuture<?>[] questions = unknown.entrySet().stream()
+                .filter(each -> each.getKey().isResolvable(each.getValue()))
+                .map(each -> resolve(ended, each.getKey(), each.getValue()))
+                .toArray(CompletableFuture<?>[]::new);
+        var unused = CompletableFuture.allOf(questions)
+                .whenComplete((none, thrown) -> afterLeg(cause, sent, ended.lastWriteId.get()));
+    }
+
+    private CompletableFuture<?> resolve(Leg ended, Pending<?> operation, LongboatException unknown) {
+        return Objects.requireNonNull(operation.write)
+                .resolve(unknown, Objects.requireNonNull(operation.deadline))
+                .whenComplete((answer, thrown) -> {
+                    if (thrown instanceof LongboatException failure) {
+                        synchronized (sendLock) {
+                            operation.refusal = failure;
+                        }
+                    } else {
+                        ended.finish(operation, SessionWire.wrapAnswer(answer), null);
+                    }
+                });
     }
 
     /// Fails the operations that cannot go on after a leg, and sees to the next leg for the others.
@@ -283,19 +333,39 @@ final class Pipeline {
     /// One stream. Sending is guarded by `sendLock`, and answers arrive on the network's thread.
     private final class Leg implements StreamObserver<SessionResponse> {
         private final SendTracer tracer = new SendTracer();
-        private final ClientCall<SessionRequest, SessionResponse> call =
-                calls.channel().newCall(LongboatGrpc.getSessionMethod(), CallDriver.streamOptions(tracer));
+        private final ClientCall<SessionRequest, SessionResponse> call = calls.channel()
+                .newCall(
+                        LongboatGrpc.getSessionMethod(),
+                        CallDriver.streamOptions(tracer).withOption(RoutedCall.BEFORE_SENDING, this::identify));
         private final StreamObserver<SessionRequest> requests;
         private boolean isLeft;
 
         /// The highest id of a write that has been answered, other than by a refusal of the node.
-        private long lastWriteId;
+        private final AtomicLong lastWriteId = new AtomicLong();
+
+        /// The term of all ids on this leg, so that no write is applied after an earlier one was
+        /// refused for its term; 0 while there has been no id.
+        private volatile long term;
 
         Leg() {
             requests = ClientCalls.asyncBidiStreamingCall(call, this);
         }
 
+        private Object identify(Object request) {
+            Pending<?> operation = pending.get(((SessionRequest) request).getId());
+            if (operation == null || operation.effect != Effect.WRITE) {
+                return request;
+            }
+            if (term == 0) {
+                term = calls.writeIds().term();
+            }
+            WriteAttempt write = new WriteAttempt(calls);
+            operation.write = write;
+            return write.identify(request, term);
+        }
+
         void send(Pending<?> operation) {
+            operation.write = null;
             operation.isOnLeg = true;
             operation.attempts++;
             requests.onNext(operation.request);
@@ -323,13 +393,20 @@ final class Pipeline {
                 return;
             }
             LongboatException failure = response.hasError() ? Failures.of(response.getError(), operation.effect) : null;
-            if (failure != null && holdBack(this, operation, failure)) {
-                return;
+            if (failure == null || !holdBack(this, operation, failure)) {
+                finish(operation, response, failure);
             }
+        }
+
+        void finish(Pending<?> operation, SessionResponse response, @Nullable LongboatException failure) {
+            long id = operation.request.getId();
             if (operation.effect == Effect.WRITE && !(failure instanceof LongboatException.Unavailable)) {
-                lastWriteId = Math.max(lastWriteId, response.getId());
+                lastWriteId.accumulateAndGet(id, Math::max);
             }
-            pending.remove(response.getId());
+            if (operation.write != null) {
+                calls.writeIds().noteAnswer(response);
+            }
+            pending.remove(id);
             limit.leave(operation.bytes);
             Delivery.run(
                     failure == null
@@ -353,7 +430,7 @@ final class Pipeline {
             if (Thread.holdsLock(sendLock)) {
                 CallDriver.later(0, () -> end(cause));
             } else {
-                afterLeg(cause, tracer.sent(), lastWriteId);
+                resolveAfter(this, cause);
             }
         }
     }

@@ -94,7 +94,7 @@ final class ReadBalancer {
         }
         restsUntilMs.values().removeIf(untilMs -> untilMs <= nowMs);
         ready = all.stream()
-                .filter(link -> link.isReadyMember() && !restsUntilMs.containsKey(link))
+                .filter(link -> link.isReadyMember() && !link.hasSlowDisk() && !restsUntilMs.containsKey(link))
                 .toList();
     }
 }

@@ -17,12 +17,17 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// A call to a cluster. It goes to the node that [Nodes] has chosen. While there is none it waits,
 /// and keeps what the caller does with it until it can pass that on. It tells the [NodeLink] what
 /// it learns of the node. Safe for concurrent use by its caller and the monitor.
 final class RoutedCall<Q, R> extends ClientCall<Q, R> {
+    /// Completes each request once its node is known, and keeps its type.
+    static final CallOptions.Key<UnaryOperator<Object>> BEFORE_SENDING =
+            CallOptions.Key.createWithDefault("before sending", UnaryOperator.identity());
+
     private final Nodes nodes;
     private final MethodDescriptor<Q, R> method;
     private final CallOptions options;
@@ -61,7 +66,7 @@ final class RoutedCall<Q, R> extends ClientCall<Q, R> {
     public void start(Listener<R> listener, Metadata headers) {
         this.listener = listener;
         this.headers = headers;
-        nodes.place(this);
+        nodes.place(this, options.getOption(Nodes.ENDPOINT));
     }
 
     /// Starts the call at this node, whichever is the chosen one.
@@ -164,8 +169,9 @@ final class RoutedCall<Q, R> extends ClientCall<Q, R> {
     }
 
     @Override
+    @SuppressWarnings("unchecked") // The operator keeps the type.
     public void sendMessage(Q message) {
-        pass(call -> call.sendMessage(message));
+        pass(call -> call.sendMessage((Q) options.getOption(BEFORE_SENDING).apply(message)));
     }
 
     @Override

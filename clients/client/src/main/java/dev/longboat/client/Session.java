@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 /// [LongboatException.Unavailable]. The caller must open another session.
 ///
 /// With several endpoints, the session goes on at another node. Reads, and writes that were not
-/// begun, are sent there in their order. Writes that a lost node may have begun fail with
-/// [LongboatException.OutcomeUnknown], and only these may still take effect after later ones.
+/// applied, are sent there in their order. A write whose outcome the cluster cannot tell fails with
+/// [LongboatException.OutcomeUnknown], and only such a one may still take effect after later ones.
 ///
 /// A session is not spread. Its gets have the [Freshness] of its client, except that they see the
 /// newest if that is [Freshness#OWN_WRITES].

@@ -2,11 +2,14 @@ package dev.longboat.client;
 
 import com.google.protobuf.MessageLite;
 import dev.longboat.proto.v1.DeleteRequest;
+import dev.longboat.proto.v1.DeleteResponse;
 import dev.longboat.proto.v1.GetRequest;
 import dev.longboat.proto.v1.Operation;
 import dev.longboat.proto.v1.SessionRequest;
 import dev.longboat.proto.v1.SessionResponse;
 import dev.longboat.proto.v1.SetRequest;
+import dev.longboat.proto.v1.SetResponse;
+import dev.longboat.proto.v1.TransactResponse;
 import dev.longboat.proto.v1.Transaction;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +48,16 @@ final class SessionWire {
             case RANGE -> !operation.getRange().getCountOnly();
             case TRANSACTION -> returnsValues(operation.getTransaction());
             case DELETE_RANGE, KIND_NOT_SET -> false;
+        };
+    }
+
+    /// Returns the answer of a put, a delete or a transaction as a session would have got it.
+    static SessionResponse wrapAnswer(Object answer) {
+        SessionResponse.Builder response = SessionResponse.newBuilder();
+        return switch (answer) {
+            case SetResponse set -> response.setSet(set).build();
+            case DeleteResponse delete -> response.setDelete(delete).build();
+            default -> response.setTransact((TransactResponse) answer).build();
         };
     }
 

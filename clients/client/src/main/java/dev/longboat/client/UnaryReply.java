@@ -28,6 +28,10 @@ final class UnaryReply<R> implements StreamObserver<R> {
         return answer;
     }
 
+    ClientCall<?, R> call() {
+        return call;
+    }
+
     /// Completes when the call has ended, and fails with its status.
     CompletableFuture<R> whole() {
         return whole;

@@ -13,6 +13,7 @@ import io.grpc.stub.BlockingClientCall;
 import io.grpc.stub.ClientCalls;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -24,6 +25,7 @@ final class ValueUpload {
 
     private final CallDriver calls;
     private final Progress progress;
+    private final WriteAttempt attempt;
     private final SendTracer tracer = new SendTracer();
     private final BlockingClientCall<SetStreamRequest, SetResponse> call;
     private boolean hasRead;
@@ -33,6 +35,7 @@ final class ValueUpload {
         Delivery.refuseToWait();
         this.calls = calls;
         this.progress = progress;
+        this.attempt = new WriteAttempt(calls);
         this.call = ClientCalls.blockingClientStreamingCall(
                 calls.channel(), LongboatGrpc.getSetStreamMethod(), CallDriver.streamOptions(tracer));
     }
@@ -65,6 +68,10 @@ final class ValueUpload {
             if (write(head(key, lifetime, bytesTotal))) {
                 hasRead = true;
                 sendChunks(source, bytesTotal);
+                Optional<SetStreamRequest> id = attempt.lastPart(key);
+                if (id.isPresent()) {
+                    boolean unused = write(id.get()); // If the call has ended, its answer says why.
+                }
             }
             committing = true;
             call.halfClose();
@@ -72,7 +79,12 @@ final class ValueUpload {
             answered = true;
             return WireDecoder.set(answer);
         } catch (StatusException e) {
-            throw failure(e);
+            LongboatException failure = failure(e);
+            if (!attempt.failed(failure)) {
+                throw failure;
+            }
+            return WireDecoder.set(
+                    CallDriver.await(attempt.<SetResponse>resolve(failure, calls.deadline()), Effect.WRITE));
         } catch (TimeoutException e) {
             throw Failures.local(
                     Code.DEADLINE_EXCEEDED,

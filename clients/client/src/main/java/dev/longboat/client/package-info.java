@@ -51,9 +51,8 @@
 ///   has shown the id that the cluster has named for it.
 /// - K17. A call that the [Multiplexer] sends over a shared session ends as a unary call would. It
 ///   leaves the session for a call of its own only if it has certainly had no effect.
-///
-/// **Inside.** [CallDriver] sends each call and retries it. In a cluster, [Nodes] chooses the node,
-/// and the [ReadBalancer] spreads reads. A [Pipeline] carries the operations of a session.
+/// - K18. In a cluster, a put, delete or transaction whose answer is lost gets that answer from
+///   another node, or is sent again once a node has said that it will never be applied.
 @NullMarked
 package dev.longboat.client;
 

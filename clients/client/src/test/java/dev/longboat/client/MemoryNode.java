@@ -59,6 +59,16 @@ public final class MemoryNode extends ClusterGrpc.ClusterImplBase {
                 .build();
     }
 
+    /// Makes this node say that its disk is slow.
+    void slowDown() {
+        state = state.toBuilder().setSlowDisk(true).build();
+    }
+
+    /// Makes this node not ready, while it keeps its role and its term.
+    void hang() {
+        state = state.toBuilder().setReady(false).build();
+    }
+
     /// Makes this node a learner that is ready.
     void learn(String id) {
         state = state.toBuilder().setRole(NodeState.Role.LEARNER).setId(id).build();

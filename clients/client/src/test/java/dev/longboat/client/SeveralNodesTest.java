@@ -383,4 +383,18 @@ class SeveralNodesTest {
         second.node().lose(1);
         assertThatThrownBy(() -> cluster.remove("n3")).isInstanceOf(LongboatException.InvalidRequest.class);
     }
+
+    @Test
+    @Tag("ci")
+    void callAtALeaderWhoseDiskHangs_goesOnAtItsSuccessor() {
+        client.put("a", "one");
+        second.order(new Fault.Hang());
+        var read = client.async().get("a");
+        second.faults().hanging.acquireUninterruptibly();
+
+        second.node().hang();
+        third.node().lead(2);
+
+        assertThat(read.join().orElseThrow().value().text()).isEqualTo("one");
+    }
 }

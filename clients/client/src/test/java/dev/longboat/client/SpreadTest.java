@@ -164,4 +164,16 @@ class SpreadTest {
         assertThat(atFar).isBetween(1800L, 2200L);
         assertThat(ReadBalancer.draw(List.of(near), _ -> 0, random::nextDouble)).isEmpty();
     }
+
+    @Test
+    @Tag("ci")
+    void nodeWithASlowDisk_getsNoReads() {
+        readUntilAtTheFront(() -> read(client));
+        front.node().slowDown();
+        readForSomeRounds(client, front);
+
+        int before = front.reads();
+        readForSomeRounds(client, front);
+        assertThat(front.reads()).isEqualTo(before);
+    }
 }
