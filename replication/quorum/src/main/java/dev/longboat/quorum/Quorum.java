@@ -57,6 +57,7 @@ public final class Quorum implements Closeable {
     private final Clock clock = Clock.system();
     private final QuorumDriver driver = new QuorumDriver();
     private final Set<Lock> locks = ConcurrentHashMap.newKeySet();
+    private final Set<Subscription> subscriptions = ConcurrentHashMap.newKeySet();
 
     /// Attempts to take a lock share this, so that closing can wait for them.
     private final ReadWriteLock attempts = new ReentrantReadWriteLock();
@@ -67,6 +68,7 @@ public final class Quorum implements Closeable {
         this.member = member;
         this.node = node;
         this.name = name;
+        node.observeWrites(done -> subscriptions.forEach(each -> each.noteWrite(done)));
         var _ = node.ended().whenComplete((_, _) -> driver.end());
     }
 
@@ -206,7 +208,7 @@ public final class Quorum implements Closeable {
         }
     }
 
-    /// Tells a listener of changes, on a thread of its own.
+    /// Tells a listener of changes, on a thread of its own. A [Subscription] outlasts any outage.
     ///
     /// @param listener may wait, and may use the store. The values of an event can be read only
     ///     until it returns
@@ -214,6 +216,8 @@ public final class Quorum implements Closeable {
     public Subscription subscribe(WatchQuery query, Consumer<WatchEvent> listener) {
         Subscription subscription =
                 new Subscription(node, driver, query.fromRevision() == 0 ? fromNow(query) : query, listener);
+        subscriptions.add(subscription);
+        var _ = subscription.ended().whenComplete((_, _) -> subscriptions.remove(subscription));
         driver.start("quorum-watch", subscription::follow);
         return subscription;
     }

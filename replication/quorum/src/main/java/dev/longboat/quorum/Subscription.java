@@ -1,23 +1,40 @@
 package dev.longboat.quorum;
 
+import dev.longboat.api.Key;
 import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.WatchBatch;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
+import dev.longboat.engine.Store;
 import dev.longboat.engine.Watch;
 import dev.longboat.raft.Node;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// A watch that calls a listener, and goes on when the store is exchanged for a snapshot. While its
 /// member is cut off it tells nothing, and afterwards all that was missed. Safe for concurrent use.
+///
+/// If a call of the listener fails for want of a leader or because the store was exchanged, the
+/// subscription waits until the quorum works again. It then repeats that call, unless one of its
+/// writes may have been applied. In that case it logs a warning and goes on with the next event.
 public final class Subscription implements AutoCloseable {
     private static final System.Logger LOGGER = System.getLogger(Subscription.class.getName());
 
     /// How soon the thread notices that the subscription has been closed.
     private static final Duration LOOK = Duration.ofSeconds(1);
+
+    /// Causes may form a cycle, so only this many are looked at.
+    private static final int CAUSES_MAX = 32;
 
     private final Node node;
     private final QuorumDriver driver;
@@ -27,6 +44,12 @@ public final class Subscription implements AutoCloseable {
     /// What has not been told yet. Confined to the quorum-watch thread.
     private WatchQuery rest;
 
+    /// The keys that have been told of the first revision of `rest`. Confined to the same thread.
+    private final Set<Key> told = new HashSet<>();
+
+    /// The writes during the present call of the listener; null between calls.
+    private volatile @Nullable ListenerWrites writes;
+
     Subscription(Node node, QuorumDriver driver, WatchQuery query, Consumer<WatchEvent> listener) {
         this.node = node;
         this.driver = driver;
@@ -35,8 +58,8 @@ public final class Subscription implements AutoCloseable {
     }
 
     /// Returns a future that completes when the subscription or its quorum has been closed. It
-    /// fails with what the listener has thrown, or with a [dev.longboat.api.RevisionException] if
-    /// changes were trimmed before they could be told.
+    /// fails with what the listener has thrown for another reason than an outage, or with a
+    /// [dev.longboat.api.RevisionException] if changes were trimmed before they could be told.
     public CompletableFuture<Void> ended() {
         return ended.copy();
     }
@@ -55,28 +78,101 @@ public final class Subscription implements AutoCloseable {
         }
     }
 
-    /// Tells what the present store has, until that is closed.
-    private void followStore() {
-        try (Watch watch = node.store().watch(rest)) {
-            while (!ended.isDone()) {
+    /// Is told of each write of this member, on the thread that asks for it.
+    void noteWrite(CompletableFuture<?> done) {
+        ListenerWrites during = writes;
+        if (during != null) {
+            during.note(done);
+        }
+    }
+
+    /// Tells what the present store has, until that is closed or the listener meets an outage.
+    private void followStore() throws InterruptedException {
+        Store store = node.store();
+        Optional<FailedCall> failed = Optional.empty();
+        try (Watch watch = store.watch(rest)) {
+            while (!ended.isDone() && failed.isEmpty()) {
                 try (WatchBatch batch = watch.next(LOOK)) {
-                    batch.events().forEach(this::tell);
-                    rest = rest.from(Math.max(rest.fromRevision(), batch.revision() + 1));
+                    failed = tell(batch);
                 }
             }
         } catch (NotLeadingException | StoreClosedException _) {
             // There will be a leader again, or another store.
         }
+        if (failed.isPresent()) {
+            recover(failed.get(), store);
+        }
     }
 
-    private void tell(WatchEvent event) {
-        try {
-            if (!ended.isDone()) {
-                listener.accept(event);
+    /// A call of the listener that has thrown.
+    private record FailedCall(Key key, RuntimeException failure, ListenerWrites writes) {}
+
+    private Optional<FailedCall> tell(WatchBatch batch) {
+        for (WatchEvent event : batch.events()) {
+            moveTo(event.revision());
+            if (!ended.isDone() && told.add(event.key())) {
+                ListenerWrites during = new ListenerWrites();
+                writes = during;
+                try {
+                    listener.accept(event);
+                } catch (RuntimeException e) {
+                    return Optional.of(new FailedCall(event.key(), e, during));
+                } finally {
+                    writes = null;
+                }
             }
-        } catch (NotLeadingException | StoreClosedException e) { // Going on would repeat the batch.
-            throw new IllegalStateException("the listener has failed", e);
         }
+        moveTo(batch.revision() + 1);
+        return Optional.empty();
+    }
+
+    private void moveTo(long revision) {
+        if (revision > rest.fromRevision()) {
+            rest = rest.from(revision);
+            told.clear();
+        }
+    }
+
+    /// Waits for the end of the outage that has failed a call, and decides whether to repeat it.
+    ///
+    /// @param store the one that was watched
+    private void recover(FailedCall call, Store store) throws InterruptedException {
+        List<Throwable> causes = Stream.<Throwable>iterate(call.failure(), Objects::nonNull, Throwable::getCause)
+                .limit(CAUSES_MAX)
+                .toList();
+        boolean lackedLeader = causes.stream().anyMatch(NotLeadingException.class::isInstance);
+        if (!lackedLeader && causes.stream().noneMatch(StoreClosedException.class::isInstance)) {
+            throw call.failure();
+        }
+        if (!awaitLeader()) {
+            return;
+        }
+        if (!lackedLeader && store.equals(node.store())) {
+            throw new IllegalStateException(
+                    "the listener uses a closed store: ask the quorum for it each time", call.failure());
+        }
+        if (call.writes().mayBeApplied(causes)) {
+            LOGGER.log(
+                    System.Logger.Level.WARNING,
+                    "a listener has failed at revision " + rest.fromRevision()
+                            + ", and is not called again for it, because one of its writes may have been applied",
+                    call.failure());
+        } else {
+            told.remove(call.key());
+        }
+    }
+
+    /// @return false if the subscription or the quorum has ended before
+    private boolean awaitLeader() throws InterruptedException {
+        while (!ended.isDone() && driver.pause()) {
+            try {
+                var _ = node.barrier().get();
+                return true;
+            } catch (ExecutionException _) {
+                // The outage lasts.
+            }
+        }
+        return false;
     }
 
     /// Ends the subscription. The listener may still be in its last call.

@@ -8,6 +8,7 @@ import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.Operation;
 import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.Transaction;
+import dev.longboat.api.WatchEvent;
 import dev.longboat.api.WatchQuery;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
@@ -25,10 +26,12 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Phaser;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -290,5 +293,62 @@ final class QuorumTest {
         first.store().put("plan", "sail");
 
         assertThatThrownBy(subscription.ended()::join).hasCauseInstanceOf(ArithmeticException.class);
+    }
+
+    /// QU2. Both listeners are in the second event of a revision when the majority goes away.
+    @Test
+    @Tag("ci")
+    void subscription_outlastsAnOutage_andRepeatsOnlyACallThatHasWrittenNothing() throws Exception {
+        List<Quorum> three = three();
+        Quorum a = three.getFirst();
+        CompletableFuture<Boolean> outage = new CompletableFuture<>();
+        CountDownLatch inside = new CountDownLatch(2);
+        CountDownLatch failed = new CountDownLatch(2);
+        Consumer<WatchEvent> reload = event -> {
+            if (event.key().equals(Key.of("config/2"))) {
+                inside.countDown();
+                outage.join();
+            }
+            try {
+                var _ = a.store().get(event.key());
+            } catch (NotLeadingException e) {
+                failed.countDown();
+                throw e;
+            }
+        };
+        List<Key> read = new CopyOnWriteArrayList<>();
+        List<Key> counted = new CopyOnWriteArrayList<>();
+        Consumer<WatchEvent> count = _ -> a.store().increment("calls", 1);
+        var _ = a.subscribe(WatchQuery.prefix("config/"), reload.andThen(event -> read.add(event.key())));
+        var _ = a.subscribe(
+                WatchQuery.prefix("config/"), count.andThen(reload).andThen(event -> counted.add(event.key())));
+        a.store().commit(Transaction.of(Operation.put("config/1", ""), Operation.put("config/2", "")));
+        inside.await();
+
+        three.get(1).member().close();
+        three.get(2).member().close();
+        outage.complete(true);
+        failed.await();
+        Quorum b = open("b");
+        await(() -> b.member().here().getReady());
+        b.store().put("config/3", "");
+
+        await(() -> read.contains(Key.of("config/3")) && counted.contains(Key.of("config/3")));
+        assertThat(read).containsExactly(Key.of("config/1"), Key.of("config/2"), Key.of("config/3"));
+        assertThat(counted).containsExactly(Key.of("config/1"), Key.of("config/3"));
+        assertThat(a.store().get("calls").orElseThrow().value().text()).isEqualTo("3");
+    }
+
+    @Test
+    @Tag("ci")
+    void listenerThatKeepsAClosedStore_endsItsSubscription() {
+        Quorum a = three().getFirst();
+        Subscription subscription = a.subscribe(WatchQuery.key("plan"), _ -> {
+            throw new StoreClosedException("the store is closed");
+        });
+
+        a.store().put("plan", "sail");
+
+        assertThatThrownBy(subscription.ended()::join).hasRootCauseInstanceOf(StoreClosedException.class);
     }
 }
