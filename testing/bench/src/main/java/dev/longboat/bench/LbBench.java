@@ -25,6 +25,7 @@ import picocli.CommandLine.Spec;
             SyncExperiment.class,
             MemoryExperiment.class,
             RejoinExperiment.class,
+            FailoverExperiment.class,
             FrontsExperiment.class,
             CatchUpExperiment.class,
             SiteCostExperiment.class,

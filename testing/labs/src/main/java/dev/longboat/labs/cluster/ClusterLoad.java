@@ -6,6 +6,7 @@ import dev.longboat.client.LongboatException;
 import dev.longboat.labs.run.Findings;
 import dev.longboat.rig.Answer;
 import dev.longboat.rig.Cluster;
+import dev.longboat.rig.FaultyProxy;
 import dev.longboat.rig.Node;
 import java.io.IOException;
 import java.time.Duration;
@@ -21,11 +22,13 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /// The clients of a cluster at work. Confined to the laboratory's thread; each call has a virtual
 /// thread of its own.
 ///
-/// Two clients know all nodes, and one more watches. Each node also has a client that knows no
+/// Two clients know all nodes, one reaches them through a [FaultyProxy] each, and one more watches.
+/// Each node also has a client that knows no
 /// other, so followers must forward, and a leader that has been cut off is still asked. Calls begin
 /// at a fixed rate, whether or not earlier ones have been answered: a client that waited would not
 /// ask an old leader at the moment when its answer would be stale.
@@ -39,7 +42,11 @@ final class ClusterLoad implements AutoCloseable {
             .retryDelays(Duration.ofMillis(50), Duration.ofMillis(500));
     private static final List<String> ROAMING = List.of("client 1 of all nodes", "client 2 of all nodes");
     private static final String WATCHER = "the watch";
+    private static final int PROXY_FAULT_ODDS = 8;
     private static final int CALLS_UNDER_WAY_MAX = 250;
+
+    /// The client whose writes are delayed and duplicated on their way.
+    static final String PROXIED = "the client behind faulty proxies";
 
     /// A client, with a permit for each call that it may still begin.
     private record Lane(ClusterClient caller, Semaphore room) {}
@@ -49,6 +56,7 @@ final class ClusterLoad implements AutoCloseable {
     private final CallHistory history;
     private final SplittableRandom random;
     private final List<Lane> lanes = new ArrayList<>();
+    private final List<FaultyProxy> proxies = new ArrayList<>();
     private final Set<Thread> underWay = ConcurrentHashMap.newKeySet();
     private final ScheduledExecutorService pace = Executors.newSingleThreadScheduledExecutor();
     private final VersionLog watched = new VersionLog();
@@ -59,13 +67,17 @@ final class ClusterLoad implements AutoCloseable {
     ///
     /// @param perSecond how many calls all of them together begin in a second
     @SuppressWarnings("FutureReturnValueIgnored") // If calls no longer begin, every wait for one fails.
-    ClusterLoad(Cluster cluster, int perSecond, long seed, Findings findings) {
+    ClusterLoad(Cluster cluster, int perSecond, long seed, Findings findings) throws IOException {
         this.cluster = cluster;
         this.findings = findings;
         this.history = new CallHistory(findings.tally());
         this.random = new SplittableRandom(seed);
         ROAMING.forEach(name -> connect(name, cluster.endpoints()));
         cluster.nodes().forEach(node -> connect(clientOf(node), node.endpoint()));
+        for (Node node : cluster.nodes()) {
+            proxies.add(new FaultyProxy(node.endpoint(), PROXY_FAULT_ODDS, random.nextLong()));
+        }
+        connect(PROXIED, proxies.stream().map(FaultyProxy::endpoint).collect(Collectors.joining(",")));
         this.watcher = Thread.ofVirtual().start(this::watch);
         long gapNanos = TimeUnit.SECONDS.toNanos(lanes.size()) / perSecond;
         for (Lane lane : lanes) {
@@ -177,6 +189,9 @@ final class ClusterLoad implements AutoCloseable {
             VersionLog held = compareNodes(endWatch());
             held.expectSame(watched, WATCHER, findings.tally());
             List<Call> calls = history.calls();
+            findings.count(
+                    "writes that a proxy cut, delayed or duplicated",
+                    proxies.stream().mapToLong(FaultyProxy::faults).sum());
             findings.count("changes that the watch reported", watched.versions().size());
             findings.count(
                     "reads checked",
@@ -225,5 +240,6 @@ final class ClusterLoad implements AutoCloseable {
         pace.shutdownNow();
         watcher.interrupt();
         lanes.forEach(lane -> lane.caller().client().close());
+        proxies.forEach(FaultyProxy::close);
     }
 }

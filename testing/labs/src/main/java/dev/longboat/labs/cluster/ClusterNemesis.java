@@ -78,6 +78,7 @@ final class ClusterNemesis {
     /// election. Otherwise the others must first acknowledge a write alone.
     private String kill(Node victim) throws IOException, InterruptedException {
         boolean atOnce = random.nextBoolean();
+        load.drain();
         long killed = System.nanoTime();
         victim.process().kill();
         if (atOnce) {
@@ -87,6 +88,7 @@ final class ClusterNemesis {
         if (!atOnce) {
             victim.start();
         }
+        expectNoErrors(title(victim) + " was killed", ClusterLoad::isRoaming);
         if (victim.equals(leader)) {
             findings.count("kills that struck the leader", 1);
             findings.time("kill of the leader to the next acknowledged write", took);
@@ -210,8 +212,9 @@ final class ClusterNemesis {
     private void expectNoErrors(String story, Predicate<String> clients) throws IOException, InterruptedException {
         List<CallHistory.Failure> errors = load.drain().stream()
                 .filter(failure -> clients.test(failure.client()))
+                .filter(failure -> !failure.client().equals(ClusterLoad.PROXIED))
                 .toList();
-        findings.count("errors of clients in planned hand-overs and stops", errors.size());
+        findings.count("errors of clients in kills, planned hand-overs and stops", errors.size());
         findings.tally()
                 .compared(
                         errors.isEmpty(),
