@@ -136,10 +136,12 @@ class SeveralNodesTest {
     }
 
     @Test
-    void oneEndpoint_isNeverAskedHowItIs() {
+    void oneEndpoint_isAskedHowItIsOnlyBeforeItsFirstWrite() {
         try (MemoryServer alone = MemoryServer.start();
                 LongboatClient single = LongboatClient.connect(alone.endpoint() + "," + alone.endpoint())) {
             single.put("a", "one");
+            alone.node().questions.acquireUninterruptibly();
+            single.put("a", "two");
             assertThat(alone.node().questions.availablePermits()).isZero();
         }
     }

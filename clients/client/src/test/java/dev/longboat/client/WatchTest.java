@@ -191,7 +191,7 @@ class WatchTest {
         closer.join();
     }
 
-    /// The first attempts to begin fail, so a watch that began in the background would miss the put.
+    /// The first attempts fail, so a watch that began in the background would miss the put.
     @Test
     void watchFromNow_hasBegunWhenItIsReturned() {
         client.put("a", "old");

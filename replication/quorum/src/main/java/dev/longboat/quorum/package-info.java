@@ -14,7 +14,7 @@
 ///   clock of its process stands still. Its condition holds only while nobody else has taken it.
 ///   If its key is deleted, the condition fails at once, and the lock is lost at its next renewal.
 /// - QU2. A subscription reports every change in order, or ends with the reason. It repeats only a
-///   call of its listener that an outage has failed, and none of whose writes may have been applied.
+///   call of its listener that an outage has failed, and that has certainly written nothing.
 @NullMarked
 package dev.longboat.quorum;
 

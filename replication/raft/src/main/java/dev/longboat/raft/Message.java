@@ -88,7 +88,7 @@ sealed interface Message {
     /// Concerns damage.
     record Repair(RepairMessage content) implements Message {}
 
-    /// Tells a voter that the process of this term's leader has ended, as far as the sender can see.
+    /// Tells a voter that the process of this term's leader has ended, as the sender sees it.
     ///
     /// @param last the last entry of the sender
     record LeaderGone(int term, EntryId last) implements Message {}

@@ -53,8 +53,8 @@ final class SyncTimes {
         }
     }
 
-    /// Notes work that has just ended and seldom writes, such as marking the journal. It counts only
-    /// if it has stalled.
+    /// Notes work that has just ended and seldom writes, such as marking the journal. It counts
+    /// only if it has stalled.
     void noteUpkeep(long begunMillis) {
         if (now() - begunMillis >= SLOW_MILLIS_MIN) {
             noteSync(begunMillis);

@@ -16,8 +16,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Finds the outcome of a write with a [WriteId]. It asks the leader, which alone can end a write of
-/// its own term. If the leader lacks slips, as after its restart, this node may have them.
+/// Finds the outcome of a write with a [WriteId]. It asks the leader, which alone can end a write
+/// of its own term. If the leader lacks slips, as after its restart, this node may have them.
 /// Immutable.
 ///
 /// @param transaction what the client says that it has sent. Its values do not matter
