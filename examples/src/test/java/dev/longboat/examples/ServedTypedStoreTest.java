@@ -1,6 +1,7 @@
 package dev.longboat.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.client.ClientOptions;
 import dev.longboat.client.Freshness;
@@ -12,6 +13,7 @@ import dev.longboat.client.RangeCursor;
 import dev.longboat.client.Session;
 import dev.longboat.client.Sweep;
 import dev.longboat.concurrent.TypedStore;
+import dev.longboat.rig.Ports;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,11 +28,12 @@ import org.junit.jupiter.api.io.TempDir;
 /// Maps, locks and queues through the client, at a real server.
 @Tag("ci")
 final class ServedTypedStoreTest extends TypedStoreContract {
+    private final int consolePort = Ports.free();
     private final ServedStore server;
     private final LongboatClient store;
 
     ServedTypedStoreTest(@TempDir Path directory) throws IOException {
-        server = ServedStore.start(directory, "--http-port=off");
+        server = ServedStore.start(directory, "--http-port=" + consolePort);
         store = LongboatClient.connect(server.endpoint(), ClientOptions.DEFAULTS.deadline(HANG));
     }
 
@@ -84,6 +87,16 @@ final class ServedTypedStoreTest extends TypedStoreContract {
     @Override
     boolean expires(String key) {
         return store.renew(key).isPresent();
+    }
+
+    @Test
+    void portOfTheConsole_isNamedAsTheMistake() {
+        try (LongboatClient wrong =
+                LongboatClient.connect("localhost:" + consolePort, ClientOptions.DEFAULTS.deadline(HANG))) {
+            assertThatThrownBy(() -> wrong.put("k", "v"))
+                    .hasMessageContaining("console")
+                    .hasMessageNotContaining("Hex");
+        }
     }
 
     /// The heap is so large that no collection comes by itself.

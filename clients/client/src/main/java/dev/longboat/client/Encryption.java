@@ -1,6 +1,7 @@
 package dev.longboat.client;
 
 import io.grpc.netty.GrpcSslContexts;
+import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -82,6 +83,10 @@ final class Encryption {
                     when message.contains(ALERT) && message.contains("certificate") ->
                         "the server does not accept the client's certificate, or wants one: have one made by an"
                                 + " authority that the server trusts";
+                    case Http2Exception unused
+                    when message.contains("frame was not SETTINGS") ->
+                        "this port does not speak gRPC; is it the console's? The client needs the server's --port, by default "
+                                + Endpoint.PORT_DEFAULT;
                     default ->
                         message.contains("this port speaks TLS")
                                 ? "the server speaks TLS, and this client does not: log in with lbclient login"
