@@ -35,8 +35,7 @@ final class MavenProjectsTest {
     /// Ends the README's lines with one that shows what they have done.
     private static final String PRINT = """
                 System.out.println("Java " + Runtime.version().feature() + ": "
-                        + store.get(Key.of("user/1"), View.at(first.revision())).orElseThrow().value().text()
-                        + ", then " + store.get("user/1").orElseThrow().value().text());
+                        + before.get(1L) + ", then " + users.get(1L));
             }
             """;
 
@@ -106,7 +105,7 @@ final class MavenProjectsTest {
         MavenProject project = new MavenProject(scratch.resolve("client"), java21(), 21, scratch.resolve("repository"));
         String lines = block("README.md", "java", "Store.open");
         project.writeMain(
-                "import dev.longboat.client.*; import java.nio.file.*;",
+                "import dev.longboat.client.*; import dev.longboat.concurrent.*; import java.nio.file.*;",
                 """
                 ClientOptions options = ClientOptions.DEFAULTS;
                 if (args.length > 1) {
@@ -117,7 +116,7 @@ final class MavenProjectsTest {
                     }
                 }
                 try (LongboatClient store = LongboatClient.connect(args[0], options)) {
-                """ + printing(lines.substring(lines.indexOf("KeyVersion"))));
+                """ + printing(lines.substring(lines.indexOf("var users"))));
         String password = "a password for this test";
         Path passwordFile = Files.writeString(scratch.resolve("password"), password);
         String authority = scratch.resolve("secure/tls/authority.crt").toString();
