@@ -18,5 +18,6 @@
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-table</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-api</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-rows</artifactId></dependency>
+    <dependency><groupId>dev.longboat</groupId><artifactId>longboat-testkit</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>
