@@ -1,0 +1,21 @@
+package dev.longboat.mesh;
+
+/// Decodes any bytes as a message between sites. They must give a message or be refused.
+/// `make fuzz TARGET=mesh` starts here. Immutable; holds nothing.
+public final class MessageFuzz {
+    private MessageFuzz() {}
+
+    /// Jazzer calls the public method of this name.
+    public static void fuzzerTestOneInput(byte[] input) {
+        var _ = accepts(input);
+    }
+
+    static boolean accepts(byte[] input) {
+        try {
+            var _ = MessageCodec.decode(input);
+            return true;
+        } catch (IllegalArgumentException _) {
+            return false;
+        }
+    }
+}
