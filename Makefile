@@ -17,7 +17,7 @@ history = ROOM=server TEST=ServerHistoryTest COUNT='$(ROUNDS)' SEED='$(SEED)' BA
 # What the runnable files are made from. Directories are among them, so that a deletion counts too.
 sources := $(shell find pom.xml .mvn */*/pom.xml */*/src/main examples/pom.xml examples/src/main packaging/alias/src scripts/build -not -name '.*.sw?' 2>/dev/null)
 
-.PHONY: build run test test-ci lint test-long test-etcd console-test bench report jmh sim mutants museum fuzz demo demo-cluster demo-sites demo-kubernetes bench-etcd check lab races stress golden fmt dist test-packages test-containers install uninstall artifacts install-maven compat clean help
+.PHONY: build run test test-ci lint test-long release-check test-etcd console-test bench report jmh sim mutants museum fuzz demo demo-cluster demo-sites demo-kubernetes bench-etcd check lab races stress golden fmt dist test-packages test-containers install uninstall artifacts install-maven compat clean help
 .DEFAULT_GOAL := build
 
 build: target/built ## compile everything and make bin/ runnable (the default)
@@ -42,6 +42,9 @@ lint: ## check the format, compile with Error Prone and NullAway, lint scripts a
 
 test-long: ## run the tests of test and test-ci with all seeds, and those that take long
 	@scripts/test --long $(ARGS)
+
+release-check: ## run every suite that .ci/run does not, for hours, and print one table; it resumes; ROWS='soak etcd' runs these, ARGS=--fresh all
+	@scripts/release-check $(ARGS) $(ROWS)
 
 test-etcd: build ## test the etcd API with Kubernetes and other real programs, which it installs; SUITE=Kubernetes runs one, AGAINST=etcd
 	@SUITE='$(SUITE)' AGAINST='$(AGAINST)' scripts/test-etcd $(ARGS)
@@ -107,7 +110,7 @@ fuzz: ## coverage-guided fuzzing of the decoders, SECONDS=60 each; make fuzz TAR
 fmt: ## format all sources
 	@scripts/mvn -q -Praces spotless:apply
 
-dist: build ## make the packages in target/: archives with and without a Java runtime, a Debian package, SHA256SUMS
+dist: build ## make the packages in target/: archives with and without a Java runtime, a Debian package, an SBOM, SHA256SUMS
 	@scripts/dist
 
 test-packages: dist ## try each package outside the checkout, without Java on the path; ARGS=clone also tries make install from a clone

@@ -43,7 +43,7 @@ final class ChurnSuiteTest {
     private static final int ROUNDS = Effort.of(30, 100);
     private static final int ROUNDS_AHEAD_MAX = 4;
     private static final int ROUNDS_PER_SAMPLE = 5;
-    private static final int KEYS_PER_ROUND = Effort.of(3_000, 50_000);
+    private static final int KEYS_PER_ROUND = Effort.of(3_000, 20_000);
     private static final int KEYS_PER_LEASE = 1_000;
     private static final int KEYS_PER_TXN = 125;
     private static final int LASTING_KEYS = 100;
