@@ -15,6 +15,7 @@ record DamageSummary(
         Optional<String> openFailure,
         boolean isMarked,
         boolean isLeaderUnsound,
+        boolean hasLeader,
         long lackingBytes) {
     private static final int FILES_NAMED_MAX = 3;
 
@@ -25,7 +26,7 @@ record DamageSummary(
         DamageReport.State state;
         if (files.isEmpty() && !isMarked) {
             state = DamageReport.State.NONE;
-        } else if (history.isExhausted()) {
+        } else if (history.isDiskFailing()) {
             state = DamageReport.State.DISK_FAILING;
         } else if (failsCalls) {
             state = isLeaderUnsound && !isMarked ? DamageReport.State.NO_SOUND_STORE : DamageReport.State.NEEDS_STORE;
@@ -77,7 +78,11 @@ record DamageSummary(
 
     private String remedy() {
         if (isMarked) {
-            return "does not vote until it has fetched a sound store from a leader";
+            return "does not vote until it has fetched a sound store"
+                    + (hasLeader ? "" : ", for which it needs a leader or all other voters");
+        }
+        if (!hasLeader) {
+            return "waits for a leader with a sound store";
         }
         return lackingBytes == 0
                 ? "is fetching a sound store from another node"

@@ -3,6 +3,7 @@ package dev.longboat.raft;
 import dev.longboat.disk.TooManyFilesException;
 import dev.longboat.engine.Replica;
 import dev.longboat.engine.ReplicaEntry;
+import dev.longboat.engine.internal.repair.ReplicaDamage;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -278,7 +279,7 @@ final class LeaderRole {
             LOGGER.log(
                     System.Logger.Level.WARNING,
                     "the leader steps down, because it cannot read its newest entry: " + e.getMessage());
-            replica.damage().suspectLog();
+            replica.unwrap(ReplicaDamage.class).suspectLog();
             raft.fallSilent();
         }
     }

@@ -1,19 +1,22 @@
 package dev.longboat.raft;
 
+import dev.longboat.engine.internal.repair.StoppedStore;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// Finds out what a node must have before it votes again, when damage may have cost it entries that
 /// it had confirmed (RA17). Confined to the store-journal thread.
 ///
 /// - A leader that a majority has confirmed since then has every committed entry. The node asks
 ///   for that confirmation as for a read, and then fetches that leader's snapshot.
-/// - After a power cut at all nodes, there may be no leader without this node's vote. If its store
-///   opens, it then asks *all* voters where their logs end. The most recent log has every committed
-///   entry that any of them still has, so the node owes that much, like one that was rolled back.
+/// - After a power cut at all nodes, there may be no leader without this node's vote. It then asks
+///   *all* voters where their logs end. The most recent log has every committed entry that any of
+///   them still has, so the node owes that much, like one that was rolled back.
 final class LostEntries {
     private static final System.Logger LOGGER = System.getLogger("dev.longboat.raft");
 
@@ -31,10 +34,18 @@ final class LostEntries {
     private long question;
     private boolean isConfirmed;
 
-    /// The last entry that this leader is known to have had when it was confirmed.
+    /// The last entry that this leader had when it was confirmed, or the last of all voters.
     private EntryId needed = EntryId.NONE;
 
-    LostEntries(MessageSender sender, RaftLog log, Raft raft, NodeDirectory directory) {
+    /// Where the log in the files ends, if the node runs on a stand-in and that can be told.
+    private final Optional<EntryId> endInFiles;
+
+    private final boolean isStandIn;
+
+    LostEntries(MessageSender sender, RaftLog log, Raft raft, NodeDirectory directory, boolean isStandIn) {
+        this.isStandIn = isStandIn;
+        this.endInFiles =
+                isStandIn ? new StoppedStore(directory.store()).end().map(LostEntries::idOf) : Optional.empty();
         this.sender = sender;
         this.log = log;
         this.raft = raft;
@@ -44,8 +55,17 @@ final class LostEntries {
         leaderless.restart();
     }
 
+    private static EntryId idOf(StoppedStore.End end) {
+        int applied = end.appliedNote().isEmpty()
+                ? 0
+                : MembershipEntry.parse(end.appliedNote()).term();
+        return new EntryId(Math.max(applied, Math.toIntExact(end.term())), end.index());
+    }
+
     /// To be called while the node is marked.
-    void step(boolean hasOwnLog) throws IOException {
+    ///
+    /// @param heard the nodes that are asked first if this one does not know the voters
+    void step(Collection<NodeId> heard) throws IOException {
         Optional<KnownLeader> leader = leader();
         if (question == 0 || !leader.equals(asked)) {
             asked = leader;
@@ -60,8 +80,8 @@ final class LostEntries {
             if (!isConfirmed && repeat.tryRestart()) {
                 sender.send(leader.get().node(), new Message.ReadIndexRequest(question));
             }
-        } else if (hasOwnLog && (isOnlyVoter || leaderless.isOver()) && repeat.tryRestart()) {
-            askVoters();
+        } else if ((isOnlyVoter || leaderless.isOver()) && repeat.tryRestart()) {
+            askVoters(heard);
         }
     }
 
@@ -76,28 +96,54 @@ final class LostEntries {
         return leaderless.isOver();
     }
 
-    private void askVoters() throws IOException {
-        RepairMessage.LogEndReply newest = logEnds.values().stream()
-                .reduce(ownEnd(question), (one, other) -> one.last().isBefore(other.last()) ? other : one);
-        List<NodeId> silent = sender.others(newest.voters()).stream()
-                .filter(voter -> !logEnds.containsKey(voter))
-                .toList();
-        silent.forEach(voter -> sender.send(voter, new RepairMessage.LogEndRequest(question)));
-        if (silent.isEmpty() && raft.mayPromise()) {
-            boolean isBehind = log.last().isBefore(newest.last());
-            directory.unmark(Optional.of(newest.last()).filter(_ -> isBehind));
-            LOGGER.log(
-                    System.Logger.Level.WARNING,
-                    "there is no leader, and the logs of all voters end with entry "
-                            + newest.last().index() + " or earlier. This node votes again"
-                            + (isBehind ? " when it has fetched that much" : ""));
+    private void askVoters(Collection<NodeId> heard) throws IOException {
+        RepairMessage.LogEndReply newest = logEnds.values().stream().reduce(ownEnd(question), LostEntries::newer);
+        boolean canBeFetched = !newest.voters().isEmpty();
+        Collection<NodeId> awaited = canBeFetched
+                ? newest.voters().stream()
+                        .filter(voter -> !logEnds.containsKey(voter))
+                        .toList()
+                : Stream.concat(heard.stream(), log.lastMembership().members().voters().stream())
+                        .distinct()
+                        .toList();
+        List<NodeId> others = sender.others(awaited);
+        others.forEach(node -> sender.send(node, new RepairMessage.LogEndRequest(question)));
+        if (isConfirmed || !canBeFetched || !others.isEmpty() || !raft.mayPromise()) {
+            return;
         }
+        boolean isBehind = isStandIn || log.last().isBefore(newest.last());
+        if (isStandIn) {
+            needed = newest.last();
+            isConfirmed = true;
+        } else {
+            directory.unmark(Optional.of(newest.last()).filter(_ -> isBehind));
+        }
+        LOGGER.log(
+                System.Logger.Level.WARNING,
+                "there is no leader, and the logs of all voters end with entry "
+                        + newest.last().index() + " or earlier. This node votes again"
+                        + (isBehind ? " when it has fetched that much" : ""));
     }
 
-    /// Returns the answer to another node's question.
-    RepairMessage.LogEndReply ownEnd(long number) {
-        return new RepairMessage.LogEndReply(
-                number, log.last(), log.lastMembership().members().voters());
+    /// Of two equal logs, one in a store that opens counts.
+    private static RepairMessage.LogEndReply newer(RepairMessage.LogEndReply one, RepairMessage.LogEndReply other) {
+        return one.last().isBefore(other.last())
+                        || (one.last().equals(other.last()) && one.voters().isEmpty())
+                ? other
+                : one;
+    }
+
+    private RepairMessage.LogEndReply ownEnd(long number) {
+        return isStandIn
+                ? new RepairMessage.LogEndReply(number, endInFiles.orElse(EntryId.NONE), List.of())
+                : new RepairMessage.LogEndReply(
+                        number, log.last(), log.lastMembership().members().voters());
+    }
+
+    void take(NodeId from, RepairMessage.LogEndRequest request) {
+        if (!isStandIn || endInFiles.isPresent()) {
+            sender.send(from, ownEnd(request.question()));
+        }
     }
 
     void take(NodeId from, RepairMessage.LogEndReply reply) {
@@ -122,7 +168,10 @@ final class LostEntries {
 
     /// Returns the entry that a snapshot of this node must reach; empty if none of its will do.
     Optional<EntryId> neededFrom(NodeId source) {
-        return asked.filter(leader -> isConfirmed && leader.node().equals(source) && asked.equals(leader()))
-                .map(_ -> needed);
+        boolean hasAll = asked.map(leader -> leader.node().equals(source))
+                .orElseGet(() -> Optional.ofNullable(logEnds.get(source))
+                        .filter(end -> !end.last().isBefore(needed))
+                        .isPresent());
+        return Optional.of(needed).filter(_ -> isConfirmed && hasAll && asked.equals(leader()));
     }
 }

@@ -109,8 +109,9 @@ final class MicroRaftAdapter {
                         .toList());
     }
 
-    /// An empty log has the founders for its members, and MicroRaft elects an only voter at once. So
-    /// a sole founder that has lost its log is shown as the learner of a node that does not exist.
+    /// An empty log has the founders for its members, and MicroRaft elects an only voter at once.
+    /// So a sole founder that has lost its log is shown as the learner of a node that does not
+    /// exist.
     private static MembershipEntry startingMembership(NodeFile file, RaftLog log) {
         MembershipEntry applied = log.appliedNote();
         if (!file.isMarked()

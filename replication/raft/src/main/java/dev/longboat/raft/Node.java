@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /// One of several nodes that hold the same store. No acknowledged change is lost while a majority
@@ -94,6 +95,7 @@ public final class Node implements AutoCloseable {
         this.repairContext = new RepairContext(
                 new RepairHistory(sender.ports().disk(), sender.ports().clock()),
                 memberFeatures,
+                new AtomicBoolean(),
                 runner::runApart,
                 disk -> openReplica(disk, withoutBallast()));
         this.raftReplica = openOwnStore();
@@ -146,9 +148,9 @@ public final class Node implements AutoCloseable {
         return start(cluster, ports, options, false);
     }
 
-    /// Like [#open], but a store that is too damaged to open does not stop the node. It has an empty
-    /// one and [is set back][#isSetBack] until it has fetched that of a leader. So this is of no use
-    /// to the only voter.
+    /// Like [#open], but a store that is too damaged to open does not stop the node. It has an
+    /// empty one and [is set back][#isSetBack] until it has fetched that of a leader. So this is of
+    /// no use to the only voter.
     public static Node openOrRepair(Cluster cluster, NodePorts ports, NodeOptions options) throws IOException {
         return start(cluster, ports, options, true);
     }
@@ -219,7 +221,8 @@ public final class Node implements AutoCloseable {
                         + ". This node may lack entries that it has confirmed, and does not vote until it has fetched a sound store");
     }
 
-    /// Returns the options for a store that is only open beside the node's own, which has the ballast.
+    /// Returns the options for a store that is only open beside the node's own, which has the
+    /// ballast.
     private StoreOptions withoutBallast() {
         return options.store().toBuilder().ballastBytes(0).build();
     }
@@ -264,8 +267,8 @@ public final class Node implements AutoCloseable {
     }
 
     /// Whether a leader has shown that this node lacks entries which it had confirmed, as when its
-    /// directory is an old copy, or damage may have cost it some. It then does not vote until it has
-    /// copied the store anew.
+    /// directory is an old copy, or damage may have cost it some. It then does not vote until it
+    /// has copied the store anew.
     public boolean isSetBack() {
         return isSetBack;
     }
@@ -274,6 +277,12 @@ public final class Node implements AutoCloseable {
     @SuppressWarnings("exports")
     public DamageReport damage() {
         return raftReplica.repairs().report();
+    }
+
+    /// Says whether this node's data differs from that of a majority. It then hands over if it
+    /// leads, and sends no snapshot.
+    public void noteDiffers(boolean isSo) {
+        repairContext.differs().set(isSo);
     }
 
     /// Counts the repair of a file that the node's owner keeps in its directory. This waits for the
@@ -497,7 +506,7 @@ public final class Node implements AutoCloseable {
             return Optional.empty();
         } catch (CorruptionException | StoreFormatException | DamagedFileException e) {
             LOGGER.log(System.Logger.Level.WARNING, "a snapshot is damaged, and is fetched again: " + e.getMessage());
-            repairContext.history().addRepair(0, 0);
+            repairContext.history().addSpoiltSnapshot();
             return Optional.empty();
         } catch (ResourceExhaustedException e) {
             if (e.reason() != ResourceExhaustedException.Reason.DISK_FULL) {

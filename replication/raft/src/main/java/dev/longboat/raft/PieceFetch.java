@@ -6,7 +6,9 @@ import dev.longboat.engine.Replica;
 import dev.longboat.engine.internal.repair.PieceCopy;
 import dev.longboat.engine.internal.repair.PieceExchange;
 import dev.longboat.engine.internal.repair.PieceQuery;
+import dev.longboat.engine.internal.repair.ReplicaDamage;
 import dev.longboat.engine.internal.repair.WantedPiece;
+import dev.longboat.engine.internal.repair.WantedPieces;
 import java.io.IOException;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -26,6 +28,7 @@ final class PieceFetch {
     private final MessageSender sender;
     private final Replica replica;
     private final PieceExchange exchange;
+    private final WantedPieces wanted;
     private final FormerStores formerStores;
     private final int messageBytes;
     private final boolean isUrgent;
@@ -43,7 +46,8 @@ final class PieceFetch {
     PieceFetch(MessageSender sender, Replica replica, FormerStores formerStores, int messageBytes, boolean isUrgent) {
         this.sender = sender;
         this.replica = replica;
-        this.exchange = replica.damage().exchange();
+        this.exchange = replica.unwrap(ReplicaDamage.class).exchange();
+        this.wanted = replica.unwrap(ReplicaDamage.class).wanted();
         this.formerStores = formerStores;
         this.messageBytes = messageBytes;
         this.isUrgent = isUrgent;
@@ -73,7 +77,7 @@ final class PieceFetch {
     }
 
     private boolean tryBegin(Members members) throws IOException {
-        List<WantedPiece> next = replica.damage().wanted().next(isUrgent, PIECES_MAX);
+        List<WantedPiece> next = wanted.next(isUrgent, PIECES_MAX);
         if (next.isEmpty() || !(isUrgent || rest.isOver())) {
             return false;
         }
@@ -103,7 +107,7 @@ final class PieceFetch {
         batch.forEach((piece, query) ->
                 each.next().filter(copy -> exchange.fits(piece, query, copy)).ifPresent(copy -> good.put(piece, copy)));
         if (!good.isEmpty() && !tryWrite(good)) {
-            good.keySet().forEach(replica.damage().wanted()::putOff);
+            good.keySet().forEach(wanted::putOff);
             batch.clear();
             rest.restart();
         }

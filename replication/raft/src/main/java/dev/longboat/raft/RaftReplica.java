@@ -245,7 +245,7 @@ final class RaftReplica implements Closeable {
     /// turns to whoever leads by then.
     private void lend(NodeId borrower, Message.SnapshotRequest wanted) throws IOException {
         try {
-            if (!repairs.isStandIn()) {
+            if (repairs.mayLend()) {
                 snapshotSources.send(borrower, wanted);
             }
         } catch (CorruptionException | ResourceExhaustedException e) {

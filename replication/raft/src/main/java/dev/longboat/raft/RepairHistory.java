@@ -68,8 +68,8 @@ final class RepairHistory {
     }
 
     /// Whether the disk keeps failing.
-    boolean isExhausted() {
-        return counts.series() >= SERIES_MAX && !hasBeenQuiet();
+    boolean isDiskFailing() {
+        return counts.series() >= SERIES_MAX;
     }
 
     private boolean hasBeenQuiet() {
@@ -82,14 +82,19 @@ final class RepairHistory {
         counts = new Counts(old.values() + values, old.files(), old.stores(), old.series(), old.lastMillis());
     }
 
-    /// Counts one repair, which has mended this much. One that the disk has spoilt mends nothing.
+    /// Counts a snapshot that was sound when it was sent, and damaged on this disk.
+    void addSpoiltSnapshot() {
+        addRepair(0, 0);
+    }
+
+    /// Counts one repair, which has mended this much.
     synchronized void addRepair(long files, long stores) {
         Counts old = counts;
         Counts next = new Counts(
                 old.values(),
                 old.files() + files,
                 old.stores() + stores,
-                hasBeenQuiet() ? 1 : old.series() + 1,
+                hasBeenQuiet() && !isDiskFailing() ? 1 : old.series() + 1,
                 clock.wallMillis());
         counts = next;
         if (next.series() == SERIES_MAX) {

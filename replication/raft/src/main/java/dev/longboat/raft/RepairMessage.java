@@ -41,7 +41,8 @@ sealed interface RepairMessage {
 
     /// Answers a [LogEndRequest].
     ///
-    /// @param voters those of the last membership entry in that log
+    /// @param voters those of the last membership entry in that log; none if its store does not
+    ///     open
     record LogEndReply(long question, EntryId last, List<NodeId> voters) implements RepairMessage {}
 
     /// Asks for good copies of the payloads of frames.

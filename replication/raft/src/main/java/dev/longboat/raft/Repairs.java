@@ -71,6 +71,7 @@ final class Repairs implements Closeable {
     private long scrubPasses;
     private boolean isUnsound;
     private volatile boolean isLeaderUnsound;
+    private volatile boolean hasLeader;
 
     /// The parts of the node that it works with.
     record Parts(Replica replica, RaftLog log, Raft raft, LeaderRole leaderRole, NodeDirectory directory) {}
@@ -84,7 +85,7 @@ final class Repairs implements Closeable {
             Optional<String> openFailure) {
         this.sender = sender;
         this.replica = parts.replica();
-        this.damage = replica.damage();
+        this.damage = replica.unwrap(ReplicaDamage.class);
         this.log = parts.log();
         this.raft = parts.raft();
         this.leaderRole = parts.leaderRole();
@@ -98,7 +99,7 @@ final class Repairs implements Closeable {
         this.unsound = new UnsoundNodes(sender);
         this.storeRepair = new StoreRepair(
                 sender, replica, log, directory, context, options.store().ballastBytes());
-        this.lostEntries = new LostEntries(sender, log, raft, directory);
+        this.lostEntries = new LostEntries(sender, log, raft, directory, openFailure.isPresent());
         this.frameRepair = new FrameRepair(sender, directory, context);
         this.look = new Interval(sender, LOOK_MILLIS);
         this.lostRetry = new Interval(sender, LOST_RETRY_MILLIS);
@@ -109,7 +110,7 @@ final class Repairs implements Closeable {
             raft.standBack();
         }
         sender.others(sender.cluster().founders()).forEach(this::hear);
-        damage.allowRepairs(!context.history().isExhausted());
+        damage.allowRepairs(!context.history().isDiskFailing());
         damage.holdWritesWhile(
                 () -> !handOver.isOver() && soundSuccessors().findAny().isPresent());
     }
@@ -118,7 +119,7 @@ final class Repairs implements Closeable {
         return openFailure.isPresent();
     }
 
-    /// Whether a table was damaged at the last look.
+    /// Whether at the last look a table was damaged, or the data differed from the majority's.
     boolean isUnsound() {
         return isUnsound;
     }
@@ -158,11 +159,7 @@ final class Repairs implements Closeable {
             }
             case RepairMessage.DamageFound(var files) -> files.forEach(damage::suspect);
             case RepairMessage.Unsound notice -> unsound.take(from, notice);
-            case RepairMessage.LogEndRequest(var question) -> {
-                if (!isStandIn()) {
-                    sender.send(from, lostEntries.ownEnd(question));
-                }
-            }
+            case RepairMessage.LogEndRequest request -> lostEntries.take(from, request);
             case RepairMessage.LogEndReply reply -> lostEntries.take(from, reply);
             case RepairMessage.FramesRequest request -> frameRepair.take(from, request);
             case RepairMessage.FrameReply reply -> frameRepair.take(from, reply);
@@ -188,13 +185,13 @@ final class Repairs implements Closeable {
             fetch.step(log.lastMembership().members());
         }
         if (directory.isMarked()) {
-            lostEntries.step(!isStandIn());
+            lostEntries.step(heard);
         }
         if (look.tryRestart()) {
             keepBooks();
             checkAgain();
             replaceDamagedTables(isFetching);
-            if (isStandIn() && lostEntries.isLeaderless() && !context.history().isExhausted()) {
+            if (isStandIn() && lostEntries.isLeaderless() && !context.history().isDiskFailing()) {
                 frameRepair.ask(heard);
             }
             frameRepair.step();
@@ -214,7 +211,6 @@ final class Repairs implements Closeable {
         if (values > 0) {
             valuesCounted += values;
             context.history().addValues(values);
-            LOGGER.log(System.Logger.Level.INFO, "damaged values that have got a good copy: " + values);
         }
         long files = damage.filesRepaired() - filesCounted;
         if (files > 0) {
@@ -222,7 +218,7 @@ final class Repairs implements Closeable {
             context.history().addRepair(files, 0);
             LOGGER.log(System.Logger.Level.INFO, "damaged files that have been repaired: " + files);
         }
-        damage.allowRepairs(!context.history().isExhausted());
+        damage.allowRepairs(!context.history().isDiskFailing());
         formerStores.deleteUseless(damage);
     }
 
@@ -247,35 +243,57 @@ final class Repairs implements Closeable {
     }
 
     private void replaceDamagedTables(boolean isFetching) throws IOException {
-        isUnsound = !damage.tables().isEmpty();
-        boolean leads = raft.leadsIn(raft.term());
-        if (!isUnsound || !leads) {
-            handOver.restart();
-        }
-        isLeaderUnsound = leads
+        isUnsound = differs() || !damage.tables().isEmpty();
+        hasLeader = raft.leader().isPresent();
+        isLeaderUnsound = raft.leadsIn(raft.term())
                 ? isUnsound && !leaderRole.handOverToOneOf(soundSuccessors())
                 : raft.leader().filter(unsound::contains).isPresent();
-        if (!isUnsound || leads) {
-            storeRepair.giveUp();
-        }
-        if (!isUnsound || (!leads && !isLeaderUnsound && raft.lead().isPresent())) {
-            unsound.noteSoundStore();
-        }
+        Members members = log.lastMembership().members();
         if (!isUnsound) {
-            return;
+            handOver.restart();
+            unsound.noteSoundStore();
+            storeRepair.giveUp();
+        } else if (raft.leadsIn(raft.term())) {
+            unsound.announce(members, raft.followers().successors().count() + 1 < members.majority());
+            storeRepair.giveUp();
+        } else {
+            handOver.restart();
+            unsound.announce(members, true);
+            followUnsound(isFetching);
         }
-        if (damage.hasGapsInMemory() && raft.leader().isPresent() && !leads) {
+    }
+
+    private void followUnsound(boolean isFetching) throws IOException {
+        if ((damage.hasGapsInMemory() || differs()) && hasLeader) {
             raft.standBack();
         }
-        Members members = log.lastMembership().members();
-        unsound.announce(members, !leads || raft.followers().successors().count() + 1 < members.majority());
-        boolean mayFetch = !leads
+        if (storeRepair
+                .fetch()
+                .map(SnapshotFetch::source)
+                .filter(unsound::contains)
+                .isPresent()) {
+            storeRepair.giveUp();
+        }
+        Optional<KnownLeader> leader = raft.lead().filter(_ -> !isLeaderUnsound);
+        if (leader.isEmpty()) {
+            return;
+        }
+        unsound.noteSoundStore();
+        if (!damage.tables().isEmpty()
                 && !isFetching
                 && !directory.isSetBack()
-                && !context.history().isExhausted();
-        if (mayFetch && !isLeaderUnsound && raft.lead().isPresent()) {
-            storeRepair.beginFrom(raft.lead().get().node());
+                && !context.history().isDiskFailing()) {
+            storeRepair.beginFrom(leader.get().node());
         }
+    }
+
+    private boolean differs() {
+        return context.differs().get();
+    }
+
+    /// Whether other nodes may fetch this store.
+    boolean mayLend() {
+        return !isStandIn() && !differs();
     }
 
     private Stream<NodeId> soundSuccessors() {
@@ -290,7 +308,7 @@ final class Repairs implements Closeable {
         }
         if (directory.isMarked()) {
             Optional<EntryId> entry = lostEntries.neededFrom(source);
-            if (entry.isEmpty() || context.history().isExhausted()) {
+            if (entry.isEmpty() || context.history().isDiskFailing()) {
                 return false;
             }
             needed = entry.get();
@@ -315,8 +333,8 @@ final class Repairs implements Closeable {
         return unsound.contains(source) && !wouldSpreadDamage(source);
     }
 
-    /// The entries above this index must stay in the backlog. Under an unsound leader all stay, so
-    /// that a sound node can catch up without a snapshot.
+    /// The entries above this index must stay in the backlog. Under an unsound leader it grows
+    /// to its limit, so that a sound node can catch up without a snapshot.
     long neededAfter() {
         return isUnsound && isLeaderUnsound ? 0 : storeRepair.neededAfter();
     }
@@ -340,7 +358,13 @@ final class Repairs implements Closeable {
     }
 
     DamageReport report() {
-        return new DamageSummary(damage, openFailure, directory.isMarked(), isLeaderUnsound, storeRepair.lackingBytes())
+        return new DamageSummary(
+                        damage,
+                        openFailure,
+                        directory.isMarked(),
+                        isLeaderUnsound,
+                        hasLeader,
+                        storeRepair.lackingBytes())
                 .report(context.history());
     }
 

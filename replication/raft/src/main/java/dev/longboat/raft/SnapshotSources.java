@@ -7,6 +7,7 @@ import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.DataDirectory;
 import dev.longboat.engine.Features;
 import dev.longboat.engine.Replica;
+import dev.longboat.engine.internal.repair.ReplicaDamage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Comparator;
@@ -81,8 +82,8 @@ final class SnapshotSources implements AutoCloseable {
                         wanted, snapshot.files().size(), imageBytes, file.name(), file.bytes(), bytes.flip()));
     }
 
-    /// The manifest goes first, because the check of all other files needs it. Tables follow, because
-    /// their check takes longest.
+    /// The manifest goes first, because the check of all other files needs it. Tables follow,
+    /// because their check takes longest.
     private static int rank(ImageFile file) {
         return switch (file.kind()) {
             case MADE -> 0;
@@ -96,7 +97,7 @@ final class SnapshotSources implements AutoCloseable {
         try {
             return image.read(file, offset, target).isEmpty();
         } catch (CorruptionException e) {
-            replica.damage().suspect(file.name());
+            replica.unwrap(ReplicaDamage.class).suspect(file.name());
             if (file.kind() == ImageFile.Kind.TABLE) {
                 throw e; // No store opens without the footer.
             }

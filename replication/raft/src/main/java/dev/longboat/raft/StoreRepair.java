@@ -3,9 +3,11 @@ package dev.longboat.raft;
 import dev.longboat.api.StoreException;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.ExhaustedException;
+import dev.longboat.engine.Features;
 import dev.longboat.engine.Replica;
 import dev.longboat.engine.ReplicaEntry;
 import dev.longboat.engine.StoreSeed;
+import dev.longboat.engine.internal.repair.ReplicaDamage;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Optional;
@@ -28,6 +30,7 @@ final class StoreRepair implements Closeable {
     private final RepairContext context;
     private final long reserveBytes;
     private final Interval pause;
+    private final Interval failurePause;
     private @Nullable Attempt attempt;
     private volatile long lackingBytes;
 
@@ -65,12 +68,13 @@ final class StoreRepair implements Closeable {
         this.directory = directory;
         this.context = context;
         this.reserveBytes = reserveBytes;
+        this.failurePause = new Interval(sender, 4 * MessageSender.PATIENCE_MILLIS);
         this.pause = new Interval(sender, MessageSender.PATIENCE_MILLIS);
     }
 
     /// Begins to fetch the store of a node, unless that is under way or has just failed.
     void beginFrom(NodeId source) throws IOException {
-        if (attempt != null || !pause.isOver()) {
+        if (attempt != null || !pause.isOver() || !failurePause.isOver()) {
             return;
         }
         try {
@@ -112,14 +116,25 @@ final class StoreRepair implements Closeable {
         if (!now.fetch.persist()) {
             giveUp();
         } else if (now.fetch.hasDamagedTable()) {
-            fail("it has a damaged table too");
+            judgeDamage(now.fetch);
         } else if (now.fetch.isWhole()) {
             try {
                 catchUp(now);
             } catch (IOException | StoreException e) {
-                replica.damage().suspectLog();
+                replica.unwrap(ReplicaDamage.class).suspectLog();
                 fail(String.valueOf(e.getMessage()));
             }
+        }
+    }
+
+    /// A sender that has this damage too says so soon, and the attempt is then given up. One of an
+    /// earlier release does not.
+    private void judgeDamage(SnapshotFetch fetch) throws IOException {
+        if (fetch.isDamageOld()) {
+            if (context.features().has(fetch.source(), Features.CHECKED_SNAPSHOTS)) {
+                context.history().addSpoiltSnapshot();
+            }
+            fail("it has a damaged table too");
         }
     }
 
@@ -173,7 +188,7 @@ final class StoreRepair implements Closeable {
 
     private void fail(String reason) throws IOException {
         LOGGER.log(System.Logger.Level.WARNING, "a snapshot cannot replace the damaged store: " + reason);
-        context.history().addRepair(0, 0);
+        failurePause.restart();
         giveUp();
     }
 

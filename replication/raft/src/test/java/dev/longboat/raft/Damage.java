@@ -43,9 +43,9 @@ record Damage(Trio trio) implements AutoCloseable {
         return "key/" + (100 + number);
     }
 
-    /// Every fifth value has three pieces.
+    /// Every fifth value has three pieces. All have sectors of zeros, as a torn write leaves them.
     static String value(int number) {
-        return mark(number) + ".".repeat(number % 5 == 0 ? 10_000 : 3500);
+        return mark(number) + "\0".repeat(number % 5 == 0 ? 10_000 : 3500);
     }
 
     private static String mark(int number) {

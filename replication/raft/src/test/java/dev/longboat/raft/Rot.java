@@ -65,8 +65,8 @@ final class Rot {
         world.runUntil("all members have healed", () -> simulation.members().allMatch(Rot::saysSound));
     }
 
-    /// Checks that no damage has spread, and lets no read meet any from now on. So every version must
-    /// be there at every member (RA15).
+    /// Checks that no damage has spread, and lets no read meet any from now on. So every version
+    /// must be there at every member (RA15).
     void retire() {
         if (hasStruck) {
             simulation

@@ -201,13 +201,70 @@ final class StoreRepairTest {
         damage.assertHeals(Damage.KEYS + 2);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"IDENTITY", ".tbl"})
+    void twoStoresThatDoNotOpen_healFromTheThird_withoutALeader(String kind) throws IOException {
+        for (NodeId node : List.of(leader, one)) {
+            trio.disk(node).atRest().flipBit(damage.files(node, kind).getLast(), 3);
+            trio.restart(node);
+        }
+        trio.restart(other);
+
+        damage.assertHeals(Damage.KEYS);
+    }
+
+    @Test
+    void twoStoresThatDoNotOpen_areNotReplacedByOneThatLacksTheirLastWrite() throws IOException {
+        trio.cutOnly(other);
+        damage.put(Damage.KEYS);
+        for (NodeId node : List.of(leader, one)) {
+            damage.files(node, "IDENTITY").forEach(trio.disk(node).atRest()::remove);
+            trio.restart(node);
+        }
+
+        trio.cutOnly();
+        trio.pass(Duration.ofSeconds(30));
+
+        assertThat(trio.all()).noneMatch(trio::leads);
+    }
+
+    @Test
+    void leaderWhoseDataDiffers_handsOver_lendsNothing_andKeepsItsStore() throws IOException {
+        CompletableFuture<Void> exchanged = trio.node(leader).exchanged();
+        trio.cutOnly(other);
+        trio.node(leader).noteDiffers(true);
+        damage.files(one, "IDENTITY").forEach(trio.disk(one).atRest()::remove);
+        trio.restart(one);
+        trio.pass(Duration.ofSeconds(20));
+        assertThat(trio.node(one).isSetBack()).isTrue();
+
+        trio.cutOnly();
+
+        damage.assertHeals(Damage.KEYS);
+        assertThat(trio.leader()).isNotEqualTo(leader);
+        assertThat(exchanged).isNotDone();
+    }
+
+    @Test
+    void damage_thatALeaderOfAnEarlierReleaseSends_isNotBlamedOnTheDisk() {
+        trio.lose(envelope -> envelope.message() instanceof Message.Repair);
+        damage.ofTable(leader);
+        damage.ofTable(one);
+        trio.store(one).scrub().start();
+
+        trio.pass(Duration.ofSeconds(50));
+
+        assertThat(damage.report(one).state()).isEqualTo(DamageReport.State.NEEDS_STORE);
+        assertThat(damage.files(one, RepairHistory.NAME)).isEmpty();
+    }
+
     @Test
     void tornWrite_costsNoVote() throws IOException {
         damage.put(Damage.KEYS + 1);
         SimDisk disk = trio.disk(one).crash(CrashChoice.dropAll());
         String segment = damage.files(one, ".seg").getLast();
         int sector = disk.atRest().bytes(segment).length - 4 * SimDisk.SECTOR_BYTES;
-        disk.atRest().overwrite(segment, sector, new byte[SimDisk.SECTOR_BYTES]);
+        disk.atRest().resize(segment, sector);
 
         trio.restore(one, disk);
 

@@ -159,7 +159,9 @@ final class ValueRepairTest {
     void valueWithoutAGoodCopy_isNamed_stopsNoJoin_andEndsWithAPurge() throws IOException {
         trio.all().forEach(node -> damage.ofValue(node, 1));
 
-        assertThatThrownBy(() -> damage.get(one, 1)).isInstanceOf(CorruptionException.class);
+        assertThatThrownBy(() -> damage.get(one, 1))
+                .isInstanceOf(CorruptionException.class)
+                .hasMessageContainingAll(Damage.key(1), "erase");
         NodeId learner = trio.addLearner(false);
         trio.restart(one);
 

@@ -8,7 +8,6 @@ import dev.longboat.engine.internal.base.Failures;
 import dev.longboat.engine.internal.base.UnreadableException;
 import dev.longboat.engine.internal.commit.Proposal;
 import dev.longboat.engine.internal.lsm.EntryLog;
-import dev.longboat.engine.internal.repair.ReplicaDamage;
 import dev.longboat.engine.internal.wire.Part;
 import dev.longboat.journal.ChainedSegment;
 import dev.longboat.journal.JournalStatistics;
@@ -128,10 +127,11 @@ public final class Replica implements AutoCloseable {
         return writer.errands();
     }
 
-    /// What is damaged here, and the means to repair it. The type is internal, and may change.
-    @SuppressWarnings("exports")
-    public ReplicaDamage damage() {
-        return writer.repairWaits().damage();
+    /// Returns an internal part, without making its type public. The only one is `ReplicaDamage`.
+    ///
+    /// @throws ClassCastException when there is no such part
+    public <T> T unwrap(Class<T> type) {
+        return type.cast(writer.repairWaits().damage());
     }
 
     /// Asks for a step soon. Safe for concurrent use.

@@ -88,8 +88,8 @@ public final class SiteStore {
         }
     }
 
-    /// Whether the next epoch of a store keeps unseen writes and knows what it shares. In a cluster,
-    /// all nodes must have been upgraded for that.
+    /// Whether the next epoch of a store keeps unseen writes and knows what it shares. In a
+    /// cluster, all nodes must have been upgraded for that.
     public static boolean mayTrack(Store store) {
         return store.parts.replicator().mayUse(Features.LAST_WRITES, store.parts.log());
     }

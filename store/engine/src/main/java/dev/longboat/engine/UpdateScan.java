@@ -26,9 +26,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Tells all updates that a site holds of a range, key by key. Those of a key come in an order in
 /// which another site can merge them as rows: the settlements, its rows from the oldest on, the
-/// versions beside them, the erases, the floor, and the kept writes. Of the erases the highest comes
-/// first, so that the others add no row to the key there. Its memory hardly grows with the history
-/// of a key. Confined to one thread at a time. Lifetime: keeps files open until it is closed.
+/// versions beside them, the erases, the floor, and the kept writes. Of the erases the highest
+/// comes first, so that the others add no row to the key there. Its memory hardly grows with the
+/// history of a key. Confined to one thread at a time. Lifetime: keeps files open until it is
+/// closed.
 public final class UpdateScan implements AutoCloseable {
     private static final int ROWS_AT_ONCE = 512;
 

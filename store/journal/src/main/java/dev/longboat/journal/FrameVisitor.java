@@ -15,6 +15,6 @@ public interface FrameVisitor {
     void frame(FrameHead head, Position payloadAt, int generation, ByteBuffer payload) throws IOException;
 
     /// Is told, before anything is changed on disk, that the journal will be cut before a frame
-    /// that was written in full and is damaged. It may have been acknowledged.
+    /// that may have been written in full and acknowledged, and damaged since.
     default void beforeDamagedEndIsCut(CutTail end) throws IOException {}
 }

@@ -69,7 +69,8 @@ final class Recovery {
     }
 
     /// Whether the frame at the end of a tail was evidently never written in full: the file ends
-    /// within it, or one of its sectors still has the zeros from before.
+    /// within it, or a sector with its head still has the zeros from before. Zeros in the
+    /// payload prove nothing, because a value may have them.
     boolean isTorn(Tail tail) throws IOException {
         ChainedSegment segment = tail.segment();
         int start = tail.end();
@@ -81,12 +82,7 @@ final class Recovery {
                     && source.codec()
                                     .decode(window.bytes(), window.at(start), segment.id(), segment.generation(), start)
                             instanceof Frame frame) {
-                // The last sector proves nothing, because many payloads end with zeros.
-                end += frame.payloadBytes();
-                if (end > tail.fileBytes()) {
-                    return tail.fileBytes() % SECTOR_BYTES == 0;
-                }
-                end &= -SECTOR_BYTES;
+                return end + frame.payloadBytes() > tail.fileBytes() && tail.fileBytes() % SECTOR_BYTES == 0;
             }
             ByteBuffer zeros = ByteBuffer.allocate(SECTOR_BYTES);
             for (int sector = start & -SECTOR_BYTES; sector < end; sector += SECTOR_BYTES) {

@@ -108,7 +108,8 @@ public record ClockCorrections(List<Correction> all) {
                                 && TimeIndex.millis(storedKey) + TimeIndex.MILLIS > it.millis());
     }
 
-    /// Whether a revision is that of a correction. Nobody knows when those just before it were made.
+    /// Whether a revision is that of a correction. Nobody knows when those just before it were
+    /// made.
     public boolean isAt(long revision) {
         return all.stream().anyMatch(it -> it.revision() == revision);
     }

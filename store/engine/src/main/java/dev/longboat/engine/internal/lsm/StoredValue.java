@@ -190,7 +190,7 @@ public final class StoredValue implements Value {
                 failure = e;
             }
         }
-        throw failure;
+        throw storedKey.length == 0 ? failure : reader.unrepaired(storedKey, revision, failure);
     }
 
     private Stored whereNow() {

@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -92,6 +93,17 @@ public final class ValueReader {
     public boolean awaitRepair(byte[] storedKey, long revision, Stored value, Predicate<DamagedPiece> suspected) {
         List<DamagedPiece> damaged = damageOf(storedKey, revision, value, suspected);
         return copies.filter(source -> damaged.stream().allMatch(source::await)).isPresent();
+    }
+
+    /// Returns what a reader is told of a value that stays damaged.
+    CorruptionException unrepaired(byte[] storedKey, long revision, CorruptionException failure) {
+        return copies.isEmpty()
+                ? failure
+                : new CorruptionException(
+                        "the value of " + StoredKeys.shown(storedKey) + " at revision " + revision
+                                + " is damaged, and no other node has sent a good copy. Start all nodes, or erase that version ("
+                                + failure.getMessage() + ")",
+                        Objects.requireNonNullElse(failure.getCause(), failure));
     }
 
     private List<DamagedPiece> damageOf(

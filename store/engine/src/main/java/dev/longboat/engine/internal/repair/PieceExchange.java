@@ -95,6 +95,9 @@ public final class PieceExchange {
                 PieceCopy copy = each.getValue();
                 written.put(each.getKey(), new Piece(append(copy.bytes()), copy.compression(), copy.length()));
             }
+            KeyList keys = new KeyList();
+            written.keySet().forEach(piece -> keys.add(piece.storedKey(), piece.damaged.revision()));
+            LOGGER.log(System.Logger.Level.INFO, "good copies have come for " + keys);
             log.journal().mark(); // A table may refer to the pieces of a new map.
             for (Map.Entry<WantedPiece, Piece> each : written.entrySet()) {
                 if (each.getKey().isMap()) {

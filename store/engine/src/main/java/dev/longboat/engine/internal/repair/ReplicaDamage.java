@@ -74,7 +74,7 @@ public final class ReplicaDamage {
         missedAtOpening = List.copyOf(passedOver);
         try {
             saved = Optional.of(DamageFile.read(disk()));
-            saved.get().forEach(file -> note(file, "this was found before the store was opened"));
+            saved.get().forEach(file -> note(file, "or further on, as was found before the store was opened"));
         } catch (ExhaustedException e) {
             throw e;
         } catch (IOException e) {

@@ -12,9 +12,12 @@ import dev.longboat.disk.ForeignFormatException;
 import dev.longboat.engine.internal.check.DamageFile;
 import dev.longboat.engine.internal.check.FileCheck;
 import dev.longboat.journal.ChainedSegment;
+import dev.longboat.journal.FrameHead;
 import dev.longboat.journal.FrameSearch;
+import dev.longboat.journal.FrameType;
 import dev.longboat.journal.JournalFiles;
 import dev.longboat.journal.Position;
+import dev.longboat.manifest.Applied;
 import dev.longboat.manifest.Manifest;
 import dev.longboat.manifest.ManifestFile;
 import dev.longboat.manifest.ManifestState;
@@ -22,6 +25,7 @@ import dev.longboat.table.BlockCache;
 import dev.longboat.table.Table;
 import java.io.EOFException;
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -62,6 +66,38 @@ public record StoppedStore(Disk disk) {
                 .map(ChainedSegment::id)
                 .filter(id -> id >= live.applied().position().segment())
                 .toList();
+    }
+
+    /// Where the log of a stopped replica ends at the latest.
+    ///
+    /// @param term that of the last entry; 0 if it is the term of `appliedNote`
+    public record End(long term, long index, String appliedNote) {}
+
+    /// Finds the end of the log by the heads of its frames, which needs no table and no payload.
+    ///
+    /// @return empty when the manifest, a segment or a head is damaged
+    public Optional<End> end() {
+        try {
+            Applied applied = manifest().applied();
+            FrameHead[] last = {new FrameHead(FrameType.ENTRY, 0, 0, applied.index())};
+            Comparator<FrameHead> byAge =
+                    Comparator.comparingLong(FrameHead::term).thenComparingLong(FrameHead::index);
+            for (int segment : replayedSegments()) {
+                boolean isComplete = FrameSearch.in(disk, segment, (head, _, _) -> {
+                    if (head.type() == FrameType.ENTRY
+                            && head.index() > applied.index()
+                            && byAge.compare(head, last[0]) > 0) {
+                        last[0] = head;
+                    }
+                });
+                if (!isComplete) {
+                    return Optional.empty();
+                }
+            }
+            return Optional.of(new End(last[0].term(), last[0].index(), applied.note()));
+        } catch (IOException _) {
+            return Optional.empty();
+        }
     }
 
     /// Whether a table or a segment is damaged. The manifest must be there.

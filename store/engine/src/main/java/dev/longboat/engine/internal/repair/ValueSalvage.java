@@ -142,7 +142,8 @@ public final class ValueSalvage implements Closeable {
                         }
                     }));
         }
-        // An entry may never have been committed, so only a checksum shows that it is the right one.
+        // An entry may never have been committed, so only a checksum shows that it is the right
+        // one.
         List<Stored> unproven = recent.getOrDefault(ByteBuffer.wrap(query.storedKey()), List.of());
         if (query.length() > 0) {
             candidates.addAll(unproven);

@@ -442,8 +442,8 @@ final class SiteEvaluation {
         });
     }
 
-    /// Removes versions of a key that is not shared. It gets no floor, so other sites keep them, and
-    /// can send them again.
+    /// Removes versions of a key that is not shared. It gets no floor, so other sites keep them,
+    /// and can send them again.
     private void trimLocally(Key key, long keptRevision, Moment at) throws IOException {
         boolean takesAll = keptRevision == at.revision() || keptRevision == TrimReach.ONLY_KEPT_WRITES;
         Predicate<Rank> isTaken = takesAll ? _ -> true : rankAt(key, keptRevision)::beats;
