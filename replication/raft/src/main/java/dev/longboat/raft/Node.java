@@ -2,7 +2,6 @@ package dev.longboat.raft;
 
 import dev.longboat.api.CorruptionException;
 import dev.longboat.api.ResourceExhaustedException;
-import dev.longboat.api.StoreException;
 import dev.longboat.api.StoreFormatException;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.Disk;
@@ -13,10 +12,7 @@ import dev.longboat.disk.TooManyFilesException;
 import dev.longboat.engine.Features;
 import dev.longboat.engine.Replica;
 import dev.longboat.engine.Store;
-import dev.longboat.engine.StoreOptions;
-import dev.longboat.engine.StorePorts;
 import dev.longboat.engine.StoreSeed;
-import dev.longboat.engine.internal.repair.StoppedStore;
 import dev.longboat.raft.internal.DamageReport;
 import java.io.IOException;
 import java.time.Duration;
@@ -26,7 +22,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /// One of several nodes that hold the same store. No acknowledged change is lost while a majority
@@ -52,12 +47,11 @@ public final class Node implements AutoCloseable {
     private static final System.Logger LOGGER = System.getLogger("dev.longboat.raft");
 
     private final MessageSender sender;
-    private final NodeOptions options;
     private final NodeDirectory directory;
     private final NodeRunner runner;
     private final SnapshotBackoff snapshotBackoff;
     private final MemberFeatures memberFeatures;
-    private final RepairContext repairContext;
+    private final ReplicaOpener opener;
 
     /// Whether it runs on a stand-in if damage keeps its store from opening.
     private final boolean outlivesItsStore;
@@ -86,19 +80,13 @@ public final class Node implements AutoCloseable {
             boolean outlivesItsStore)
             throws IOException {
         this.sender = sender;
-        this.options = options;
         this.directory = directory;
         this.runner = runner;
         this.snapshotBackoff = new SnapshotBackoff(sender);
-        this.memberFeatures = new MemberFeatures(sender.self());
         this.outlivesItsStore = outlivesItsStore;
-        this.repairContext = new RepairContext(
-                new RepairHistory(sender.ports().disk(), sender.ports().clock()),
-                memberFeatures,
-                new AtomicBoolean(),
-                runner::runApart,
-                disk -> openReplica(disk, withoutBallast()));
-        this.raftReplica = openOwnStore();
+        this.opener = new ReplicaOpener(sender, options, directory, snapshotBackoff, new Hosting(), runner);
+        this.memberFeatures = opener.repairContext().features();
+        this.raftReplica = opener.openOwnStore(outlivesItsStore);
         this.status = raftReplica.status();
         this.isSetBack = directory.isSetBack();
     }
@@ -185,67 +173,6 @@ public final class Node implements AutoCloseable {
         }
     }
 
-    private RaftReplica openOwnStore() throws IOException {
-        RaftReplica own;
-        try {
-            directory.checkStoreIsThere();
-            own = openRaftReplica(directory.store());
-        } catch (DamagedFileException | StoreException e) {
-            if (!outlivesItsStore
-                    || (e instanceof StoreException failure
-                            && !new StoppedStore(directory.store()).hasFailedForDamage(failure))) {
-                throw e;
-            }
-            return openStandIn(String.valueOf(e.getMessage()));
-        }
-        if (own.last().term() <= directory.file().term()) {
-            return own;
-        }
-        own.close(); // Under a new id, the node has not heard of the terms in its log.
-        directory.promise(own.last().term(), Optional.empty());
-        return openOwnStore();
-    }
-
-    private RaftReplica openStandIn(String failure) throws IOException {
-        mark("the store cannot be opened: " + failure);
-        Disk empty = directory.beginStandIn(sender.cluster(), sender.ports().clock());
-        String cause = failure.split(";|: bring ", 2)[0]; // The advice is for a single server.
-        return openRaftReplica(openReplica(empty, withoutBallast()), Optional.of(cause));
-    }
-
-    private void mark(String reason) throws IOException {
-        directory.mark();
-        LOGGER.log(
-                System.Logger.Level.ERROR,
-                reason
-                        + ". This node may lack entries that it has confirmed, and does not vote until it has fetched a sound store");
-    }
-
-    /// Returns the options for a store that is only open beside the node's own, which has the
-    /// ballast.
-    private StoreOptions withoutBallast() {
-        return options.store().toBuilder().ballastBytes(0).build();
-    }
-
-    private Replica openReplica(Disk disk, StoreOptions storeOptions) {
-        StorePorts ports =
-                new StorePorts(disk, sender.ports().clock(), sender.ports().randomness(), runner.hasThreads());
-        return Replica.open(ports, storeOptions, new Hosting());
-    }
-
-    private RaftReplica openRaftReplica(Disk disk) {
-        return openRaftReplica(openReplica(disk, options.store()), Optional.empty());
-    }
-
-    private RaftReplica openRaftReplica(Replica replica, Optional<String> openFailure) {
-        try {
-            return new RaftReplica(sender, replica, directory, snapshotBackoff, options, repairContext, openFailure);
-        } catch (RuntimeException e) {
-            replica.close();
-            throw e;
-        }
-    }
-
     public NodeId id() {
         return sender.self();
     }
@@ -282,13 +209,13 @@ public final class Node implements AutoCloseable {
     /// Says whether this node's data differs from that of a majority. It then hands over if it
     /// leads, and sends no snapshot.
     public void noteDiffers(boolean isSo) {
-        repairContext.differs().set(isSo);
+        opener.repairContext().differs().set(isSo);
     }
 
     /// Counts the repair of a file that the node's owner keeps in its directory. This waits for the
     /// disk.
     public void noteFileRepaired() {
-        repairContext.history().addRepair(1, 0);
+        opener.repairContext().history().addRepair(1, 0);
     }
 
     /// Takes a message that the [Network] has brought. One that is damaged, or meant for another
@@ -481,7 +408,7 @@ public final class Node implements AutoCloseable {
             directory.switchToNext();
             raftReplica.repairs().keepBooks();
             if (wasDamaged) {
-                repairContext.history().addRepair(0, 1);
+                opener.repairContext().history().addRepair(0, 1);
                 LOGGER.log(System.Logger.Level.INFO, "a snapshot has replaced the damaged store");
             } else if (wasSetBack) {
                 LOGGER.log(
@@ -490,7 +417,7 @@ public final class Node implements AutoCloseable {
             }
         } else {
             directory.discardNext();
-            raftReplica = openOwnStore();
+            raftReplica = opener.openOwnStore(outlivesItsStore);
         }
         old.exchanged().complete(null);
     }
@@ -500,13 +427,13 @@ public final class Node implements AutoCloseable {
         RaftReplica next;
         try {
             StoreSeed.adoptStoreId(disk);
-            next = openRaftReplica(disk);
+            next = opener.openRaftReplica(disk);
         } catch (DiskFullException _) {
             snapshotBackoff.putOff();
             return Optional.empty();
         } catch (CorruptionException | StoreFormatException | DamagedFileException e) {
             LOGGER.log(System.Logger.Level.WARNING, "a snapshot is damaged, and is fetched again: " + e.getMessage());
-            repairContext.history().addSpoiltSnapshot();
+            opener.repairContext().history().addSpoiltSnapshot();
             return Optional.empty();
         } catch (ResourceExhaustedException e) {
             if (e.reason() != ResourceExhaustedException.Reason.DISK_FULL) {
@@ -571,7 +498,7 @@ public final class Node implements AutoCloseable {
 
         @Override
         public void beforeDamagedEndIsCut(String description) throws IOException {
-            mark(description);
+            opener.mark(description);
         }
 
         @Override

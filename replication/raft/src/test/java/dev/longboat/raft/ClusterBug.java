@@ -82,7 +82,7 @@ enum ClusterBug implements Runnable {
     // Damage
     SNAPSHOT_IS_NOT_CHECKED(Mutation.dropped("raft.SnapshotCheck", "check", "StoppedStore.isDamaged")),
     RESTART_FORGETS_THE_DAMAGE(Mutation.dropped("engine.internal.repair.ReplicaDamage", "save", "DamageFile.write")),
-    NODE_THAT_HAS_LOST_ITS_STORE_VOTES(Mutation.dropped("raft.Node", "mark", "NodeDirectory.mark")),
+    NODE_THAT_HAS_LOST_ITS_STORE_VOTES(Mutation.dropped("raft.ReplicaOpener", "mark", "NodeDirectory.mark")),
 
     // Copied directories
     CLONE_TAKES_THE_PLACE_OF_A_MEMBER(Mutation.dropped("raft.DuplicateIdResolver", "judge", "Optional.isPresent")),

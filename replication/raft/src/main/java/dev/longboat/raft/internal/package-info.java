@@ -1,4 +1,4 @@
-/// What a node tells the other modules of Longboat. It may change at any time.
+/// Reports: what a node tells the other modules of Longboat. It may change at any time.
 @NullMarked
 package dev.longboat.raft.internal;
 

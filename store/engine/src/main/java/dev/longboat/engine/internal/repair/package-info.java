@@ -1,4 +1,4 @@
-/// What a replica does about damage with the help of other nodes. The module `raft` carries the
+/// Repair: what a replica does about damage, helped by other nodes. The module `raft` carries the
 /// queries and the copies, so this is the only layer that it may import. Start with
 /// [ReplicaDamage].
 @NullMarked
