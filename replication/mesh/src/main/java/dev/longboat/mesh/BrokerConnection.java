@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.hivemq.client.mqtt.MqttClientSslConfig;
 import com.hivemq.client.mqtt.MqttClientState;
 import com.hivemq.client.mqtt.MqttClientTransportConfig;
+import com.hivemq.client.mqtt.MqttGlobalPublishFilter;
 import com.hivemq.client.mqtt.datatypes.MqttQos;
 import com.hivemq.client.mqtt.mqtt5.Mqtt5AsyncClient;
 import com.hivemq.client.mqtt.mqtt5.Mqtt5Client;
@@ -120,9 +121,6 @@ final class BrokerConnection implements AutoCloseable {
     @GuardedBy("this")
     private final Set<Listening.Channel> subscribed = new HashSet<>();
 
-    /// Takes the messages of the present connection.
-    private volatile Consumer<Mqtt5Publish> taking = _ -> {};
-
     private volatile Listening listening = Listening.USUAL;
     private volatile BrokerOptions options;
     private volatile int payloadBytesMax = PAYLOAD_BYTES_MAX;
@@ -186,7 +184,7 @@ final class BrokerConnection implements AutoCloseable {
         }
         for (Listening.Channel channel : wanted.channels()) {
             if (subscribed.add(channel)) {
-                var _ = client.subscribe(subscription(List.of(channel)), taking, Runnable::run);
+                var _ = client.subscribe(subscription(List.of(channel)));
             }
         }
     }
@@ -257,7 +255,7 @@ final class BrokerConnection implements AutoCloseable {
         qos = qosMax == MqttQos.AT_MOST_ONCE ? qosMax : MqttQos.AT_LEAST_ONCE;
         Mqtt5Subscribe all = firstSubscription();
         FragmentAssembler fragments = new FragmentAssembler();
-        taking = message -> {
+        Consumer<Mqtt5Publish> taking = message -> {
             if (message.getQos().compareTo(deliveredQos) >= 0) { // Others pass where letters are stuck.
                 hasHeard = true;
             }
@@ -267,7 +265,10 @@ final class BrokerConnection implements AutoCloseable {
                     .ifPresent(receiver);
         };
         hasHeard = true;
-        var _ = client.subscribe(all, taking, Runnable::run).whenComplete((granted, failure) -> {
+        // A topic whose dots the broker has turned into slashes matches no subscription here. The
+        // library ends this flow with the session.
+        client.publishes(MqttGlobalPublishFilter.ALL, taking, Runnable::run);
+        var _ = client.subscribe(all).whenComplete((granted, failure) -> {
             isConnected = failure == null;
             if (failure == null) {
                 boolean isLowered = granted.getReasonCodes().contains(Mqtt5SubAckReasonCode.GRANTED_QOS_0);

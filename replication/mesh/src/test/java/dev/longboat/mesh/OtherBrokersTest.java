@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -50,6 +51,22 @@ final class OtherBrokersTest {
         played.accept();
 
         assertThat(oslo.trouble().orElseThrow()).contains(advice);
+    }
+
+    @Test
+    void nameWithADot_isHeard_whenTheBrokerTurnsItIntoASlash() throws Exception {
+        Listening dotted = new Listening(true, Set.of(0, 1), UpdatePublisher.HEARTBEAT_MILLIS);
+        try (ScriptedBroker splitting = new ScriptedBroker();
+                BrokerConnection _ = BrokerConnection.open(
+                        splitting.options(), "hub.example", Optional.empty(), dotted, _ -> heard.release())) {
+            splitting.accept();
+            splitting.admit(1);
+            assertThat(ScriptedBroker.text(splitting.await(ScriptedBroker.SUBSCRIBE)))
+                    .contains("from/+/+/all");
+
+            splitting.publish("longboat/from/shop4/example/to/hub/example");
+            heard.acquire();
+        }
     }
 
     @Test

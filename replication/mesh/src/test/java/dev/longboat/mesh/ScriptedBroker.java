@@ -41,7 +41,7 @@ final class ScriptedBroker implements AutoCloseable {
     }
 
     /// Returns the body of the next packet of a type, and answers none before it.
-    private byte[] await(int type) throws IOException {
+    byte[] await(int type) throws IOException {
         InputStream in = connection.getInputStream();
         for (int first = in.read(); first >= 0; first = in.read()) {
             byte[] body = body(in);
