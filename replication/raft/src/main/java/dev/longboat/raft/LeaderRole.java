@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 ///   which a revert brings back.
 /// - A leader without a free file descriptor uses those in reserve to read what it sends. If they
 ///   are gone too, and no other node has a large value yet, it falls silent, so that the others
-///   elect a new leader. The outcome of that write is unknown. If the others are no majority
+///   elect a new leader. That write goes to the new one, or fails. If the others are no majority
 ///   without it, only it can be elected, and nothing is served until it has one again.
 final class LeaderRole {
     private static final System.Logger LOGGER = System.getLogger("dev.longboat.raft");

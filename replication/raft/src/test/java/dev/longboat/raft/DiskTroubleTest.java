@@ -165,7 +165,7 @@ final class DiskTroubleTest {
             trio.disk(leader).plan(noReserve.under("store-1/journal").forGood());
 
             assertThatThrownBy(() -> trio.store(leader).put(Key.of("large"), Values.of("1x10000")))
-                    .isInstanceOf(NotLeadingException.class);
+                    .isInstanceOf(ResourceExhaustedException.class);
             trio.runUntil(() -> others.stream().anyMatch(trio::leads));
 
             trio.store(leader).put("key", "value");
@@ -320,7 +320,7 @@ final class DiskTroubleTest {
             trio.disk(leader).capacityBytes(1 << 30);
 
             assertThatThrownBy(() -> store.put(Key.of("large"), Values.of(LARGE)))
-                    .isInstanceOf(NotLeadingException.class);
+                    .isInstanceOf(ResourceExhaustedException.class);
 
             trio.pass(Duration.ofSeconds(5));
             store.delete("key");
@@ -339,7 +339,7 @@ final class DiskTroubleTest {
             leaveFree(trio, 1 << 19);
             trio.disk(leader).capacityBytes(1 << 30);
             assertThatThrownBy(() -> store.put(Key.of("large"), Values.of(LARGE)))
-                    .isInstanceOf(NotLeadingException.class);
+                    .isInstanceOf(ResourceExhaustedException.class);
             trio.pass(Duration.ofSeconds(5));
 
             store.delete("key");
