@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import com.google.protobuf.ByteString;
 import dev.longboat.api.Key;
 import dev.longboat.api.Operation;
+import dev.longboat.api.VacuumStatus;
 import dev.longboat.api.Value;
 import dev.longboat.client.Freshness;
 import dev.longboat.client.LongboatClient;
@@ -54,7 +55,6 @@ final class DamagedNodesTest {
     private static final List<String> NAMES = List.of("n1", "n2", "n3");
     private static final String HEALTHY = "Healthy. One more node may fail.";
 
-    /// The values are too many for a reply of the etcd API that is made in advance.
     private static final int KEYS = 2500;
 
     private static final int ROTTEN = 1500;
@@ -65,6 +65,7 @@ final class DamagedNodesTest {
     private final Map<String, RunningNode> nodes = new TreeMap<>();
     private final Map<Setting, String> settings = new EnumMap<>(Map.of(
             Setting.CLUSTER, "n1=%1$s:17201,n2=%1$s:17202,n3=%1$s:17203".formatted(HOST), Setting.HTTP_PORT, "0"));
+    private int valueRepeats = 30;
     private Path folder;
     private EtcdServers servers;
 
@@ -86,6 +87,11 @@ final class DamagedNodesTest {
     @Test
     void damagedValueAtTheLeader_outlivesTheReplacementOfBothOtherNodes() throws IOException {
         found();
+        Store store = node("n1").server().store();
+        long tables = store.statistics().tables();
+        for (int i = 0; store.statistics().tables() == tables; i++) { // Then no start reads the values.
+            store.put(i + "filler".repeat(10_000), "");
+        }
         node("n1").close();
         rotValue("n1");
         start("n1");
@@ -116,7 +122,7 @@ final class DamagedNodesTest {
                 .join();
 
         try (LongboatClient client = TestClients.connect(endpoint("n2"))) {
-            for (int i = 0; i < KEYS; i += 20) {
+            for (int i = 0; i < KEYS; i += 50) {
                 assertThat(client.put(key(i), value(i)).version()).isEqualTo(2);
             }
         }
@@ -203,6 +209,7 @@ final class DamagedNodesTest {
 
     @Test
     void singleServer_endsALongReplyWithTheRealError_andIsDegraded() throws Exception {
+        valueRepeats = 700; // Such a reply of the etcd API is read while it is sent.
         try (RunningServer first = servers.start(Map.of())) {
             fill(first.store());
         }
@@ -227,18 +234,23 @@ final class DamagedNodesTest {
         return "key/%04d".formatted(index);
     }
 
-    private static String value(int index) {
-        return "<value %04d>".formatted(index).repeat(700);
+    private String value(int index) {
+        return "<value %04d>".formatted(index).repeat(valueRepeats);
     }
 
     private void found() {
         start("n1", "n2", "n3");
         awaitHealthy();
         fill(node("n1").server().store());
-        nodes.values().forEach(node -> node.server().store().barrier().join());
+        for (RunningNode node : nodes.values()) {
+            Store store = node.server().store();
+            store.barrier().join();
+            // This writes a table.
+            await().until(() -> store.space().vacuum(1).state() == VacuumStatus.State.DONE);
+        }
     }
 
-    private static void fill(Store store) {
+    private void fill(Store store) {
         for (int first = 0; first < KEYS; first += 100) {
             store.putAll(IntStream.range(first, first + 100)
                     .mapToObj(i -> Operation.put(Key.of(key(i)), Value.of(value(i))))
@@ -306,7 +318,7 @@ final class DamagedNodesTest {
         Files.write(table, bytes);
     }
 
-    private static void assertAllValuesAt(String endpoints) {
+    private void assertAllValuesAt(String endpoints) {
         try (LongboatClient client = TestClients.connect(endpoints);
                 RangeCursor pairs = client.prefix("key/")) {
             for (int i = 0; i < KEYS; i++) {

@@ -39,6 +39,9 @@ public final class DamageLab implements Callable<Integer> {
             description = "Damages; a new cluster begins after 30 (default ${DEFAULT-VALUE}).")
     private int rounds = ROUNDS_PER_STORE;
 
+    @Option(names = "--parts", paramLabel = "PART", split = ",", description = "Only these: ${COMPLETION-CANDIDATES}.")
+    private List<FileDamage.Part> parts = List.of(FileDamage.Part.values());
+
     @Option(names = "--rate", paramLabel = "N", description = "Calls in a second (default ${DEFAULT-VALUE}).")
     private int perSecond = 100;
 
@@ -58,11 +61,14 @@ public final class DamageLab implements Callable<Integer> {
         Plan plan = new Plan();
         plan.seed = seed;
         Random random = new Random(seed);
-        List<FileDamage> damages = FileDamage.draw(rounds, random);
+        List<FileDamage> damages = FileDamage.draw(parts, rounds, random);
         findings.count(DamageRound.ENDED, 0);
         return new Trial("A cluster of three with damaged files", plan).runAlone(Optional.empty(), _ -> {
             for (int first = 0; first < rounds && findings.isClean(); first += ROUNDS_PER_STORE) {
                 try (Scratch scratch = new Scratch()) {
+                    if (keep) {
+                        scratch.keep(); // Even if the run is interrupted.
+                    }
                     roundsOfAStore(
                             scratch.directory(),
                             damages.subList(first, Math.min(rounds, first + ROUNDS_PER_STORE)),

@@ -25,7 +25,7 @@ record DamageRound(Cluster cluster, VersionLoad load, Node node, Findings findin
     static final String ENDED = "processes that ended, and were started again";
 
     private static final Duration HEALING_MAX = Duration.ofMinutes(2);
-    private static final Duration POLL = Duration.ofMillis(50);
+    private static final Duration POLL = Duration.ofMillis(200);
     private static final long SCRUB_BYTES_PER_SECOND = 1L << 30;
 
     /// Returns what has happened, for people.

@@ -51,9 +51,9 @@ record FileDamage(Part part, Harm harm, Finder finder) {
     }
 
     /// Returns so many damages. The parts take turns, and each goes through all that can befall it.
-    static List<FileDamage> draw(int count, Random random) {
+    static List<FileDamage> draw(List<Part> parts, int count, Random random) {
         List<List<FileDamage>> kinds =
-                Stream.of(Part.values()).map(part -> kindsOf(part, random)).toList();
+                parts.stream().map(part -> kindsOf(part, random)).toList();
         return IntStream.range(0, count)
                 .mapToObj(i -> {
                     List<FileDamage> ofPart = kinds.get(i % kinds.size());
