@@ -70,7 +70,7 @@ demo-kubernetes: target/built-server ## run Kubernetes on lbserver, delete a nam
 check: build ## many clients at once on every API, with every reply checked; make check ARGS='--door text --operations 5000'
 	@bin/lbbench check $(ARGS)
 
-lab: build ## a fault test: make lab KIND=crash ROUNDS=100 SEED=...; power-cut, tiny-disk, bad-disk, interrupt, low-memory, hostile, secure-line, history, cluster, sites, soak
+lab: build ## a fault test: make lab KIND=crash ROUNDS=100 SEED=...; power-cut, tiny-disk, bad-disk, interrupt, low-memory, hostile, secure-line, history, cluster, damage, sites, soak
 	@$(if $(filter history,$(KIND)),$(history),$(if $(filter soak,$(KIND)),MINUTES='$(MINUTES)' scripts/soak,bin/lbbench $(or $(KIND),hostile) $(rounds))) $(ARGS)
 
 # Deprecated names of make lab KIND=..., which the help leaves out.

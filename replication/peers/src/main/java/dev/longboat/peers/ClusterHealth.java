@@ -73,17 +73,25 @@ final class ClusterHealth {
         String own =
                 node.getReady() && node.getStalled() ? node.getName() + " has no room on its disk." : node.getTrouble();
         return Stream.concat(
-                        damageOf(node).map(clause -> clause + "."),
+                        DamageRules.faults(node).map(clause -> clause + "."),
                         Stream.of(own)
                                 .filter(_ -> !own.isEmpty() && !node.getDamage().getSidelined()))
                 .collect(Collectors.joining(" "));
     }
 
-    /// Returns the clauses that say what is wrong with the data of a node.
-    private static Stream<String> damageOf(NodeState node) {
-        return Stream.of(node.getDamage().getDescription(), node.getDifference())
-                .filter(clause -> !clause.isEmpty())
-                .map(clause -> node.getName() + " " + clause);
+    /// Lost values are lost everywhere, so only one node names them.
+    private static Stream<String> damageOf(List<NodeState> nodes) {
+        List<String> repeating = nodes.stream()
+                .filter(node -> DamageRules.hasLostValues(node) && !node.hasDifference())
+                .sorted(Comparator.comparingLong(node -> -node.getDamage().getLostValues()))
+                .skip(1)
+                .map(NodeState::getName)
+                .toList();
+        return Stream.concat(
+                nodes.stream()
+                        .filter(node -> !repeating.contains(node.getName()))
+                        .flatMap(DamageRules::faults),
+                told(repeating, "has lost values too", "have lost values too"));
     }
 
     private static ClusterStatus.Builder judged(
@@ -98,10 +106,7 @@ final class ClusterHealth {
                     ? whyNoLeader(silent, stalled)
                     : "There is no leader: " + majority + " of the " + voters + " voters must answer, but " + answering
                             + (answering == 1 ? " does." : " do.");
-            String damage = nodes.stream()
-                    .flatMap(ClusterHealth::damageOf)
-                    .map(clause -> " " + clause + ".")
-                    .collect(Collectors.joining());
+            String damage = damageOf(nodes).map(clause -> " " + clause + ".").collect(Collectors.joining());
             return status.clearLeader().setHealth(ClusterStatus.Health.DOWN).setVerdict("Down. " + why + damage);
         }
         int spare = names(nodes, ClusterHealth::confirmsWrites).size() - majority;
@@ -117,7 +122,7 @@ final class ClusterHealth {
                         told(unready, "is not ready", "are not ready"),
                         told(stalled, "has no room on its disk", "have no room on their disks"),
                         full.stream().map(leader -> "the leader " + leader + " is full and refuses puts"),
-                        status.getNodesList().stream().flatMap(ClusterHealth::damageOf))
+                        damageOf(status.getNodesList()))
                 .flatMap(Function.identity())
                 .toList();
         boolean lacksVoters = spare < 0 && nodes.stream().anyMatch(ClusterHealth::isIdleVoter);
@@ -143,6 +148,11 @@ final class ClusterHealth {
     }
 
     private static String degradedOutlook(List<NodeState> nodes, int spare) {
+        if (nodes.stream().anyMatch(DamageRules::dependsOnTheSilent)) {
+            return nodes.stream().allMatch(ClusterHealth::answers)
+                    ? "This does not heal by itself: docs/damage.md says what to do."
+                    : "Start the nodes that do not answer, each with its directory: they may have the last good copy.";
+        }
         return nodes.stream().anyMatch(DamageRules::dependsOnOthers)
                 ? "Keep the directories of the other nodes: they may have the last good copy."
                 : outlook(spare);

@@ -4,6 +4,7 @@ import dev.longboat.proto.v1.NodeDamage;
 import dev.longboat.proto.v1.NodeState;
 import dev.longboat.raft.internal.DamageReport;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// What the damage of a node means for its place in the cluster. Immutable; holds no state.
 final class DamageRules {
@@ -55,19 +56,36 @@ final class DamageRules {
     }
 
     /// Whether a node is fetching good copies from the others.
-    static boolean isRepairing(NodeState node) {
+    private static boolean isRepairing(NodeState node) {
         NodeDamage.State state = node.getDamage().getState();
         return state == NodeDamage.State.REPAIRING_VALUES || state == NodeDamage.State.NEEDS_STORE;
     }
 
-    /// Whether other nodes may have data that this one lacks.
+    static boolean hasLostValues(NodeState node) {
+        return node.getDamage().getState() == NodeDamage.State.VALUES_LOST;
+    }
+
+    /// Whether a node lacks data that only one which does not answer may still have.
+    static boolean dependsOnTheSilent(NodeState node) {
+        return hasLostValues(node) || node.getDamage().getState() == NodeDamage.State.NO_SOUND_STORE;
+    }
+
+    /// Returns the clauses that say what is wrong with the data of a node.
+    static Stream<String> faults(NodeState node) {
+        return Stream.of(node.getDamage().getDescription(), node.getDifference().getDescription())
+                .filter(clause -> !clause.isEmpty())
+                .map(clause -> node.getName() + " " + clause);
+    }
+
+    /// Whether nodes that answer may have data that this one lacks.
     static boolean dependsOnOthers(NodeState node) {
-        return !node.getDifference().isEmpty()
-                || (isDamaged(node) && node.getDamage().getState() != NodeDamage.State.VALUES_LOST);
+        return node.hasDifference() || (isDamaged(node) && !hasLostValues(node));
     }
 
     /// Whether a learner is as good a copy as it can become, and so may get its vote.
     static boolean mayBePromoted(NodeState node) {
-        return !isRepairing(node) && node.getDamage().getState() != NodeDamage.State.DISK_FAILING;
+        return !isRepairing(node)
+                && !node.hasDifference()
+                && node.getDamage().getState() != NodeDamage.State.DISK_FAILING;
     }
 }

@@ -3,9 +3,9 @@ package dev.longboat.peers;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.SealedText;
 import dev.longboat.proto.peers.HashOutcome;
-import dev.longboat.raft.NodeId;
+import dev.longboat.proto.v1.NodeDifference;
 import java.io.IOException;
-import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -13,9 +13,11 @@ import java.util.regex.Pattern;
 /// Safe for concurrent use; only those who change it wait for the disk.
 ///
 /// ```
+/// Longboat difference
+/// format 1
 /// revision 1207
-/// from 0a1b2c3d4e5f6071,8192a3b4c5d6e7f9
-/// has other data than n1 and n2 at revision 1207
+/// outvoted true
+/// differs from n1 and n2 at revision 1207
 /// crc32c (eight hexadecimal digits)
 /// ```
 final class DifferenceFile {
@@ -23,65 +25,67 @@ final class DifferenceFile {
 
     private static final System.Logger LOGGER = System.getLogger(DifferenceFile.class.getName());
     private static final int BYTES_MAX = 4096;
-    private static final Pattern FIELDS = Pattern.compile("revision (\\d+)\nfrom (\\S+)\n(.+)\n");
+    private static final String TITLE = "Longboat difference\nformat 1\n";
+    private static final Pattern FIELDS = Pattern.compile(TITLE + "revision (\\d+)\noutvoted (true|false)\n(.+)\n");
 
-    /// What counts if the file is there, but damaged.
-    private static final HashOutcome UNREADABLE = HashOutcome.newBuilder()
-            .setDifference("had other data than other nodes (run lbclient cluster compare)")
+    /// What counts if the file is there, but damaged. Any comparison settles it.
+    private static final NodeDifference UNREADABLE = NodeDifference.newBuilder()
+            .setDescription("has differed from other nodes")
             .build();
 
     private final Disk disk;
-    private volatile HashOutcome last;
+    private volatile Optional<NodeDifference> difference;
 
     DifferenceFile(Disk disk) {
         this.disk = disk;
-        this.last = read(disk);
+        this.difference = read(disk);
     }
 
-    private static HashOutcome read(Disk disk) {
+    private static Optional<NodeDifference> read(Disk disk) {
         try {
-            if (!disk.exists(NAME)) {
-                return HashOutcome.getDefaultInstance();
-            }
-            return SealedText.bodyOf(SealedText.read(disk, NAME, BYTES_MAX))
-                    .map(FIELDS::matcher)
-                    .filter(Matcher::matches)
-                    .map(fields -> HashOutcome.newBuilder()
-                            .setRevision(Long.parseLong(fields.group(1)))
-                            .addAllOthers(NodeId.parseList(fields.group(2)).stream()
-                                    .map(NodeId::number)
-                                    .toList())
-                            .setDifference(fields.group(3))
-                            .build())
-                    .orElse(UNREADABLE);
+            return disk.exists(NAME) ? Optional.of(decode(SealedText.read(disk, NAME, BYTES_MAX))) : Optional.empty();
         } catch (IOException _) {
-            return UNREADABLE;
+            return Optional.of(UNREADABLE);
         }
     }
 
-    /// Returns the difference as a clause that follows this node's name. It is empty if there is
-    /// none, or if all nodes with the other data have been replaced.
-    String difference(KnownPeers knownPeers) {
-        HashOutcome known = last;
-        return known.getOthersCount() > 0 && others(known).stream().noneMatch(knownPeers::isMember)
-                ? ""
-                : known.getDifference();
+    private static NodeDifference decode(byte[] bytes) {
+        return SealedText.bodyOf(bytes)
+                .map(FIELDS::matcher)
+                .filter(Matcher::matches)
+                .map(fields -> NodeDifference.newBuilder()
+                        .setRevision(Long.parseLong(fields.group(1)))
+                        .setOutvoted(Boolean.parseBoolean(fields.group(2)))
+                        .setDescription(fields.group(3))
+                        .build())
+                .orElse(UNREADABLE);
     }
 
-    /// Takes in the outcome of a comparison, unless one of a later revision is known.
+    Optional<NodeDifference> difference() {
+        return difference;
+    }
+
+    boolean isOutvoted() {
+        return difference.filter(NodeDifference::getOutvoted).isPresent();
+    }
+
+    /// Takes in the outcome of a comparison.
     synchronized void note(HashOutcome outcome) throws IOException {
-        if (outcome.getRevision() < last.getRevision()) {
+        if (difference.filter(known -> outlasts(known, outcome)).isPresent()) {
             return;
         }
-        boolean isNews = !outcome.equals(last);
-        last = outcome;
-        if (!outcome.getDifference().isEmpty()) {
+        NodeDifference found = outcome.getDifference();
+        boolean isNews = !difference.equals(Optional.of(found));
+        difference = Optional.of(found).filter(_ -> outcome.hasDifference());
+        if (outcome.hasDifference()) {
             if (isNews) {
-                LOGGER.log(System.Logger.Level.ERROR, "this node " + outcome.getDifference());
+                LOGGER.log(System.Logger.Level.ERROR, "this node " + found.getDescription());
             }
-            String body = "revision " + outcome.getRevision() + "\nfrom " + NodeId.listed(others(outcome)) + "\n"
-                    + outcome.getDifference() + "\n";
-            SealedText.write(disk, NAME, SealedText.of(body));
+            SealedText.write(
+                    disk,
+                    NAME,
+                    SealedText.of(TITLE + "revision " + found.getRevision() + "\noutvoted " + found.getOutvoted() + "\n"
+                            + found.getDescription() + "\n"));
             disk.syncDirectory("");
         } else if (disk.exists(NAME)) {
             disk.delete(NAME);
@@ -89,7 +93,16 @@ final class DifferenceFile {
         }
     }
 
-    private static List<NodeId> others(HashOutcome outcome) {
-        return outcome.getOthersList().stream().map(NodeId::new).toList();
+    /// A wrong version can still be read after its key was overwritten, so only its own revision
+    /// settles a difference. And a comparison without a majority does not revoke the word of one.
+    private static boolean outlasts(NodeDifference known, HashOutcome outcome) {
+        long revision = known.getRevision();
+        boolean isAddressed = revision == 0
+                || revision == outcome.getRevision()
+                || outcome.getForgottenList().contains(revision);
+        return !isAddressed
+                || (known.getOutvoted()
+                        && outcome.hasDifference()
+                        && !outcome.getDifference().getOutvoted());
     }
 }

@@ -28,6 +28,11 @@ record HashTally(KnownPeers knownPeers, long revision, Map<NodeId, NodeHash> has
         return hashed().map(this::hash).distinct().count() > 1;
     }
 
+    /// Whether the revision can no longer be read.
+    boolean isForgotten() {
+        return hashes.containsValue(ReplicaHasher.FORGOTTEN);
+    }
+
     /// Returns a tally in which no hash counts.
     HashTally voided(String why) {
         Map<NodeId, NodeHash> without = new HashMap<>(hashes);
@@ -45,12 +50,15 @@ record HashTally(KnownPeers knownPeers, long revision, Map<NodeId, NodeHash> has
                             .limit(Members.VOTERS_MAX)
                             .toList()
                     : majority;
-            others.forEach(other -> outcome.addOthers(other.number()));
-            outcome.setDifference(
-                    "has other data than " + Phrases.listed(names(others.stream())) + " at revision " + revision
-                            + (majority.isEmpty()
-                                    ? " (no majority tells which is right)"
-                                    : " (this is not repaired: replace that node)"));
+
+            outcome.getDifferenceBuilder()
+                    .setRevision(revision)
+                    .setOutvoted(!majority.isEmpty())
+                    .setDescription(
+                            "differs from " + Phrases.listed(names(others.stream())) + " at revision " + revision
+                                    + (majority.isEmpty()
+                                            ? " (no majority tells which is right)"
+                                            : " (this is not repaired: replace that node)"));
         }
         return Optional.of(outcome.build()).filter(_ -> state(node) != NodeHash.State.NOT_COMPARED);
     }
@@ -85,9 +93,9 @@ record HashTally(KnownPeers knownPeers, long revision, Map<NodeId, NodeHash> has
         List<String> sentences = new ArrayList<>();
         members()
                 .forEach(node -> outcome(node)
-                        .filter(outcome -> outcome.getOthersCount() > 0)
-                        .ifPresent(
-                                outcome -> sentences.add(knownPeers.name(node) + " " + outcome.getDifference() + ".")));
+                        .filter(HashOutcome::hasDifference)
+                        .ifPresent(outcome -> sentences.add(knownPeers.name(node) + " "
+                                + outcome.getDifference().getDescription() + ".")));
         List<String> agreeing = names(members().filter(node -> state(node) == NodeHash.State.AGREES));
         if (sentences.isEmpty() && !agreeing.isEmpty()) {
             sentences.add(Phrases.listed(agreeing) + " have the same data at revision " + revision + ".");

@@ -48,6 +48,9 @@ final class MemberTasks {
         if (tls.isPresent()) {
             transport.use(tls.get().renewed(book.knownPeers().self().name(), memberDirectory.clock()));
         }
+        nodeHealth
+                .node()
+                .ifPresent(node -> node.noteDiffers(nodeHealth.differenceFile().isOutvoted()));
         nodeHealth.measure(memberDirectory.disk());
         List<Contact> acceptedPeers = handshaker.acceptedPeers();
         dialers.keep(addresses(book.knownPeers(), acceptedPeers, entrance));

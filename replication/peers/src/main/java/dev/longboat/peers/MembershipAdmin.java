@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// Makes the membership changes and leadership transfers that operators ask for, at the leader. The
 /// methods wait, and throw a [RefusedException] or a [NotLeadingException]. Safe for concurrent
@@ -133,9 +134,7 @@ final class MembershipAdmin {
         if (rest.stream().filter(voter -> answers(node, voter)).count() <= rest.size() / 2) {
             throw refusal("without " + name + ", no majority would answer");
         }
-        if (answers(node, member)) {
-            requireNoRepairFrom(member);
-        }
+        requireNoLastCopy(member, answers(node, member));
         if (!member.equals(node.id())) {
             reform(node, new Reform.Remove(member));
             return name + " has been removed. Stop it if it still runs.";
@@ -147,25 +146,27 @@ final class MembershipAdmin {
         throw NotLeadingException.before(); // This makes ask() repeat the removal at the new leader.
     }
 
-    /// The member may have the last good copy of what another one still has to fetch.
-    private void requireNoRepairFrom(NodeId member) {
-        List<String> repairing = book.knownPeers().committed().orElseThrow().members().all().stream()
+    /// The member may have the last good copy of what another one lacks.
+    private void requireNoLastCopy(NodeId member, boolean answers) {
+        Predicate<NodeState> depends = answers ? DamageRules::dependsOnOthers : DamageRules::dependsOnTheSilent;
+        List<String> damaged = book.knownPeers().committed().orElseThrow().members().all().stream()
                 .filter(other -> !other.equals(member) && !other.isFront())
-                .filter(other -> state(other).filter(DamageRules::isRepairing).isPresent())
+                .filter(other -> state(other).filter(depends).isPresent())
                 .map(this::name)
                 .sorted()
                 .toList();
-        if (!repairing.isEmpty()) {
-            throw refusal(Phrases.listed(repairing, "is", "are") + " repairing damage, and " + name(member)
-                    + " may have the last good copy: try again when lbclient cluster status shows no repair");
+        if (!damaged.isEmpty()) {
+            throw refusal(
+                    Phrases.listed(damaged, "is", "are") + " damaged, and " + name(member)
+                            + " may have the last good copy: try again when lbclient cluster status names no damage (docs/damage.md)");
         }
     }
 
     private void refuseIf(NodeId member, Predicate<NodeState> isTooDamaged, String consequence) {
         Optional<NodeState> damaged = state(member).filter(isTooDamaged);
         if (damaged.isPresent()) {
-            throw refusal(name(member) + " " + consequence + ", because it "
-                    + damaged.get().getDamage().getDescription());
+            throw refusal(name(member) + " " + consequence + ": "
+                    + DamageRules.faults(damaged.get()).collect(Collectors.joining(", and ")));
         }
     }
 
@@ -191,6 +192,7 @@ final class MembershipAdmin {
         if (successor.equals(node.id())) {
             return name(successor) + " leads already.";
         }
+        refuseIf(successor, state -> state.getDifference().getOutvoted(), "cannot lead");
         if (!nodeHealth.state().getDamage().getFailsCalls()) {
             refuseIf(successor, state -> state.getDamage().getFailsCalls(), "cannot lead");
         }
@@ -241,6 +243,7 @@ final class MembershipAdmin {
 
     private NodeId successor(Node node) {
         return readyVotersWithRoom(node).stream()
+                .filter(other -> !other.state().getDifference().getOutvoted())
                 .max(Comparator.comparing((PeerHello other) -> !other.state().getFull())
                         .thenComparingLong(other -> other.state().getAppliedIndex()))
                 .orElseThrow(() -> refusal("no other voter is ready and has disk space"))

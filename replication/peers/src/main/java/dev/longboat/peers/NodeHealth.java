@@ -113,9 +113,9 @@ final class NodeHealth {
                 .setFreeBytes(freeBytes)
                 .setServerVersion(version)
                 .setFeatures(Features.SUPPORTED.bits())
-                .setDifference(differenceFile.difference(knownPeers))
                 .addAllWarnings(duplicateGuard.warnings())
                 .addAllInvited(ticketIssuer.invited());
+        differenceFile.difference().ifPresent(state::setDifference);
         Optional<Node> open = node;
         if (open.isEmpty()) {
             return state.setRole(NodeState.Role.OUTSIDER)

@@ -9,9 +9,11 @@ import dev.longboat.proto.peers.HashOutcome;
 import dev.longboat.proto.peers.Question;
 import dev.longboat.proto.v1.CompareReplicasResponse;
 import dev.longboat.proto.v1.NodeHash;
+import dev.longboat.proto.v1.NodeState;
 import dev.longboat.raft.Node;
 import dev.longboat.raft.NodeId;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +24,8 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /// Compares the replicas: it has every member hash its store at one revision, and tells each how it
 /// has compared. Any node can run it. Safe for concurrent use.
@@ -40,7 +44,7 @@ final class ReplicaCheck {
 
     private static final int ATTEMPTS_MAX = 3;
     private static final int REMEMBERED_MAX = 16;
-    private static final NodeHash SILENT = ReplicaHasher.notCompared("it does not answer");
+    private static final NodeHash SILENT = ReplicaHasher.notCompared("there was no answer");
 
     private final AddressBook book;
     private final NodeHealth nodeHealth;
@@ -96,11 +100,7 @@ final class ReplicaCheck {
     private void run(Node node, boolean isPaced, Consumer<CompareReplicasResponse> listener) {
         CompareReplicasResponse result;
         try {
-            HashTally tally = compare(node, isPaced, listener);
-            tally.hashes()
-                    .keySet()
-                    .forEach(member -> tally.outcome(member).ifPresent(outcome -> tell(member, outcome)));
-            result = tally.result();
+            result = compareAndTell(node, isPaced, listener).result();
         } catch (RuntimeException e) {
             result = CompareReplicasResponse.newBuilder()
                     .setDone(true)
@@ -111,10 +111,59 @@ final class ReplicaCheck {
         listener.accept(result);
     }
 
-    private HashTally compare(Node node, boolean isPaced, Consumer<CompareReplicasResponse> listener) {
+    /// Compares at the revisions of the known differences, and then, if none stands, at the newest.
+    private HashTally compareAndTell(Node node, boolean isPaced, Consumer<CompareReplicasResponse> listener) {
+        List<Long> forgotten = new ArrayList<>();
+        for (NodeState differing : differingNodes()) {
+            long revision = differing.getDifference().getRevision();
+            HashTally tally = compare(node, () -> revision, isPaced, listener);
+            tellAll(tally, List.of());
+            if (tally.isForgotten()) {
+                forgotten.add(revision);
+            } else if (tally.hasDifference()
+                    || tally.outcome(NodeId.parse(differing.getId())).isEmpty()) {
+                return tally;
+            }
+        }
+        HashTally newest = compare(node, () -> node.barrier().join(), isPaced, listener);
+        tellAll(newest, forgotten);
+        return newest;
+    }
+
+    private List<NodeState> differingNodes() {
+        return Stream.concat(
+                        Stream.of(nodeHealth.state()),
+                        connectedPeers.peerHellos().stream().map(PeerHello::state))
+                .filter(state -> state.getDifference().getRevision() > 0 && state.getRole() != NodeState.Role.OUTSIDER)
+                .toList();
+    }
+
+    /// Whether this node is known to differ, and all voters could be compared with it now.
+    boolean canSettleDifference(Node node) {
+        return nodeHealth.differenceFile().difference().isPresent()
+                && nodeHealth.state().getReady()
+                && node.status().members().voters().stream()
+                        .allMatch(voter -> voter.equals(node.id())
+                                || connectedPeers
+                                        .find(voter)
+                                        .filter(peer -> peer.peerHello().state().getReady())
+                                        .isPresent());
+    }
+
+    private void tellAll(HashTally tally, List<Long> forgotten) {
+        for (NodeId member : tally.hashes().keySet()) {
+            tally.outcome(member)
+                    .ifPresent(outcome -> tell(
+                            member,
+                            outcome.toBuilder().addAllForgotten(forgotten).build()));
+        }
+    }
+
+    private HashTally compare(
+            Node node, LongSupplier revisions, boolean isPaced, Consumer<CompareReplicasResponse> listener) {
         for (int attempt = 1; ; attempt++) {
             KnownPeers known = book.knownPeers();
-            long revision = node.barrier().join();
+            long revision = revisions.getAsLong();
             HashOrder order = HashOrder.newBuilder()
                     .setId(randomness.nextLong())
                     .setRevision(revision)
@@ -181,7 +230,7 @@ final class ReplicaCheck {
         }
         return ReplicaHasher.notCompared(
                 answer.getRefusal().equals(Dispatcher.UNKNOWN_QUESTION)
-                        ? "it runs an older release"
+                        ? "that needs release 1.2.0 or later"
                         : answer.getRefusal());
     }
 
@@ -191,7 +240,7 @@ final class ReplicaCheck {
                 .join()
                 .filter(answer -> !answer.hasRefusal())
                 .isPresent();
-        if (!isRecorded && outcome.getOthersCount() > 0) {
+        if (!isRecorded && outcome.hasDifference()) {
             driver.execute(() -> {
                 if (driver.pause(RETELL_MILLIS) && book.knownPeers().isMember(node)) {
                     tell(node, outcome);

@@ -1,5 +1,6 @@
 package dev.longboat.peers;
 
+import dev.longboat.api.CorruptionException;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.View;
@@ -22,6 +23,8 @@ import java.util.concurrent.atomic.AtomicLong;
 /// Hashes the store of this node for a [ReplicaCheck], whichever node runs that. Safe for
 /// concurrent use.
 final class ReplicaHasher {
+    static final NodeHash FORGOTTEN = notCompared("the revision can no longer be read");
+
     /// A hash for which nobody has asked for this long is given up and forgotten.
     private static final long ABANDONED_NANOS = TimeUnit.SECONDS.toNanos(30);
 
@@ -115,23 +118,28 @@ final class ReplicaHasher {
         @Override
         public void run() {
             try {
-                result.complete(
-                        nodeHealth.node().map(node -> hash(node.store())).orElse(notCompared("it is starting")));
+                result.complete(nodeHealth
+                        .node()
+                        .map(node -> hash(node.store()))
+                        .orElse(notCompared("the store is not open yet")));
             } catch (RevisionException _) {
-                result.complete(notCompared("it can no longer read revision " + order.getRevision()));
+                result.complete(FORGOTTEN);
+            } catch (CorruptionException _) {
+                result.complete(notCompared(
+                        "damage hides some keys, which lbclient cluster status names; compare again when it is gone"));
             } catch (StoreException | CompletionException | CancellationException e) {
                 result.complete(notCompared(Phrases.cause(e)));
             } finally {
-                result.complete(notCompared("its hash has failed; see its log"));
+                result.complete(notCompared("the hash has failed, as the log says"));
             }
         }
 
         private NodeHash hash(Store store) {
             if (order.getRevision() == 0) {
-                return notCompared("it has restarted meanwhile");
+                return notCompared("a restart has ended the hash");
             }
             if (jobs.values().stream().filter(job -> !job.result.isDone()).count() > RUNNING_MAX) {
-                return notCompared("it is busy with other comparisons");
+                return notCompared("too many comparisons are under way");
             }
             store.barrier().join();
             try (Snapshot moment = store.localSnapshot(View.at(order.getRevision()))) {
@@ -167,10 +175,10 @@ final class ReplicaHasher {
 
         private void pause(Snapshot moment, long millis) {
             if (!driver.pause(millis)) {
-                throw new CancellationException("it is stopping");
+                throw new CancellationException("a stop has ended the hash");
             }
             if (moment.isInTheWay()) {
-                throw new CancellationException("it needs the disk space of the files that it was reading");
+                throw new CancellationException("the disk space of the files was needed");
             }
         }
     }

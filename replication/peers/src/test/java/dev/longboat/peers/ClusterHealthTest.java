@@ -120,6 +120,24 @@ final class ClusterHealthTest {
     }
 
     @Test
+    void lostValues_areNamedOnce_withWhatTheOperatorMustDo() {
+        NodeDamage lost = NodeDamage.newBuilder()
+                .setState(NodeDamage.State.VALUES_LOST)
+                .setDescription("has lost k")
+                .build();
+        NodeState own = ready(N1).setDamage(lost).build();
+        List<NodeState> others = List.of(
+                ready(N2).setDamage(lost).build(), ready(N3).setDamage(lost).build());
+
+        assertThat(ClusterHealth.of(Samples.founded(N1), own, others, true).getVerdict())
+                .isEqualTo(
+                        "Degraded: n1 has lost k, and n2 and n3 have lost values too. This does not heal by itself: docs/damage.md says what to do.");
+        assertThat(ClusterHealth.of(Samples.founded(N1), own, others.subList(0, 1), true)
+                        .getVerdict())
+                .endsWith("they may have the last good copy.");
+    }
+
+    @Test
     void damageAtAFront_degradesTheCluster() {
         Contact front = Samples.contact(12, "f1", "db4:7001");
         KnownPeers knownPeers =

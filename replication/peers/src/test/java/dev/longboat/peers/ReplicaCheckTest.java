@@ -86,7 +86,7 @@ final class ReplicaCheckTest extends MemberFixture {
         awaitVerdict(n1, "Healthy. One more node may fail.");
 
         store(three.get(1)).scrub().start();
-        String verdict = "Degraded: n3 has other data than n1 and n2 at revision "
+        String verdict = "Degraded: n3 differs from n1 and n2 at revision "
                 + store(n1).revision()
                 + " (this is not repaired: replace that node). Keep the directories of the other nodes: they may have the last good copy.";
         awaitVerdict(n1, verdict);
@@ -95,14 +95,23 @@ final class ReplicaCheckTest extends MemberFixture {
                 .containsExactly(NodeHash.State.AGREES, NodeHash.State.AGREES, NodeHash.State.DIFFERS);
 
         n3.close();
-        assertThat(compare(n1).getVerdict()).endsWith("n3 was not compared: it does not answer.");
+        assertThat(compare(n1).getVerdict()).endsWith("n3 was not compared: there was no answer.");
         Member restarted = listed("n3", "n3", false);
         await(() -> restarted.here().getReady());
         awaitVerdict(n1, verdict);
 
-        store(n1).put("key", "the same again");
-        assertThat(compare(n1).getVerdict()).startsWith("n1, n2 and n3 have the same data");
-        awaitVerdict(n1, "Healthy. One more node may fail.");
+        assertRefused(n1, asking().setTransfer("n3"), "n3 cannot lead: n3 differs from");
+        assertRefused(n1, asking().setRemove("n2"), "n2 may have the last good copy");
+
+        long overwritten = store(n1).put("key", "the same again").revision();
+        assertThat(compare(n1).getVerdict())
+                .as("the wrong version can still be read")
+                .startsWith("n3 differs from");
+        awaitVerdict(n1, verdict);
+
+        store(n1).trimTo(overwritten);
+        await(() -> compare(n1).getVerdict().startsWith("n1, n2 and n3 have the same data")
+                && n1.status().join().getVerdict().startsWith("Healthy."));
         assertThat(folder.resolve("n3").resolve(DifferenceFile.NAME)).doesNotExist();
     }
 
@@ -114,8 +123,7 @@ final class ReplicaCheckTest extends MemberFixture {
         awaitVerdict(n1, "Healthy. One more node may fail.");
         three.get(1).close();
 
-        assertThat(compare(n1).getVerdict())
-                .contains("n1 has other data than n3", "n3 has other data than n1", "no majority");
+        assertThat(compare(n1).getVerdict()).contains("n1 differs from n3", "n3 differs from n1", "no majority");
 
         listed("n2", "n2", false);
         n3.close();

@@ -76,8 +76,7 @@ record ClusterCalls(CallResources resources, GuardedStore whole) {
                 node.getVoter(),
                 node.getReady(),
                 Json.ifTrue(node.getName().equals(status.getAnsweredBy())),
-                Json.ifTrue(node.getDamage().getState() != NodeDamage.State.NONE
-                        || !node.getDifference().isEmpty()),
+                Json.ifTrue(node.getDamage().getState() != NodeDamage.State.NONE || node.hasDifference()),
                 Json.ifText(node.getTrouble()).filter(_ -> seesAll),
                 answer.map(NodeState::getRevision),
                 answer.filter(_ -> !status.getLeader().isEmpty()).map(NodeState::getLag),

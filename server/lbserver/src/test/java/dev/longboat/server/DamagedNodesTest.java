@@ -86,6 +86,7 @@ final class DamagedNodesTest {
 
     @Test
     void damagedValueAtTheLeader_outlivesTheReplacementOfBothOtherNodes() throws IOException {
+        valueRepeats = 200; // Shorter values lie in the tables.
         found();
         Store store = node("n1").server().store();
         long tables = store.statistics().tables();
@@ -179,6 +180,7 @@ final class DamagedNodesTest {
         try (LongboatClient client = TestClients.connect(endpoint("n1") + "," + endpoint("n2"))) {
             client.put("other", "value");
             assertThat(client.get("other")).isPresent();
+            assertThatThrownBy(() -> client.cluster().remove("n3")).hasMessageContaining("may have the last good copy");
         }
     }
 

@@ -77,7 +77,7 @@ final class NodeMetrics {
         gauge(
                 "longboat.node.differs",
                 "1 if a comparison has found other data here than at other nodes",
-                () -> node.getDifference().isEmpty() ? 0 : 1);
+                () -> node.hasDifference() ? 1 : 0);
         repairs("value", NodeDamage::getValuesRepaired);
         repairs("file", NodeDamage::getFilesRepaired);
         repairs("store", NodeDamage::getStoresRepaired);

@@ -85,7 +85,8 @@ record NodeServices(RunningServer server, ServerConfig config, CompletableFuture
             try {
                 RunningServer server = RunningServer.serve(config, version, backing, startup, former);
                 member.admitsWhile(() -> server.protection().access().trouble().isEmpty()
-                        && !startup.rootUser().isPending());
+                        && !startup.rootUser().isPending()
+                        && node.store().equals(backing.store()));
                 member.serves(server.listening().clientAddress(config, member));
                 return new NodeServices(server, with(config, ports(server)), exchanged);
             } catch (StoreClosedException e) {

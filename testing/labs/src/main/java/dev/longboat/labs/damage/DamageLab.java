@@ -12,6 +12,7 @@ import dev.longboat.rig.Scratch;
 import dev.longboat.rig.ServerSettings;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -42,6 +43,9 @@ public final class DamageLab implements Callable<Integer> {
     @Option(names = "--parts", paramLabel = "PART", split = ",", description = "Only these: ${COMPLETION-CANDIDATES}.")
     private List<FileDamage.Part> parts = List.of(FileDamage.Part.values());
 
+    @Option(names = "--minutes", paramLabel = "N", description = "Begin no round after this time (default: any time).")
+    private int minutes = (int) Duration.ofDays(365).toMinutes();
+
     @Option(names = "--rate", paramLabel = "N", description = "Calls in a second (default ${DEFAULT-VALUE}).")
     private int perSecond = 100;
 
@@ -52,6 +56,7 @@ public final class DamageLab implements Callable<Integer> {
     private boolean keep;
 
     private final Findings findings = new Findings("Longboat");
+    private final long startedNanos = System.nanoTime();
 
     @Override
     public Integer call() throws Exception {
@@ -64,7 +69,7 @@ public final class DamageLab implements Callable<Integer> {
         List<FileDamage> damages = FileDamage.draw(parts, rounds, random);
         findings.count(DamageRound.ENDED, 0);
         return new Trial("A cluster of three with damaged files", plan).runAlone(Optional.empty(), _ -> {
-            for (int first = 0; first < rounds && findings.isClean(); first += ROUNDS_PER_STORE) {
+            for (int first = 0; first < rounds && goesOn(); first += ROUNDS_PER_STORE) {
                 try (Scratch scratch = new Scratch()) {
                     if (keep) {
                         scratch.keep(); // Even if the run is interrupted.
@@ -83,6 +88,12 @@ public final class DamageLab implements Callable<Integer> {
         });
     }
 
+    private boolean goesOn() {
+        return findings.isClean()
+                && System.nanoTime() - startedNanos
+                        < Duration.ofMinutes(minutes).toNanos();
+    }
+
     private void roundsOfAStore(Path directory, List<FileDamage> damages, Random random) {
         findings.store();
         try (Cluster cluster = Cluster.found(
@@ -93,7 +104,9 @@ public final class DamageLab implements Callable<Integer> {
             load.fill();
             load.start(perSecond, new Random(random.nextLong()));
             for (FileDamage damage : damages) {
-                round(cluster, load, damage, random);
+                if (goesOn()) {
+                    round(cluster, load, damage, random);
+                }
             }
             List<DamageRound> everyNode = cluster.nodes().stream()
                     .map(node -> new DamageRound(cluster, load, node, findings))
