@@ -92,12 +92,15 @@ final class IniPairs {
     private void take(String written) throws IOException {
         line++;
         String text = written.strip();
+        int indentation = written.length() - written.stripLeading().length();
+        boolean isIndented = open != null && indentation > open.indentation();
         if (text.isEmpty() || text.startsWith("#") || text.startsWith(";")) {
+            if (!text.isEmpty() && (isIndented || (hasBackslash && !isPath))) {
+                warn(Warning.Kind.COMMENTS); // It stands where the value could go on.
+            }
             blankLines += text.isEmpty() ? 1 : 0;
             return;
         }
-        int indentation = written.length() - written.stripLeading().length();
-        boolean isIndented = open != null && indentation > open.indentation();
         boolean mayJoin =
                 hasBackslash && blankLines == 0 && !SECTION.matcher(text).matches();
         if (INCLUDE.matcher(text).matches()) {
@@ -168,7 +171,7 @@ final class IniPairs {
         if (isGuessed && FOREIGN.matcher(text).lookingAt()) {
             throw unfit();
         } else if (quoted.matches()) {
-            if (quoted.end(1) < text.length() && !Character.isWhitespace(text.charAt(quoted.end(1)))) {
+            if (quoted.end(1) < text.length()) {
                 warn(Warning.Kind.COMMENTS); // "a";"b" may be a list.
             }
             String inner = text.substring(1, quoted.end(1) - 1);

@@ -360,6 +360,8 @@ final class PairReaderTest {
         readsAndWarns("k=x\n  *.txt=1", Warning.Kind.JOINED, "a/k=x\n*.txt=1");
         readsAndWarns("k=x,\\\ny", Warning.Kind.NOT_JOINED, "a/k=x,\\", "a/y=");
         readsAndWarns("k=logs\\\n*.é=1", Warning.Kind.NOT_JOINED, "a/k=logs\\", "a/*.é=1");
+        readsAndWarns("j=x\nk=\"a\" ; \"b\"", Warning.Kind.COMMENTS, "a/j=x", "a/k=a");
+        readsAndWarns("k=\n  #fff", Warning.Kind.COMMENTS, "a/k=");
         readsAndWarns("k=O'Brien ; it's him", Warning.Kind.COMMENTS, "a/k=O'Brien");
         readsAndWarns("k=\"x\";\"y\"", Warning.Kind.COMMENTS, "a/k=x");
         readsAndWarns("k=x\n!includedir /etc/mysql/conf.d/\n!include C:\\my.cnf", Warning.Kind.INCLUDES, "a/k=x");
