@@ -166,6 +166,7 @@ abstract class TypedStoreContract {
         String prefix = prefix();
         texts(prefix).set("a", "1", Duration.ofHours(1));
         texts(prefix).merge("a", "2", String::concat);
+        texts(prefix).entrySet().forEach(entry -> entry.setValue(entry.getValue()));
         assertThat(expires(prefix + "a")).isTrue();
         assertThat(texts(prefix).put("a", "3")).isEqualTo("12");
         assertThat(expires(prefix + "a")).isFalse();

@@ -46,8 +46,8 @@ final class Encryption {
         return new ByteArrayInputStream(pem.getBytes(StandardCharsets.ISO_8859_1));
     }
 
-    /// Says what to do if a connection failed because of its encryption; empty if it failed for
-    /// another reason.
+    /// Says what to do if a connection failed because of its encryption or protocol; empty if it
+    /// failed for another reason.
     static Optional<String> fault(@Nullable Throwable thrown) {
         Optional<String> found = Optional.empty();
         for (Throwable each = thrown; each != null; each = each.getCause()) {

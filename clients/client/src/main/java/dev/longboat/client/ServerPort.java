@@ -116,6 +116,8 @@ final class ServerPort implements StorePort<KeyValue> {
     public FailureKind kindOf(RuntimeException failure) {
         if (failure instanceof LongboatException.Conflict) {
             return FailureKind.CONFLICT;
+        } else if (failure instanceof LongboatException known && Failures.mayRepeat(known)) {
+            return FailureKind.UNAVAILABLE;
         } else if (failure instanceof LongboatException known) {
             return known.outcome() == Outcome.NOT_APPLIED ? FailureKind.ABORTED : FailureKind.OUTCOME_UNKNOWN;
         }

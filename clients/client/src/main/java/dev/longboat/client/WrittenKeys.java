@@ -15,8 +15,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Tells the transactions of the calling thread which keys a request changes past them. Holds no
-/// state.
+/// Tells the transactions of the calling thread of the keys of a request that bypasses them. Holds
+/// no state.
 final class WrittenKeys {
     private WrittenKeys() {}
 

@@ -113,13 +113,13 @@ final class EnginePort implements StorePort<KeyValue> {
         return switch (failure) {
             case InvalidRequestException e
             when e.reason() == InvalidRequestException.Reason.CONFLICT -> FailureKind.CONFLICT;
-            case NotLeadingException e when e.perhapsDone() -> FailureKind.OUTCOME_UNKNOWN;
+            case NotLeadingException e -> e.perhapsDone() ? FailureKind.OUTCOME_UNKNOWN : FailureKind.UNAVAILABLE;
             case CancellationException _ -> FailureKind.ABORTED;
             default -> FailureKind.OTHER;
         };
     }
 
-    /// Tells the transactions of the calling thread of a commit that has gone past them.
+    /// Tells the transactions of the calling thread of a commit that has bypassed them.
     Commit noted(Transaction transaction, Commit commit) {
         if (transactor.isRunning()) {
             transactor.noteWrite(() -> written(transaction, commit));

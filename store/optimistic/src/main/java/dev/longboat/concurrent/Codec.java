@@ -29,7 +29,7 @@ public interface Codec<T> {
     /// Returns the bytes of a value, in an array that nobody changes afterwards.
     byte[] encode(T value);
 
-    /// Returns the value of some bytes, or throws if they are none.
+    /// Returns the value of some bytes, or throws if they are invalid.
     T decode(byte[] bytes);
 
     /// Returns the codec of two functions. With Jackson:

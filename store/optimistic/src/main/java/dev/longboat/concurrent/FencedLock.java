@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 /// key. A process can also be paused just after it has seen that the lock is held. So guard changes
 /// of the store by [#requireHeld], and those of other systems by [#token].
 public interface FencedLock extends AutoCloseable {
-    /// How long a lock outlives a holder who has died, unless that has chosen another time.
+    /// How long a lock outlives a holder who has died, by default.
     Duration TTL_DEFAULT = Duration.ofSeconds(10);
 
     /// Returns the fencing token, which is higher for each later holder. It is the revision of the

@@ -26,7 +26,8 @@ public interface TypedStore {
     /// is part of the transaction.
     ///
     /// After a conflict the function runs again, so it should have no other effects. If it throws,
-    /// its writes are dropped. Inside another transaction, it becomes a part of that.
+    /// its writes are dropped. Inside another transaction, it becomes a part of that. A `transact`
+    /// or a plain write inside it does not: each commits by itself, and the former cannot use maps.
     <T> T atomically(Supplier<T> function);
 
     /// Like [#atomically(Supplier)], for a block that returns nothing.

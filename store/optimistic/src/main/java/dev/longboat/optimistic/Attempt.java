@@ -124,7 +124,7 @@ public final class Attempt<P> {
         depth++;
         try {
             return function.apply(this);
-        } catch (RuntimeException | Error e) {
+        } catch (Throwable e) { // Other languages throw checked ones too.
             while (undoLog.size() > savepoint) {
                 undoLog.removeLast().run();
             }
@@ -165,6 +165,15 @@ public final class Attempt<P> {
         } catch (RuntimeException e) {
             stale |= backend.isStale(e);
             throw e;
+        }
+    }
+
+    /// Ends the function, so that it runs again, if it has read before a revision.
+    void requireRevision(long revision) {
+        if (backend.revision() < revision) {
+            stale = true;
+            throw new IllegalStateException(
+                    "the transaction has begun before revision " + revision + ", and runs again");
         }
     }
 

@@ -76,8 +76,11 @@ final class LockDriver<P> implements FencedLock {
     }
 
     private boolean isOurs(Attempt<P> attempt) {
-        return attempt.get(key)
-                .map(attempt.backend()::version)
+        Optional<P> found = attempt.get(key);
+        if (!attempt.writes().containsKey(key)) {
+            attempt.requireRevision(token);
+        }
+        return found.map(attempt.backend()::version)
                 .filter(now -> now.revision() == token && now.lease() == lease.id())
                 .isPresent();
     }

@@ -2,13 +2,16 @@ package dev.longboat.optimistic;
 
 import static java.util.Objects.requireNonNull;
 
+import java.nio.ByteBuffer;
 import java.util.AbstractCollection;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.Spliterator;
 import java.util.Spliterators;
 import java.util.function.Function;
@@ -31,7 +34,32 @@ final class MapViews<K, V> {
         this.selection = selection;
     }
 
+    /// Returns the test whether a collection has an element that is equal, or has the same bytes.
+    @SuppressWarnings("unchecked") // An element of another type fails in its codec.
+    private static <E> Predicate<E> among(Collection<?> elements, Function<E, ?> encoder) {
+        Set<Object> encoded = new HashSet<>();
+        for (Object element : elements) {
+            try {
+                encoded.add(encoder.apply((E) element));
+            } catch (ClassCastException | NullPointerException | IllegalArgumentException e) {
+                // The map cannot hold it.
+            }
+        }
+        return stored -> encoded.contains(encoder.apply(stored)) || elements.contains(stored);
+    }
+
+    private ByteBuffer keyBytes(K key) {
+        return ByteBuffer.wrap(layout.encodeKey(key));
+    }
+
+    private ByteBuffer valueBytes(V value) {
+        return ByteBuffer.wrap(layout.encodeValue(value));
+    }
+
     abstract class SetView<E> extends AbstractSet<E> {
+        /// Returns an object that is equal for elements with the same bytes.
+        abstract Object encoded(E element);
+
         @Override
         public int size() {
             return map.size();
@@ -58,7 +86,7 @@ final class MapViews<K, V> {
 
         @Override
         public boolean retainAll(Collection<?> wanted) {
-            return removeIf(Predicate.not(wanted::contains));
+            return removeIf(Predicate.not(among(wanted, this::encoded)));
         }
 
         @Override
@@ -68,6 +96,11 @@ final class MapViews<K, V> {
     }
 
     final class Keys extends SetView<K> {
+        @Override
+        Object encoded(K key) {
+            return keyBytes(key);
+        }
+
         @Override
         public Iterator<K> iterator() {
             return new Walk<>(true, row -> layout.decodeKey(row.key()));
@@ -85,6 +118,11 @@ final class MapViews<K, V> {
     }
 
     final class Entries extends SetView<Map.Entry<K, V>> {
+        @Override
+        Object encoded(Map.Entry<K, V> entry) {
+            return List.of(keyBytes(entry.getKey()), valueBytes(entry.getValue()));
+        }
+
         @Override
         public Iterator<Map.Entry<K, V>> iterator() {
             return new Walk<>(false, WritableEntry::new);
@@ -159,12 +197,12 @@ final class MapViews<K, V> {
 
         @Override
         public boolean removeAll(Collection<?> unwanted) {
-            return removeIf(unwanted::contains);
+            return removeIf(among(unwanted, MapViews.this::valueBytes));
         }
 
         @Override
         public boolean retainAll(Collection<?> wanted) {
-            return removeIf(Predicate.not(wanted::contains));
+            return removeIf(Predicate.not(among(wanted, MapViews.this::valueBytes)));
         }
 
         @Override
@@ -181,7 +219,7 @@ final class MapViews<K, V> {
 
         @Override
         public V setValue(V value) {
-            map.set(getKey(), value);
+            map.replace(getKey(), value);
             return super.setValue(value);
         }
     }

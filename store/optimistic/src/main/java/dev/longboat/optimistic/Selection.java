@@ -98,7 +98,10 @@ record Selection<P>(StorePort<P> port, Span span, boolean reverse, long revision
         return new Iterator<>() {
             @Override
             public boolean hasNext() {
-                if (page.isEmpty() && pager.hasMore()) {
+                if (attempt() != null) {
+                    throw new IllegalStateException("this iterator or stream was made before the transaction, which"
+                            + " cannot check what it has read: make it inside the function");
+                } else if (page.isEmpty() && pager.hasMore()) {
                     page.addAll(port.at(
                             revision,
                             backend -> pager.next(backend, wanted, 0).stream()

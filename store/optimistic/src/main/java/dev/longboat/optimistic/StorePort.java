@@ -48,6 +48,8 @@ public interface StorePort<P> {
         OUTCOME_UNKNOWN,
         /// Nothing was changed, and an interrupt may be the reason.
         ABORTED,
+        /// Nothing was changed, and the store may come back.
+        UNAVAILABLE,
         OTHER
     }
 

@@ -57,6 +57,11 @@ public final class Transactor<P> {
     @Nullable
     Attempt<P> current() {
         Running<P> innermost = running.get();
+        if (innermost != null && innermost.outer() != null) {
+            throw new IllegalStateException(
+                    "a transact inside another transaction commits by itself, so a map or a lock"
+                            + " cannot be part of both: use atomically for the inner one");
+        }
         return innermost == null ? null : innermost.attempt();
     }
 
@@ -140,7 +145,7 @@ public final class Transactor<P> {
             try {
                 T value = function.apply(attempt);
                 return attempt.isStale() ? Optional.empty() : Optional.of(new Result<>(value, 0));
-            } catch (RuntimeException e) {
+            } catch (Exception e) { // Other languages throw checked ones too.
                 if (attempt.isStale()) {
                     return Optional.empty();
                 }

@@ -95,15 +95,24 @@ final class Waiters<P> {
                 }
                 awaitChange(span, tried.revision(), countdown);
             } catch (RuntimeException e) {
-                StorePort.FailureKind kind = port.kindOf(e);
-                boolean isInterrupt = kind == StorePort.FailureKind.ABORTED
-                        && Thread.currentThread().isInterrupted();
-                if (!isInterrupt && (kind != StorePort.FailureKind.CONFLICT || countdown.isOver())) {
+                if (!isPassedOver(e, countdown)) {
                     throw e;
                 }
+                countdown.pause();
             }
         }
         throw new InterruptedException("interrupted while waiting; nothing was taken");
+    }
+
+    /// Whether a failed try is repeated, or gives way to the interrupt that has caused it.
+    private boolean isPassedOver(RuntimeException failure, Countdown countdown) {
+        boolean isInterrupted = Thread.currentThread().isInterrupted();
+        return switch (port.kindOf(failure)) {
+            case CONFLICT -> !countdown.isOver();
+            case UNAVAILABLE -> isInterrupted || !(countdown.isOver() || countdown.isEndless());
+            case ABORTED -> isInterrupted;
+            case OUTCOME_UNKNOWN, OTHER -> false;
+        };
     }
 
     /// A watch fails if its history is trimmed, or the store is gone. The next try tells which.

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.longboat.concurrent.Codec;
 import dev.longboat.concurrent.StoreMap;
 import dev.longboat.concurrent.TypedStore;
+import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Random;
@@ -106,6 +108,43 @@ final class TransactorTest {
                     .hasMessageContaining("has itself changed that key");
         });
         assertThat(map).isEqualTo(Map.of("a", "outer"));
+    }
+
+    @Test
+    void retainAll_knowsCopiesByTheirBytes() {
+        StoreMap<byte[], byte[]> bytes = store.map("m/", Codec.BYTES, Codec.BYTES);
+        byte[] a = {'a'};
+        map.putAll(Map.of("a", "a", "b", "b"));
+        assertThat(bytes.keySet().retainAll(List.of(a))).isTrue();
+        assertThat(bytes.values().retainAll(List.of(a))).isFalse();
+        assertThat(bytes.entrySet().retainAll(List.of(Map.entry(a, a)))).isFalse();
+        assertThat(map).isEqualTo(Map.of("a", "a"));
+        assertThat(bytes.values().removeAll(List.of(a))).isTrue();
+    }
+
+    @Test
+    void mapThatWouldBypassItsTransaction_isRefused() {
+        Stream<String> early = map.keySet().stream();
+        assertThatThrownBy(() -> store.atomically(early::toList)).hasMessageContaining("made before");
+        assertThatThrownBy(() -> store.atomically(() ->
+                        port.transactor().run(port.backend(0), _ -> map.merge("a", "", String::concat))))
+                .hasMessageContaining("use atomically");
+        assertThat(map).isEmpty();
+    }
+
+    @Test
+    void checkedException_alsoDropsTheWritesOfANestedFunction() {
+        store.atomically(() -> assertThatThrownBy(() -> store.atomically(() -> {
+                    map.set("a", "");
+                    throwUnchecked(new IOException());
+                }))
+                .isInstanceOf(IOException.class));
+        assertThat(map).isEmpty();
+    }
+
+    @SuppressWarnings("unchecked") // As Kotlin does.
+    private static <E extends Exception> void throwUnchecked(Exception checked) throws E {
+        throw (E) checked;
     }
 
     @Test

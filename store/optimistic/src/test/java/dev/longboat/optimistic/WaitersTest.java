@@ -1,6 +1,7 @@
 package dev.longboat.optimistic;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.concurrent.Codec;
 import dev.longboat.concurrent.FencedLock;
@@ -11,9 +12,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -49,6 +54,32 @@ final class WaitersTest {
         }
         assertThat(taken).map(each -> each.get().orElseThrow().getKey()).doesNotHaveDuplicates();
         assertThat(port.reads).hasValue(40);
+    }
+
+    @Test
+    void outageDuringATry_isOutlasted_untilTheTimeout() throws InterruptedException {
+        AtomicInteger tries = new AtomicInteger();
+        Consumer<Object> failingTwice = _ -> {
+            if (tries.incrementAndGet() <= 2) {
+                throw new MemoryPort.Failure(StorePort.FailureKind.UNAVAILABLE, "away");
+            }
+        };
+        map.set("a", "job");
+        assertThatThrownBy(() -> map.takeFirst(Duration.ZERO, failingTwice)).hasMessage("away");
+        assertThat(map.takeFirst(HANG, failingTwice)).isPresent();
+    }
+
+    @Test
+    void lock_thatIsYoungerThanATransaction_isNotLostByIt() {
+        FutureTask<FencedLock> taking = new FutureTask<>(() -> store.lock("l"));
+        store.atomically(() -> {
+            map.put("a", "guarded");
+            CompletableFuture.runAsync(taking, Thread::startVirtualThread).join();
+            taking.resultNow().requireHeld();
+        });
+        try (FencedLock lock = taking.resultNow()) {
+            assertThat(lock.isHeld()).isTrue();
+        }
     }
 
     @Test
