@@ -37,12 +37,13 @@ final class FailoverExperiment implements Callable<Integer> {
     private static final Duration WARM_UP = Duration.ofSeconds(2);
     private static final Duration STALL = Duration.ofMillis(400);
 
-    /// What happens to the leader, and for how long it lasts.
+    /// What happens to the leader, and for how long it lasts. The faults that restart a node come
+    /// last, because it then competes for the processors while its JIT works.
     enum Fault {
-        STOP(3),
-        KILL(4),
         HUNG_DISK(6),
-        SLOW_DISK(20);
+        SLOW_DISK(20),
+        KILL(4),
+        STOP(3);
 
         private final Duration time;
 
@@ -69,12 +70,18 @@ final class FailoverExperiment implements Callable<Integer> {
             description = "How often each fault strikes (default ${DEFAULT-VALUE}).")
     private int rounds = 3;
 
+    @Option(
+            names = "--traffic",
+            paramLabel = "S",
+            description = "How long each cluster works before the first fault (default ${DEFAULT-VALUE}).")
+    private int trafficSeconds = 30;
+
     private final List<List<String>> rows = new ArrayList<>();
 
     @Override
     public Integer call() throws Exception {
-        if (rounds < 1) {
-            throw new IllegalArgumentException("--rounds must be positive");
+        if (rounds < 1 || trafficSeconds < 0) {
+            throw new IllegalArgumentException("--rounds must be positive, and --traffic not negative");
         }
         Optional<String> missing = LoopDisk.missing(LoopDisk.FileSystem.EXT4).or(() -> Tool.missing("fsfreeze"));
         if (missing.isPresent()) {
@@ -136,6 +143,10 @@ final class FailoverExperiment implements Callable<Integer> {
 
     private void measure(String system, FailoverCluster cluster, List<LoopDisk> disks)
             throws IOException, InterruptedException {
+        try (FailoverCluster.Client client = cluster.connect(cluster.awaitLeader());
+                WriteProbe _ = new WriteProbe(client.put())) {
+            Thread.sleep(Duration.ofSeconds(trafficSeconds));
+        }
         for (Fault fault : faults) {
             List<WriteProbe.Loss> losses = new ArrayList<>();
             int moves = 0;
