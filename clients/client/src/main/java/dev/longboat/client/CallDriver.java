@@ -96,6 +96,11 @@ final class CallDriver {
         return channel instanceof Nodes nodes ? nodes.count() : 0;
     }
 
+    /// Returns whether the calls are known to go to a cluster, if only through one endpoint.
+    boolean hasCluster() {
+        return severalNodes || writeIds.term() != 0;
+    }
+
     boolean hasSeveralNodes() {
         return severalNodes;
     }

@@ -127,18 +127,22 @@ final class Failures {
     /// Returns whether the server has ended a session with the word that its unanswered requests
     /// were not begun.
     static boolean saysNotApplied(Status status, Metadata trailers) {
-        try {
-            ErrorInfo info = errorInfo(StatusProto.fromStatusAndTrailers(status, trailers));
-            return info != null && info.getMetadataOrDefault("applied", "").equals("no");
-        } catch (IllegalArgumentException e) {
-            return false; // The details are damaged, or belong to another status.
-        }
+        return errorInfo(status, trailers)
+                .filter(info -> info.getMetadataOrDefault("applied", "").equals("no"))
+                .isPresent();
     }
 
     /// Returns whether a cluster has said that the write with an id was not applied and never will
     /// be. Its repetition is not limited by the number of attempts.
     static boolean isVoidAttempt(LongboatException failure) {
         return failure.reason().equals(ErrorReason.WRITE_NOT_APPLIED.name());
+    }
+
+    /// Like [#isVoidAttempt(LongboatException)]. A node that says so is well.
+    static boolean isVoidAttempt(Status status, Metadata trailers) {
+        return errorInfo(status, trailers)
+                .filter(info -> info.getReason().equals(ErrorReason.WRITE_NOT_APPLIED.name()))
+                .isPresent();
     }
 
     /// Returns whether a call has used up its time by waiting for a node.
@@ -222,6 +226,14 @@ final class Failures {
             case CANCELLED -> new LongboatException.Cancelled(cause);
             case INTERNAL, UNKNOWN, DATA_LOSS, UNIMPLEMENTED, OK -> new LongboatException.ServerFault(cause);
         };
+    }
+
+    private static Optional<ErrorInfo> errorInfo(Status status, Metadata trailers) {
+        try {
+            return Optional.ofNullable(errorInfo(StatusProto.fromStatusAndTrailers(status, trailers)));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty(); // The details are damaged, or belong to another status.
+        }
     }
 
     private static @Nullable ErrorInfo errorInfo(com.google.rpc.Status rich) {

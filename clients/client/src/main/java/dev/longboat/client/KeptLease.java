@@ -42,7 +42,7 @@ public final class KeptLease implements AutoCloseable {
         try {
             return grant(client, calls, ttl, clock);
         } catch (LongboatException.OutcomeUnknown unknown) {
-            if (!calls.hasSeveralNodes()) {
+            if (!calls.hasCluster()) {
                 throw unknown;
             }
             // If the first lease exists, it has no keys and ends by itself.
@@ -99,7 +99,7 @@ public final class KeptLease implements AutoCloseable {
         try {
             revoke();
         } catch (LongboatException.OutcomeUnknown unknown) {
-            if (!calls.hasSeveralNodes()) {
+            if (!calls.hasCluster()) {
                 throw unknown;
             }
             revoke(); // A lease can end only once, so another node may be asked too.

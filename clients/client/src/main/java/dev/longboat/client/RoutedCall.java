@@ -260,7 +260,7 @@ final class RoutedCall<Q, R> extends ClientCall<Q, R> {
             boolean unavailable = status.getCode() == Status.Code.UNAVAILABLE;
             boolean givenUp =
                     unavailable && channel.isShutdown() && trailers.keys().isEmpty();
-            if (unavailable && !channel.isShutdown()) {
+            if (unavailable && !channel.isShutdown() && !Failures.isVoidAttempt(status, trailers)) {
                 node.doubt();
             }
             trailers.put(Failures.NODE, channel.authority());

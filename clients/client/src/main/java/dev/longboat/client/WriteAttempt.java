@@ -29,6 +29,8 @@ final class WriteAttempt {
     /// The request with its id; null while it has none.
     private volatile @Nullable Object identified;
 
+    private volatile long termOfId;
+
     WriteAttempt(CallDriver calls) {
         this.calls = calls;
         this.ids = calls.writeIds();
@@ -50,6 +52,7 @@ final class WriteAttempt {
         if (term == 0) {
             return request;
         }
+        termOfId = term;
         return (Q)
                 switch (request) {
                     case SetRequest set ->
@@ -103,8 +106,11 @@ final class WriteAttempt {
 
     /// Takes the failure, and returns whether [#resolve] may know better.
     boolean failed(LongboatException failure) {
-        ids.noteFailure(failure);
-        return identified != null && failure.outcome() == Outcome.UNKNOWN;
+        boolean isUnknown = identified != null && failure.outcome() == Outcome.UNKNOWN;
+        if (isUnknown || Failures.isVoidAttempt(failure)) {
+            ids.doubt(termOfId);
+        }
+        return isUnknown;
     }
 
     /// Asks for the lost answer. The future fails as [LongboatException.Unavailable] if the write
@@ -168,7 +174,6 @@ final class WriteAttempt {
         private void goOn(Throwable thrown, int endpoint, int attempt) {
             LongboatException failure = calls.failure(thrown, Effect.READ, true);
             LongboatException ofWrite = calls.failure(thrown, Effect.WRITE, true);
-            ids.noteFailure(failure);
             if (Failures.isVoidAttempt(failure) || ofWrite.outcome() == Outcome.APPLIED) {
                 answer.completeExceptionally(ofWrite);
             } else if (endpoint == Nodes.CHOSEN

@@ -61,9 +61,9 @@ final class WriteIdDriver {
         freshUntilNanos = System.nanoTime() + FRESH_NANOS;
     }
 
-    /// Takes the failure of such a write, or of the question for its outcome.
-    void noteFailure(LongboatException failure) {
-        if (Failures.isVoidAttempt(failure)) {
+    /// Notes that a write of this term has failed, so that the term may be over.
+    void doubt(long ofTerm) {
+        if (ofTerm == term) {
             freshUntilNanos = System.nanoTime();
             whenStale.run();
         }

@@ -191,6 +191,19 @@ class LeaseTest {
     }
 
     @Test
+    void keptLease_atOneEndpointOfACluster_survivesLostAnswers() {
+        server.node().lead(1);
+        server.node().takeWriteIds();
+        client.put("a", "one");
+        server.order(new Fault.LoseAnswer(Faults.lost()));
+        try (KeptLease kept = client.keepLease(HOUR)) {
+            set("lock", kept.lifetime());
+            server.order(new Fault.LoseAnswer(Faults.lost()));
+        }
+        assertThat(client.get("lock")).isEmpty();
+    }
+
+    @Test
     void keptLease_givesEachCallerAFutureOfItsOwn() {
         try (KeptLease kept = client.keepLease(HOUR)) {
             kept.lost().cancel(false);

@@ -59,6 +59,11 @@ public final class MemoryNode extends ClusterGrpc.ClusterImplBase {
                 .build();
     }
 
+    /// Makes this node say that its cluster takes the ids of writes.
+    void takeWriteIds() {
+        state = state.toBuilder().setTakesWriteIds(true).build();
+    }
+
     /// Makes this node say that its disk is slow.
     void slowDown() {
         state = state.toBuilder().setSlowDisk(true).build();

@@ -27,6 +27,10 @@ import org.jspecify.annotations.Nullable;
 /// If a call of the listener fails for want of a leader or because the store was exchanged, the
 /// subscription waits until the quorum works again. It then repeats that call, unless one of its
 /// writes may have been applied. In that case it logs a warning and goes on with the next event.
+///
+/// The writes of a listener are those that its own thread asks of this quorum's store. If its
+/// failure has come through a future, those of all threads count. A listener that has effects in
+/// any other way must catch these exceptions, or be safe to repeat.
 public final class Subscription implements AutoCloseable {
     private static final System.Logger LOGGER = System.getLogger(Subscription.class.getName());
 

@@ -52,7 +52,7 @@
 /// - RA16. A node whose log is whole votes and confirms entries while it is repaired.
 /// - RA17. A node that damage may have cost entries elects nobody who lacks them.
 /// - RA18. A node reports the damage that it has found until it is gone, also after a restart.
-/// - RA19. A write with a `WriteId` is applied at most once, only in the id's term, and never after
+/// - RA19. A write with a `WriteId` is applied only in the id's term, and never after
 ///   a node has said that it was not applied.
 @NullMarked
 package dev.longboat.raft;

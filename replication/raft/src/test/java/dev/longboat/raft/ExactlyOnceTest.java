@@ -149,12 +149,14 @@ final class ExactlyOnceTest {
         announce();
 
         assertUnknown(() -> resolve(first, id));
+        assertUnknown(() -> commit(first, id));
     }
 
     @Test
     void besideAnEarlierRelease_aMissingSlipProvesNothing() {
         WriteId id = id();
         trio.node(first).noteFeatures(leader, Features.NONE);
+        assertThat(commit(first, id)).as("it is not forwarded").isEmpty();
         replaceLeader();
 
         assertUnknown(() -> resolve(first, id));

@@ -13,9 +13,11 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/// The leader's guard for writes with a [WriteId]. It begins one only in the id's term, only once,
-/// and not after its client has been told that it was not applied. So a late attempt never follows
-/// its repetition. Confined to the store-journal thread.
+/// The leader's guard for writes with a [WriteId]. It begins one only in the id's term, and not
+/// after its client has been told that it was not applied. So a late attempt never follows its
+/// repetition. It also refuses the duplicate of a recent request.
+///
+/// Confined to the store-journal thread.
 final class WriteFence {
     /// The result of a write whose id does not fit this leader. No real commit has revision 0.
     static final Commit STALE = new Commit(0, false, false, List.of());
@@ -54,7 +56,9 @@ final class WriteFence {
             return CompletableFuture.failedFuture(NotLeadingException.before());
         }
         if (!leadsInTermOf(id) || id.revision() > revision) {
-            return slips.find(id, author, false).kind() == WriteOutcome.Kind.APPLIED
+            boolean mayBeDuplicate =
+                    id.term() < term && slips.find(id, author, false).kind() != WriteOutcome.Kind.NOT_APPLIED;
+            return mayBeDuplicate
                     ? CompletableFuture.failedFuture(NotLeadingException.meanwhile())
                     : CompletableFuture.completedFuture(STALE);
         }
