@@ -99,11 +99,13 @@ final class ConfigurationFilesTest {
 
     @Test
     void repeatedNames_becomeAList_byTheOptionThatTheRefusalNames() {
-        String file = "[php]\nextension=curl\nlimit=8M\n[other]\n[php]\nextension=gd";
+        String file = "[php]\nextension=curl\nlimit=8M\nextension=gd";
         assertThat(importing(file, "")).isEqualTo(2);
         assertThat(served.err()).contains("--lists");
         assertThat(read(file, "--lists")).containsExactly("php/extension/0,curl", "php/extension/1,gd", "php/limit,8M");
         assertThat(importing(file + "\nextension/1=zip", "--lists")).isEqualTo(2);
+        assertThat(importing("[Peer]\nKey=a\n[Peer]\nKey=b\nEnd=e", "--lists")).isEqualTo(2);
+        assertThat(served.err()).contains("the section of line 1 comes again");
         assertThat(importing(file, "--lists --last-wins")).isEqualTo(2);
     }
 
@@ -113,7 +115,7 @@ final class ConfigurationFilesTest {
         importing(file, "");
         assertThat(served.lbclient("export", "-o", "yaml", "--typed")).isZero();
         assertThat(served.out()).isEqualTo(file);
-        assertThat(served.err()).isEmpty();
+        assertThat(served.err()).contains("1, such as 'agent'").doesNotContain("--typed");
         assertThat(served.lbclient("export", "-o", "yaml")).isZero();
         assertThat(served.err()).contains("as strings: 5; --typed");
         assertThat(served.lbclient("export", "-o", "csv", "--typed")).isEqualTo(2);

@@ -48,6 +48,10 @@ final class IniPairs {
     /// How many items each name that ends with `[]` has had, by its key.
     private final Map<String, Integer> items = new HashMap<>();
 
+    /// The line of the section in which each key first came, if repeated keys become lists.
+    private final Map<String, Long> sectionLines = new HashMap<>();
+
+    private long sectionLine;
     private String section = "";
     private long line;
 
@@ -150,6 +154,7 @@ final class IniPairs {
         Matcher separator = SEPARATOR.matcher(text);
         if (header.matches()) {
             section = header.group(1).strip() + "/";
+            sectionLine = line;
         } else if (BARE_NAME.matcher(withoutComment(text)).matches()) {
             input.add(section + withoutComment(text), "", line);
         } else if (text.startsWith("[") || !separator.find() || separator.start() == 0) {
@@ -159,9 +164,20 @@ final class IniPairs {
             if (name.endsWith("[]")) {
                 name = name.substring(0, name.length() - 2) + "/" + (items.merge(section + name, 1, Integer::sum) - 1);
             }
+            requireOneSection(section + name);
             open = new Entry(section + name, line, indentation);
             value.append(
                     firstLine(PADDING.matcher(text.substring(separator.end())).replaceAll(" ")));
+        }
+    }
+
+    /// Repeated sections, such as WireGuard's peers, are records whose fields belong together.
+    private void requireOneSection(String key) throws FormatException {
+        if (input.options().makesLists()) {
+            long first = sectionLines.computeIfAbsent(key, _ -> sectionLine);
+            if (first != sectionLine) {
+                throw new FormatException(line, Problem.SECTION_TWICE, first);
+            }
         }
     }
 

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -29,6 +30,9 @@ final class NestedExport extends ConfigurationExport {
     private static final Pattern LITERAL = Pattern.compile(
             "true|false|null|\\[]|\\{}" + "|(?!-0\\z)-?(?=(?:\\d\\.?){1,15}\\z)(?:0|[1-9]\\d*)(?:\\.(?:0|\\d*[1-9]))?");
 
+    private static final Pattern NUMBER =
+            Pattern.compile("[-+]?(?:\\d++\\.?\\d*+|\\.\\d++)(?:[eE][-+]?\\d++)?|0[xo]\\p{XDigit}++");
+
     private static final Set<String> YAML_LITERALS = Set.of("True", "TRUE", "False", "FALSE", "Null", "NULL", "~");
 
     private final boolean isYaml;
@@ -43,6 +47,14 @@ final class NestedExport extends ConfigurationExport {
     @Override
     public long quotedLiterals() {
         return isTyped ? 0 : pairs.values().stream().filter(this::isLiteral).count();
+    }
+
+    @Override
+    public List<String> quotedNumbers() {
+        return pairs.entrySet().stream()
+                .filter(pair -> NUMBER.matcher(pair.getValue()).matches() && !isLiteral(pair.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     private boolean isLiteral(String value) {

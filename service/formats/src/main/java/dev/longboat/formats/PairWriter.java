@@ -67,6 +67,11 @@ public abstract sealed class PairWriter permits JsonExport, CsvExport, Configura
         return 0;
     }
 
+    /// Returns the keys whose values look like numbers, but are strings even in a typed export.
+    public List<String> quotedNumbers() {
+        return List.of();
+    }
+
     /// Ends the export and flushes the stream, which stays open.
     public abstract void finish() throws IOException;
 

@@ -17,6 +17,8 @@ public enum Problem {
     INDENTED_NAME(
             "this line may be a new name or a part of the value above; indent it like that name, or begin the value on a new line"),
     SECTION("expected [SECTION] or NAME=VALUE"),
+    SECTION_TWICE(
+            "the section of line %d comes again with the same name in it, and lists would mix the two; rename or merge them"),
     DOCUMENT_MISSING("there is no document %d; the file has %d"),
     PROFILE_MISSING("no document is for the profile '%s'; the file has: %s"),
     PROFILE_EXPRESSION("'%s' is no expression of profiles"),

@@ -17,6 +17,7 @@ import dev.longboat.formats.FormatException;
 import dev.longboat.formats.Pair;
 import dev.longboat.formats.PairWriter;
 import java.io.IOException;
+import java.util.List;
 import java.util.Objects;
 import picocli.CommandLine.Option;
 
@@ -106,6 +107,12 @@ final class FileExport {
             call.say(
                     "values that look like numbers, booleans, null, [] or {} but were exported as strings: %d; --typed writes them without quotes",
                     quoted);
+        }
+        List<String> numbers = writer.quotedNumbers();
+        if (!numbers.isEmpty()) {
+            call.say(
+                    "numbers that stay strings, because a reader would change their digits: %d, such as '%s'",
+                    numbers.size(), ShownText.of(numbers.getFirst()));
         }
         if (leased > 0) {
             call.say("keys that are exported without their lease or time to live: %d", leased);
