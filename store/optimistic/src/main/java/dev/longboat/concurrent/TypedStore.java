@@ -18,7 +18,7 @@ public interface TypedStore {
     /// Returns a map of all keys that begin with a prefix. This reads and writes nothing.
     ///
     /// @param prefix such as `user/`; it should not be the beginning of another map's prefix
-    /// @throws IllegalArgumentException if the prefix is empty
+    /// @throws IllegalArgumentException if the prefix is empty, or ends with a letter or digit
     <K, V> StoreMap<K, V> map(String prefix, Codec<K> keys, Codec<V> values);
 
     /// Runs a function as one serializable transaction, and returns its result. It is `transact`
@@ -40,9 +40,9 @@ public interface TypedStore {
 
     /// Takes a lock, and waits for it without a limit. The caller must close it.
     ///
-    /// @param name the key of the lock, as for `lbclient lock`
+    /// @param name the key of the lock, as for `lbclient lock`; not that of the guarded data
     /// @throws IllegalStateException inside a transaction, or if this thread has taken the lock and
-    ///     so would wait for itself
+    ///     so would wait for itself, or if the key exists without a lease
     FencedLock lock(String name) throws InterruptedException;
 
     /// Takes a lock; empty if somebody else still has it after `timeout`, which may be zero.

@@ -46,6 +46,7 @@ final class LockDriver<P> implements FencedLock {
     }
 
     void start() {
+        port.transactor().lockLeases.put(lease.id(), name);
         watcher.start();
         var unused = lease.lost().thenAccept(reason -> lose("is lost: " + reason));
     }
@@ -141,6 +142,7 @@ final class LockDriver<P> implements FencedLock {
     @Override
     public void close() {
         finish("is closed");
+        port.transactor().lockLeases.remove(lease.id());
         lease.close();
     }
 }

@@ -29,14 +29,37 @@ final class Locks<P> {
             throw new IllegalStateException("this thread has the lock " + name
                     + " already, and locks are not reentrant; if another thread will close it, wait with tryLock");
         }
-        return tryLock(Codec.TEXT.encode(name), Countdown.ENDLESS, FencedLock.TTL_DEFAULT)
+        return take(Codec.TEXT.encode(name), Countdown.ENDLESS, FencedLock.TTL_DEFAULT, true)
                 .orElseThrow();
     }
 
     Optional<FencedLock> tryLock(byte[] name, Duration timeout, Duration ttl) throws InterruptedException {
+        return take(name, timeout, ttl, false);
+    }
+
+    /// @param refusesData whether a key without a lease is a mistake, and not a holder
+    private Optional<FencedLock> take(byte[] name, Duration timeout, Duration ttl, boolean refusesData)
+            throws InterruptedException {
+        String shown = new String(name, UTF_8);
         byte[] key = port.prefix(name).from();
         Countdown countdown = new Countdown(timeout);
-        return waiters.await(Span.only(key), timeout, () -> settle(new String(name, UTF_8), key, ttl, countdown));
+        return waiters.await(Span.only(key), timeout, () -> {
+            Waiters.Try<FencedLock> tried = settle(shown, key, ttl, countdown);
+            if (refusesData && tried.result().isEmpty() && holdsData(key)) {
+                throw new IllegalStateException("the key " + shown
+                        + " holds data and no lock, so the wait would not end. Name the lock otherwise, such as lock/"
+                        + shown);
+            }
+            return tried;
+        });
+    }
+
+    private boolean holdsData(byte[] key) {
+        return port.at(
+                        0,
+                        backend -> backend.get(key)
+                                .filter(pair -> backend.version(pair).lease() == 0))
+                .isPresent();
     }
 
     /// Claims a lock until it is known who has it. A claim with an unknown outcome can be made

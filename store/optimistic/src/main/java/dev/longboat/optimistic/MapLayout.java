@@ -78,7 +78,10 @@ final class MapLayout<K, V> {
         try {
             return requireNonNull(codec.decode(bytes), "the codec has returned null");
         } catch (RuntimeException e) {
-            throw new IllegalArgumentException(what + shown(key) + " does not fit the codec of the map " + prefix, e);
+            throw new IllegalArgumentException(
+                    what + shown(key) + " does not fit the codec of the map " + prefix
+                            + "; set and keySet().remove do not read a value",
+                    e);
         }
     }
 }

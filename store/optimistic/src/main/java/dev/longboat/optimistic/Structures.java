@@ -26,6 +26,11 @@ public final class Structures<P> implements TypedStore {
     @Override
     public <K, V> StoreMap<K, V> map(String prefix, Codec<K> keys, Codec<V> values) {
         Span span = span(prefix);
+        if (Character.isLetterOrDigit(prefix.codePointBefore(prefix.length()))) {
+            throw new IllegalArgumentException("the map " + prefix
+                    + " would also have, and clear, all longer names that begin so: end it with a separator, as in "
+                    + prefix + "/");
+        }
         MapLayout<K, V> layout = new MapLayout<>(prefix, span.from(), keys, values);
         return new PrefixMap<>(waiters, layout, new Selection<>(port, span, false, 0));
     }

@@ -1,7 +1,9 @@
 package dev.longboat.optimistic;
 
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -28,6 +30,9 @@ public final class Transactor<P> {
 
     private final Pacing pacing;
     private final ClaimQueue queue = new ClaimQueue();
+
+    /// The names of the locks that this store or client holds, by their leases.
+    final Map<Long, String> lockLeases = new ConcurrentHashMap<>();
 
     /// The function that each thread is running.
     @SuppressWarnings("ThreadLocalUsage") // Each store has its own, and it is empty between transactions.
@@ -118,6 +123,7 @@ public final class Transactor<P> {
                         return result;
                     }
                     checkSize(attempt.reads());
+                    attempt.writes().values().forEach(this::refuseOnALock);
                     if (awaitTurn(attempt.footprint())) {
                         attempt.refuseOwnConflict();
                         return Optional.empty();
@@ -162,6 +168,16 @@ public final class Transactor<P> {
                         Backend.Reason.TOO_LARGE,
                         "a transaction that writes may read at most " + ReadSet.CHECKS_MAX
                                 + " keys and ranges: give its ranges a limit, and do the work in several");
+            }
+        }
+
+        /// An update keeps the lease of its key, so the release of the lock would delete it.
+        private void refuseOnALock(Write write) {
+            String lock = write instanceof Write.Put put ? lockLeases.get(put.lease()) : null;
+            if (lock != null) {
+                throw new IllegalStateException("the key " + lock
+                        + " is a lock, and cannot hold data too; nothing was written. Name the lock otherwise, such as lock/"
+                        + lock);
             }
         }
 

@@ -148,6 +148,11 @@ final class TransactorTest {
     }
 
     @Test
+    void prefixWithoutASeparator_isRefused() {
+        assertThatThrownBy(() -> store.map("ord", Codec.LONG, Codec.TEXT)).hasMessageContaining("ord/");
+    }
+
+    @Test
     void removeIf_sparesAValueThatHasChangedSinceItsTest() {
         map.set("a", "expired");
         assertThat(map.values().removeIf(_ -> {

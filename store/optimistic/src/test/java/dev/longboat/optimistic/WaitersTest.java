@@ -83,6 +83,16 @@ final class WaitersTest {
     }
 
     @Test
+    void oneKey_isNotBothALockAndData() throws InterruptedException {
+        try (FencedLock lock = store.lock("m/a")) {
+            assertThatThrownBy(() -> map.merge("a", "oars", String::concat)).hasMessageContaining("is a lock");
+            lock.requireHeld();
+        }
+        map.set("a", "oars");
+        assertThatThrownBy(() -> store.lock("m/a")).hasMessageContaining("holds data");
+    }
+
+    @Test
     void claimWithoutAResponse_isTakenBack_andMadeAnew() throws InterruptedException {
         port.losesNextResponse.set(true);
         try (FencedLock lock = store.tryLock("m/l", Duration.ZERO).orElseThrow()) {
