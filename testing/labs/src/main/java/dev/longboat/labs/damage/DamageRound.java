@@ -24,6 +24,7 @@ import java.util.function.Predicate;
 record DamageRound(Cluster cluster, VersionLoad load, Node node, Findings findings) {
     static final String ENDED = "processes that ended, and were started again";
 
+    private static final String NO_REPAIR = "no repair counted";
     private static final Duration HEALING_MAX = Duration.ofMinutes(2);
     private static final Duration POLL = Duration.ofMillis(200);
     private static final long SCRUB_BYTES_PER_SECOND = 1L << 30;
@@ -42,19 +43,18 @@ record DamageRound(Cluster cluster, VersionLoad load, Node node, Findings findin
         if (restarts) {
             node.start();
         }
-        if (damage.part() == FileDamage.Part.VALUE) {
-            resumeRole(before);
-        }
-        long begunNanos = System.nanoTime();
+        long struckNanos = System.nanoTime();
+        boolean isOneValue = damage.part() == FileDamage.Part.VALUE && resumesUnrepaired(before);
+        long begunNanos = isOneValue ? System.nanoTime() : struckNanos;
         switch (damage.finder()) {
-            case READ -> read(damage, version);
+            case READ -> read(isOneValue, version);
             case SCRUB -> scrub();
             case START -> {}
         }
         awaitHealthy();
         Duration took = Duration.ofNanos(System.nanoTime() - begunNanos);
         String remedy = remedy(before, node.state());
-        findings.time("until Healthy, " + (damage.part() == FileDamage.Part.VALUE ? "one value" : remedy), took);
+        findings.time("until Healthy, " + (isOneValue ? "one value" : remedy), took);
 
         scrub(); // The next damage must be the only one.
         awaitHealthy();
@@ -64,11 +64,13 @@ record DamageRound(Cluster cluster, VersionLoad load, Node node, Findings findin
                 + (inTheEnd.equals(remedy) ? "" : "; after a scrub " + inTheEnd);
     }
 
-    private void resumeRole(NodeState before) throws IOException {
+    /// Gives the node its former role, and returns false if its start has found the damage already.
+    private boolean resumesUnrepaired(NodeState before) throws IOException {
         Node leader = cluster.awaitWhole();
         if (before.getRole() == NodeState.Role.LEADER) {
             leader.handOverTo(node);
         }
+        return remedy(before, node.state()).equals(NO_REPAIR);
     }
 
     private static String remedy(NodeState before, NodeState after) {
@@ -80,12 +82,12 @@ record DamageRound(Cluster cluster, VersionLoad load, Node node, Findings findin
         }
         return after.getDamage().getFilesRepaired() > before.getDamage().getFilesRepaired()
                 ? "file repaired"
-                : "no repair counted";
+                : NO_REPAIR;
     }
 
-    private void read(FileDamage damage, VersionLoad.Version version) throws IOException {
+    private void read(boolean isOneValue, VersionLoad.Version version) throws IOException {
         await("answer", client -> client.get("no such key").isEmpty());
-        if (damage.part() != FileDamage.Part.VALUE) {
+        if (!isOneValue) {
             await("list all keys", client -> {
                 load.listAll(client);
                 return true;
