@@ -117,7 +117,7 @@ record MemberDirectory(
         return authority;
     }
 
-    /// Writes the authority anew if its files are damaged or missing, and returns whether they were.
+    /// Writes the authority anew if its files are damaged or missing, and tells if they were.
     boolean repair(Authority inUse) throws IOException {
         try {
             var _ = authority();

@@ -92,8 +92,8 @@ final class MemberTasks {
     }
 
     /// Returns where other nodes are expected. An address of the plan counts until a cluster is
-    /// known, and then while a member has that name, since all of them may have moved. A node that has
-    /// lost all contacts calls where it did at first.
+    /// known, and then while a member has that name, since all of them may have moved. A node that
+    /// has lost all contacts calls where it did at first.
     private static Set<Address> addresses(KnownPeers knownPeers, List<Contact> acceptedPeers, Entrance entrance) {
         Set<Address> addresses = new HashSet<>();
         boolean hasLostContacts = knownPeers.others().isEmpty()

@@ -25,8 +25,8 @@ final class StartupRepair {
 
     private StartupRepair() {}
 
-    /// Whether a failure to read a file is the fault of its bytes or of the disk, and not of rights,
-    /// limits or a later format.
+    /// Whether a failure to read a file is the fault of its bytes or of the disk, and not of
+    /// rights, limits or a later format.
     static boolean isDamage(IOException failure) {
         return !(failure instanceof ExhaustedException
                 || failure instanceof AccessDeniedException

@@ -8,7 +8,6 @@ import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.Sweep;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.LinuxDisk;
-import dev.longboat.disk.Randomness;
 import dev.longboat.engine.Errand;
 import dev.longboat.engine.Replica;
 import dev.longboat.engine.ReplicaEntry;
@@ -139,7 +138,7 @@ final class ReplicaCheckTest extends MemberFixture {
         n3.close();
         LinuxDisk disk = LinuxDisk.at(folder.resolve("n3/store-1"));
         try (Replica replica =
-                Replica.open(new StorePorts(disk, Clock.system(), Randomness.system(), true), STORE, new Lone())) {
+                Replica.open(new StorePorts(disk, Clock.system(), () -> ++lastId, true), STORE, new Lone())) {
             List<ReplicaEntry> found = replica.takeFound();
             replica.commit(found.stream().mapToLong(ReplicaEntry::index).max().orElse(replica.appliedIndex()));
             replica.lead(before.getTerm());

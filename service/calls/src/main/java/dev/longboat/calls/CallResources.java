@@ -43,8 +43,8 @@ public record CallResources(
         this(access, statistics, readers, budget, timer, draining, memoryBytes, serverVersion, membership, Sites.NONE);
     }
 
-    /// Tells how this node is. It is not ready while it admits nobody. The description of its damage
-    /// is left out, because that names keys. Never blocks.
+    /// Tells how this node is. It is not ready while it admits nobody. The description of its
+    /// damage is left out, because that names keys. Never blocks.
     public NodeState node() {
         NodeState whole = membership.here();
         NodeState node = whole.getDamage().getDescription().isEmpty()

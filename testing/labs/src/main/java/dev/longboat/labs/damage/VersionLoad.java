@@ -35,7 +35,7 @@ final class VersionLoad implements AutoCloseable {
     private static final int BATCH_KEYS = 100;
     private static final int CLIENTS = 4;
 
-    /// The clients leave the first keys alone, so that the lab's own read is the first to meet them.
+    /// The clients leave the first keys alone, so that the lab's own read meets them first.
     private static final int RESERVED_KEYS = 1_000;
 
     /// One acknowledged put. Immutable.
