@@ -402,10 +402,14 @@ public final class Node implements AutoCloseable {
         Optional<RaftReplica> next = copy.isPresent() ? openSnapshot(copy.get(), own) : Optional.empty();
         copy = Optional.empty();
         if (next.isPresent()) {
-            raftReplica = next.get();
+
             boolean wasSetBack = directory.isSetBack();
             boolean wasDamaged = directory.isMarked() || old.repairs().isUnsound();
-            directory.switchToNext();
+            try {
+                directory.switchToNext();
+            } finally {
+                raftReplica = next.get(); // Only now is its health the node's. A failure closes it.
+            }
             raftReplica.repairs().keepBooks();
             if (wasDamaged) {
                 opener.repairContext().history().addRepair(0, 1);

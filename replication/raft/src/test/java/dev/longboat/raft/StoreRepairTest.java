@@ -3,6 +3,7 @@ package dev.longboat.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.api.KeyRange;
+import dev.longboat.disk.Disk;
 import dev.longboat.raft.internal.DamageReport;
 import dev.longboat.testkit.CallKind;
 import dev.longboat.testkit.CrashChoice;
@@ -256,6 +257,19 @@ final class StoreRepairTest {
 
         assertThat(damage.report(one).state()).isEqualTo(DamageReport.State.NEEDS_STORE);
         assertThat(damage.files(one, RepairHistory.NAME)).isEmpty();
+    }
+
+    @Test
+    void newestSegment_cutWhereNoWriteEnds_costsTheVote() throws IOException {
+        damage.put(Damage.KEYS + 1);
+        SimDisk disk = trio.disk(one).crash(CrashChoice.dropAll());
+        String segment = damage.files(one, ".seg").getLast();
+        disk.atRest().resize(segment, disk.atRest().bytes(segment).length - Disk.BLOCK_BYTES - 7);
+
+        trio.restore(one, disk);
+
+        assertThat(trio.node(one).isSetBack()).isTrue();
+        damage.assertHeals(Damage.KEYS);
     }
 
     @Test

@@ -98,8 +98,8 @@ public final class Journal implements Closeable {
         Recovery recovery = new Recovery(disk, store, order, visitor);
         Optional<Tail> tail = recovery.replay(segments, from);
         Orphans orphans = Orphans.find(disk, store, segments);
-        if (tail.isPresent() && tail.get().left().isPresent() && !recovery.isTorn(tail.get())) {
-            visitor.beforeDamagedEndIsCut(tail.get().left().orElseThrow());
+        if (tail.isPresent()) {
+            recovery.reportDamagedEnd(tail.get());
         }
         orphans.delete();
         if (segments.isEmpty()) {

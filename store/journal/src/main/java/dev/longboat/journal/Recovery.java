@@ -68,10 +68,20 @@ final class Recovery {
         }
     }
 
+    /// Tells the visitor if the journal ends in a way that an unfinished write does not explain.
+    void reportDamagedEnd(Tail tail) throws IOException {
+        boolean isCutInPadding = tail.fileBytes() < tail.end() && tail.fileBytes() % SECTOR_BYTES != 0;
+        if (isCutInPadding || (tail.left().isPresent() && !isTorn(tail))) {
+            visitor.beforeDamagedEndIsCut(tail.left()
+                    .orElseGet(() ->
+                            new CutTail(SegmentHeader.fileName(tail.segment().id()), (int) tail.fileBytes(), 0)));
+        }
+    }
+
     /// Whether the frame at the end of a tail was evidently never written in full: the file ends
     /// within it, or a sector with its head still has the zeros from before. Zeros in the
     /// payload prove nothing, because a value may have them.
-    boolean isTorn(Tail tail) throws IOException {
+    private boolean isTorn(Tail tail) throws IOException {
         ChainedSegment segment = tail.segment();
         int start = tail.end();
         try (Source source = open(segment);
