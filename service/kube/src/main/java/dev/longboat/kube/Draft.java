@@ -2,6 +2,7 @@ package dev.longboat.kube;
 
 import dev.longboat.kube.RestorePlan.Item;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,7 +51,10 @@ final class Draft {
     }
 
     Stream<Item> items() {
-        return Stream.concat(steps.values().stream().map(Step::item), leftOut.stream());
+        return Stream.concat(steps.values().stream().map(Step::item), leftOut.stream())
+                .sorted(Comparator.comparing(Item::action)
+                        .thenComparing(item -> item.key().namespace())
+                        .thenComparing(item -> item.key().key()));
     }
 
     Version version(Candidate candidate) {

@@ -24,6 +24,7 @@ final class Schemas {
 
     private final Map<String, FileDescriptorProto> files = new HashMap<>();
     private final Map<String, FileDescriptor> built = new HashMap<>();
+    private final Map<String, Descriptor> byKind = new HashMap<>();
 
     private Schemas() {
         try {
@@ -36,9 +37,11 @@ final class Schemas {
     }
 
     /// Returns the message of a kind, such as `Role` in `rbac.authorization.k8s.io/v1`.
-    Optional<Descriptor> ofKind(String apiVersion, String kind) {
-        String end = apiVersion.contains("/") ? apiVersion.replaceFirst("[./](.*/)?", ".") : "core." + apiVersion;
-        return find(SAME_MESSAGES.getOrDefault(end, end), kind);
+    synchronized Optional<Descriptor> ofKind(String apiVersion, String kind) {
+        return Optional.ofNullable(byKind.computeIfAbsent(apiVersion + " " + kind, _ -> {
+            String end = apiVersion.contains("/") ? apiVersion.replaceFirst("[./](.*/)?", ".") : "core." + apiVersion;
+            return find(SAME_MESSAGES.getOrDefault(end, end), kind).orElse(null);
+        }));
     }
 
     /// Returns the message that reads the metadata of any kind, which is always the first field.

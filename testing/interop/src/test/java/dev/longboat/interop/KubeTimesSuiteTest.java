@@ -88,7 +88,8 @@ final class KubeTimesSuiteTest {
         Program undo = kube.with("undo", "--yes", "--after-rev=" + revision.call());
         put(store, "deployments/default", OBJECTS, 1);
         revision.call();
-        assertThat(timed("undo of 1,000 edits " + where, undo)).contains("planning: ", "restored: 1000 of 1000");
+        assertThat(timed("undo of 1,000 edits " + where, undo))
+                .contains("reading the history: ", "restored: 1000 of 1000");
 
         undo = kube.with("undo", "--yes", "--after-rev=" + revision.call());
         store.deleteRange(DeleteRangeRequest.newBuilder()
