@@ -20,7 +20,7 @@ public record Burst(long first, long last, List<Change> changes) {
 
     /// Returns the bursts after a revision that have selected changes, the newest first.
     public static List<Burst> list(Storage storage, long after, Selection selection, Observer observer) {
-        return of(ChangeScan.of(storage, after, storage.revision(), selection, observer))
+        return of(ChangeScan.of(storage, after, Long.MAX_VALUE, selection, observer))
                 .reversed();
     }
 

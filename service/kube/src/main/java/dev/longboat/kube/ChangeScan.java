@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +33,8 @@ final class ChangeScan {
 
     private final Storage storage;
     private final long moment;
+    private final long spanEnd;
+    private final Set<ObjectKey> changed = new HashSet<>();
     private final Selection selection;
     private final Kinds kinds;
     private final List<Change> changes = new ArrayList<>();
@@ -39,17 +42,20 @@ final class ChangeScan {
     private long keptBytes;
     private long writes;
 
-    private ChangeScan(Storage storage, long moment, Selection selection) {
+    private ChangeScan(Storage storage, long moment, long spanEnd, Selection selection) {
         this.storage = storage;
         this.moment = moment;
+        this.spanEnd = spanEnd;
         this.selection = selection;
         this.kinds = new Kinds(storage);
     }
 
     /// Returns the changes after one revision and up to another, oldest first. Those outside the
-    /// selection are among them, and marked.
-    static List<Change> of(Storage storage, long after, long until, Selection selection, Observer observer) {
-        ChangeScan scan = new ChangeScan(storage, after, selection);
+    /// selection are among them, and marked. Later deletions follow, and later changes of the same
+    /// objects.
+    static List<Change> of(Storage storage, long after, long spanEnd, Selection selection, Observer observer) {
+        long until = storage.revision();
+        ChangeScan scan = new ChangeScan(storage, after, spanEnd, selection);
         String from = "";
         for (String folder : HEARTBEATS) {
             scan.read(from, folder + "/", until, observer);
@@ -67,20 +73,22 @@ final class ChangeScan {
             storage.forEachWrite(from, to, moment, until, (previous, version) -> {
                 observer.read(++writes);
                 ObjectKey.parse(version.key())
-                        .filter(key -> !DERIVED.contains(key.folder()) && !isOfStatus(key, previous, version))
+                        .filter(key -> !DERIVED.contains(key.folder()) && !isPassedOver(key, previous, version))
                         .ifPresent(key -> accept(new Write(key, previous, version)));
             });
         }
     }
 
-    /// Finds most writes without decoding them. Those of a terminating object all count.
-    private boolean isOfStatus(ObjectKey key, Optional<Version> previous, Version version) {
-        if (previous.isEmpty() || version.isDelete() || openDeletion(key).isPresent()) {
+    /// All writes of a terminating object count, and after the span only those that bear on it.
+    private boolean isPassedOver(ObjectKey key, Optional<Version> previous, Version version) {
+        if (version.isDelete() || openDeletion(key).isPresent()) {
             return false;
         }
-        Optional<Part> before = StoredObject.decode(previous.get().value()).map(StoredObject::essence);
-        return before.isPresent()
-                && before.equals(StoredObject.decode(version.value()).map(StoredObject::essence));
+        return previous.filter(old -> StatusWrites.isOne(key, old.value(), version.value()))
+                        .isPresent()
+                || (version.revision() > spanEnd
+                        && !changed.contains(key)
+                        && !KubeObject.of(version).isTerminating());
     }
 
     private record Write(
@@ -205,6 +213,7 @@ final class ChangeScan {
                 && (selection.labels().matches(write.before())
                         || selection.labels().matches(write.after()));
         changes.add(change);
+        changed.add(key);
         return change;
     }
 
@@ -241,6 +250,8 @@ final class ChangeScan {
                 .max(Comparator.comparingLong(Change::revision));
         deletion.isRoutine |=
                 deletion.cause.isPresent() && (deletion.origin().isRoutine || isInEveryNamespace(deletion.key()));
+        // Whoever names a kind wants to hear of its everyday deletions too.
+        deletion.isRoutine &= !deletion.isSelected || selection.kinds().isEmpty();
     }
 
     /// Controllers go on with a deletion for a moment after it has been taken back.

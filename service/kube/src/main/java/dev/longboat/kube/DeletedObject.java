@@ -17,7 +17,7 @@ public record DeletedObject(ObjectKey key, long revision, Instant time, Change.T
     public static List<DeletedObject> list(
             Storage storage, Selection selection, Instant since, Reach reach, Observer observer) {
         Map<ObjectKey, DeletedObject> found = new HashMap<>();
-        for (Change change : ChangeScan.of(storage, reach.after(), storage.revision(), selection, observer)) {
+        for (Change change : ChangeScan.of(storage, reach.after(), Long.MAX_VALUE, selection, observer)) {
             if (change.isSelected && change.isLoss() && !change.time().isBefore(since)) {
                 found.put(
                         change.key(), new DeletedObject(change.key(), change.revision(), change.time(), change.type()));

@@ -158,7 +158,7 @@ final class DeletionLosses {
         if (!outdated.isEmpty()) {
             losses.warnings.add(Reason.OUTDATED.of(ObjectKey.names(outdated), undo + " --deleted-only"));
         }
-        List<Change> changes = ChangeScan.of(storage, deletion.moment(), storage.revision(), Selection.ALL, observer);
+        List<Change> changes = ChangeScan.of(storage, deletion.moment(), Long.MAX_VALUE, Selection.ALL, observer);
         losses.nameOthers(changes.stream().filter(Change::isLoss), Reason.ALSO_DELETED, undo + " --deleted-only");
         losses.nameOthers(
                 changes.stream().filter(it -> it.type() == Change.Type.EDITED && members.contains(it.key())),

@@ -75,7 +75,7 @@ final class Draft {
         if (step == null) {
             return living(key);
         }
-        byte[] value = step.value(source, moment, step.isWhole() ? Optional.empty() : target.currentOf(key));
+        byte[] value = step.value(source, moment, step.expected().isEmpty() ? Optional.empty() : target.currentOf(key));
         return KubeObject.of(step.object().holding(value));
     }
 

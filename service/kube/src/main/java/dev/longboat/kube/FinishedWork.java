@@ -2,7 +2,6 @@ package dev.longboat.kube;
 
 import dev.longboat.kube.Notice.Reason;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -30,7 +29,7 @@ record FinishedWork(Draft draft) {
             if (!fits && (isWork || hasEnded)) {
                 draft.leave(key, Reason.MAY_RERUN.of());
             } else if (hasEnded || key.isIn("jobs", "cronjobs")) {
-                Step done = new Step(step.object(), step.item(), step.expected(), List.of(), Optional.of(last));
+                Step done = step.keeping(last, "status");
                 draft.add(hasEnded ? done.with(Reason.FINISHED.of()) : done);
             }
         }

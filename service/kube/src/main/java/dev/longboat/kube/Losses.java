@@ -24,7 +24,13 @@ final class Losses {
     /// @param edited the version that the last of the edits wrote
     /// @param paths what the edits have changed
     /// @param otherPaths what other edits have changed since the first of them
-    record Edited(Candidate object, Candidate edited, Set<List<String>> paths, Set<List<String>> otherPaths)
+    /// @param interleaved what of that they changed before the last of them
+    record Edited(
+            Candidate object,
+            Candidate edited,
+            Set<List<String>> paths,
+            Set<List<String>> otherPaths,
+            Set<List<String>> interleaved)
             implements Loss {}
 
     /// A revision at which the oldest of the versions can be read.

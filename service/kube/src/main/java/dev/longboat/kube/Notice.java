@@ -61,6 +61,7 @@ public record Notice(Reason reason, List<String> arguments) {
         FIXED("these fields are never reverted: %s"),
         NOT_COMPARABLE("its fields cannot be reverted, because it is encrypted or now stored in another version"),
         UNREAD_LAST("unreadable; if it had finalizers, it comes back terminating"),
+        HAD_NAMESAKE("an earlier object of this name was deleted too; to get that one instead, run: %s"),
         HAD_NEWER("it had a newer version, at revision %s"),
         OUTDATED("these had newer versions: %s. To get them as they last were, run this instead: %s"),
         ALSO_DELETED("also deleted, and still missing: %s. To bring them back, run: %s"),

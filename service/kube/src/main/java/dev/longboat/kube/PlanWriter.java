@@ -4,6 +4,7 @@ import dev.longboat.kube.Notice.Reason;
 import dev.longboat.kube.RestorePlan.Item;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Writes the steps of a plan. Each write depends on the revision of its key in the target, so
 /// nothing is overwritten that was made or edited after the plan (KU5). A new status is no edit:
@@ -48,7 +50,10 @@ final class PlanWriter {
         boolean hasCustomOwners = steps.stream()
                 .flatMap(step -> step.object().ownerKeys().stream())
                 .anyMatch(owner -> owner.definition().isPresent());
+        Set<ObjectKey> planned =
+                steps.stream().filter(Step::isWhole).map(Step::key).collect(Collectors.toSet());
         for (List<Step> batch : WriteOrder.of(steps)) {
+            skipHomeless(batch, planned);
             commit(batch);
             sent.clear();
             restore.observer().written(written(), total);
@@ -56,6 +61,21 @@ final class PlanWriter {
                 restore.observer().pause(DISCOVERY);
             }
         }
+    }
+
+    /// Skips the objects whose namespace or definition has begun to go since the plan was made.
+    private void skipHomeless(List<Step> batch, Set<ObjectKey> planned) {
+        List<Step> whole = batch.stream().filter(Step::isWhole).toList();
+        Set<ObjectKey> gone = whole.stream()
+                .flatMap(step -> step.key().containers().stream())
+                .filter(key -> !planned.contains(key))
+                .collect(Collectors.toCollection(HashSet::new));
+        Map<String, Version> present = restore.target().currentByKey(gone.stream());
+        gone.removeIf(key -> present.containsKey(key.key())
+                && !KubeObject.of(present.get(key.key())).isTerminating());
+        whole.stream()
+                .filter(step -> !Collections.disjoint(gone, step.key().containers()))
+                .forEach(step -> skip(step, Reason.WRITTEN_MEANWHILE));
     }
 
     private void commit(List<Step> batch) {

@@ -17,7 +17,7 @@ public final class RestorePlan {
 
     /// The remarks on a written object after which something still is.
     private static final Set<Reason> PARTIAL =
-            Set.of(Reason.FIXED, Reason.CLAIM_LOST, Reason.VOLUME_DELETED, Reason.EDITED_BEFORE);
+            Set.of(Reason.FIXED, Reason.CLAIM_LOST, Reason.VOLUME_DELETED, Reason.EDITED_BEFORE, Reason.HAD_NAMESAKE);
 
     /// What is done with an object.
     public enum Action {

@@ -84,6 +84,10 @@ final class RestorePlanner {
         draft.add(step);
         if (key.isIn(ObjectKey.VOLUMES) && Volumes.isReclaimed(draft.read(loss.last()))) {
             draft.leave(key, Reason.RECLAIMED.of());
+        } else if (key.isIn(ObjectKey.VOLUMES)
+                && Volumes.isRetained(draft.read(loss.last()))
+                && !loss.object().uid().isEmpty()) {
+            draft.add(step.keeping(loss.last(), "spec", "persistentVolumeReclaimPolicy"));
         } else if (!options.rerunsFinished()) {
             new FinishedWork(draft).check(step, loss.last());
         }
@@ -121,6 +125,7 @@ final class RestorePlanner {
         all.addAll(loss.otherPaths());
         Set<List<String>> foreign = new HashSet<>(loss.otherPaths());
         foreign.removeAll(loss.paths());
+        foreign.addAll(loss.interleaved());
         difference.narrowTo(all);
         if (!options.replaces() && (difference.hasChangedSince(loss.edited(), all) || difference.isAt(foreign))) {
             difference.leave(Reason.EDITED_AFTER.of());

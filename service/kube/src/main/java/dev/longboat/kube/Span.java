@@ -45,7 +45,8 @@ public record Span(Reach start, long until, boolean isBurst, Selection selection
         return Notice.COMMAND + "undo " + revisions() + " --deleted-only";
     }
 
-    private String revisions() {
+    /// Returns the options that name its revisions.
+    public String revisions() {
         return "--after-rev " + start.after() + " --until-rev " + until;
     }
 }

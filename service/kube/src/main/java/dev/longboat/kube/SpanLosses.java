@@ -31,8 +31,7 @@ final class SpanLosses {
     }
 
     static Losses of(Storage storage, Span span, Observer observer) {
-        List<Change> changes =
-                ChangeScan.of(storage, span.start().after(), storage.revision(), span.selection(), observer);
+        List<Change> changes = ChangeScan.of(storage, span.start().after(), span.until(), span.selection(), observer);
         return new SpanLosses(storage, span, changes).find(changes);
     }
 
@@ -65,28 +64,22 @@ final class SpanLosses {
                 && (!span.isBurst() || actors.contains(origin.actor()));
     }
 
+    /// Whether a change is in the span, and it or one of its causes is selected.
     private boolean isMeant(Change change) {
         return isInSpan(change) && change.withCauses().anyMatch(each -> each.isSelected);
     }
 
-    /// Of several objects that had one name, the first that the span has deleted comes back.
     private void decide(ObjectKey key, List<Change> changes) {
         List<Change> meant = changes.stream().filter(this::isMeant).toList();
-        Optional<Change> deletion = meant.stream().filter(Change::isDeletion).findFirst();
-        long backSince = 0;
-        while (deletion.isPresent() && deletion.get().comeback.isPresent()) {
-            long back = deletion.get().comeback.get().revision();
-            deletion = changes.stream()
-                    .filter(it -> it.isDeletion() && it.revision() > back)
-                    .findFirst();
-            backSince = back;
-        }
-        long since = backSince;
+        Optional<Change> last = lastDeletion(meant);
+        Optional<Change> deletion = last.flatMap(it -> lasting(it, changes));
+        // An object that has come back is as it last was, so its earlier edits stay.
+        long since = last.flatMap(it -> it.comeback).map(Change::revision).orElse(0L);
         List<Change> edits = meant.stream()
                 .filter(it -> it.type() == Change.Type.EDITED && it.revision() > since)
                 .toList();
         if (deletion.isPresent() && isMeant(deletion.get())) {
-            deleted(deletion.get(), edits);
+            deleted(deletion.get(), edits, namesake(deletion.get(), meant));
         } else if (deletion.isPresent()) {
             losses.leave(key, Reason.DELETED_AFTER.of(key.command("restore")));
         } else if (changes.stream()
@@ -97,7 +90,33 @@ final class SpanLosses {
         }
     }
 
-    private void deleted(Change deletion, List<Change> allEdits) {
+    /// Of several objects that had one name, the last is meant, unless a restore has replaced it.
+    private static Optional<Change> lastDeletion(List<Change> changes) {
+        return changes.reversed().stream()
+                .filter(Change::isDeletion)
+                .filter(deletion -> changes.stream()
+                        .noneMatch(it -> it.type() == Change.Type.RESTORED && it.revision() == deletion.revision()))
+                .findFirst();
+    }
+
+    /// Returns a deletion or, if its object has come back, the next one that was not taken back.
+    private static Optional<Change> lasting(Change deletion, List<Change> changes) {
+        return deletion.comeback.isEmpty()
+                ? Optional.of(deletion)
+                : changes.stream()
+                        .filter(it -> it.isLoss()
+                                && it.revision() > deletion.comeback.get().revision())
+                        .findFirst();
+    }
+
+    private static Optional<Notice> namesake(Change deletion, List<Change> changes) {
+        return changes.stream()
+                .filter(it -> it.isLoss() && it.revision() < deletion.revision())
+                .findFirst()
+                .map(it -> Reason.HAD_NAMESAKE.of(it.key().command("undo") + " --replace --burst " + it.revision()));
+    }
+
+    private void deleted(Change deletion, List<Change> allEdits, Optional<Notice> namesake) {
         ObjectKey key = deletion.key();
         if (deletion.before.isEmpty()) {
             losses.leave(key, Reason.DELETED_BEFORE.of(key.command("restore")));
@@ -106,22 +125,24 @@ final class SpanLosses {
         Candidate intact = deletion.before.get();
         Candidate last = deletion.after.orElse(intact);
         List<Change> edits = allEdits.stream()
-                .filter(edit -> edit.revision() < deletion.revision())
+                .filter(edit -> edit.revision() > intact.createRevision() && edit.revision() < deletion.revision())
                 .toList();
         if (!intact.uid().isEmpty()) {
             Optional<Notice> remark = edits.stream()
                     .findFirst()
                     .map(first -> Reason.EDITED_BEFORE.of(key.command("undo") + " --after-rev " + (first.revision() - 1)
                             + " --until-rev " + edits.getLast().revision()));
-            losses.wanted.add(new Losses.Deleted(intact, last, remark));
+            losses.wanted.add(new Losses.Deleted(intact, last, namesake.or(() -> remark)));
         } else if (key.isPlainData()) {
             losses.wanted.add(new Losses.Deleted(
-                    beforeUninstall(deletion, intact).orElse(intact), last, Optional.of(Reason.UNREAD_LAST.of())));
+                    beforeUninstall(deletion, intact).orElse(intact),
+                    last,
+                    namesake.or(() -> Optional.of(Reason.UNREAD_LAST.of()))));
         } else if (key.isContainer() && edits.isEmpty()) {
             losses.leave(key, Reason.NEEDS_MOMENT.of(key));
         } else { // Any of the unreadable writes may have been the start of its deletion.
             losses.wanted.add(new Losses.Deleted(
-                    edits.stream().findFirst().flatMap(edit -> edit.before).orElse(intact), last, Optional.empty()));
+                    edits.stream().findFirst().flatMap(edit -> edit.before).orElse(intact), last, namesake));
         }
     }
 
@@ -159,7 +180,10 @@ final class SpanLosses {
                     before.get(),
                     edits.getLast().after.orElseThrow(),
                     paths(edits.stream()),
-                    paths(since.stream().filter(change -> !isMeant(change)))));
+                    paths(since.stream().filter(change -> !isMeant(change))),
+                    paths(since.stream()
+                            .filter(change -> !isMeant(change)
+                                    && change.revision() < edits.getLast().revision()))));
         }
     }
 

@@ -12,9 +12,14 @@ import tools.jackson.databind.JsonNode;
 /// @param object the old version
 /// @param expected the [StoredObject#digest] of what it overwrites; empty if the key must not exist
 /// @param paths what is taken from the old version; none if it is written as a whole
-/// @param status the later version whose status a whole object gets
-record Step(
-        Candidate object, Item item, Optional<String> expected, List<List<String>> paths, Optional<Candidate> status) {
+/// @param kept what a whole object gets from a later version
+record Step(Candidate object, Item item, Optional<String> expected, List<List<String>> paths, Optional<Kept> kept) {
+    record Kept(Candidate version, List<String> path) {}
+
+    Step keeping(Candidate later, String... path) {
+        return new Step(object, item, expected, paths, Optional.of(new Kept(later, List.of(path))));
+    }
+
     ObjectKey key() {
         return object.key();
     }
@@ -29,7 +34,7 @@ record Step(
 
     Step with(Notice remark) {
         return new Step(
-                object, new Item(key(), item.action(), item.fields(), Optional.of(remark)), expected, paths, status);
+                object, new Item(key(), item.action(), item.fields(), Optional.of(remark)), expected, paths, kept);
     }
 
     /// Returns the bytes to write over what the target has now.
@@ -38,10 +43,28 @@ record Step(
         if (!isWhole() && now.isPresent()) {
             return reverted(old, now.get());
         }
-        return status.map(last -> StoredObject.of(old)
-                        .with(StoredObject.of(last.version(source, moment)), List.of(List.of("status")))
+        byte[] whole = kept.map(it -> StoredObject.of(old)
+                        .with(StoredObject.of(it.version().version(source, moment)), List.of(it.path()))
                         .encode())
                 .orElseGet(old::value);
+        return now.filter(_ -> cancelsDeletion())
+                .map(present -> withEdits(object.holding(whole), present))
+                .orElse(whole);
+    }
+
+    /// A cancelled deletion keeps what was edited meanwhile, except for the deletion's own marks.
+    private static byte[] withEdits(Version old, Version now) {
+        JsonNode metadata = KubeObject.of(now).tree().path(StoredObject.METADATA);
+        StoredObject intact = StoredObject.of(old);
+        StoredObject present = StoredObject.of(now);
+        List<List<String>> edited = intact.differences(present);
+        edited.remove(List.of("spec", "finalizers"));
+        if (edited.isEmpty() || !metadata.hasNonNull("deletionTimestamp") || !intact.fits(present)) {
+            return old.value();
+        }
+        return intact.with(present, edited)
+                .with(present, List.of(List.of(StoredObject.METADATA, "generation")))
+                .encode();
     }
 
     /// The fields go back to their managers, and the counters rise by which controllers see edits.

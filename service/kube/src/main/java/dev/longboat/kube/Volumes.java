@@ -103,10 +103,9 @@ record Volumes(Draft draft) {
     }
 
     private void checkVolume(Step step) {
-        KubeObject volume = draft.read(step.object());
+        KubeObject volume = draft.afterwards(step.key());
         neededClaim(volume)
-                .filter(claim -> !step.cancelsDeletion()
-                        && !draft.uidAfterwards(claim).equals(Optional.of(volume.text("/spec/claimRef/uid"))))
+                .filter(claim -> !draft.uidAfterwards(claim).equals(Optional.of(volume.text("/spec/claimRef/uid"))))
                 .ifPresent(claim -> draft.leave(step.key(), Reason.NEEDS.of(claim)));
     }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A restore stops no list, runs no finished work again, and endangers no volume.
 final class HarmlessRestoreTest {
@@ -167,5 +168,21 @@ final class HarmlessRestoreTest {
         cluster.patch("persistentvolumes/spare", "spec: {persistentVolumeReclaimPolicy: 'Retain'}");
         assertThat(cluster.run(cluster.restoreToMark())).containsExactly(CLAIM);
         assertThat(cluster.uid(CLAIM)).isEqualTo(cluster.text(VOLUME, "/spec/claimRef/uid"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void volumeThatWasRetainedWhileTerminating_staysRetained(boolean isGone) {
+        bind(VOLUME, "Delete");
+        cluster.mark();
+        cluster.patch(VOLUME, TERMINATING);
+        cluster.patch(VOLUME, "spec: {persistentVolumeReclaimPolicy: 'Retain'}");
+        if (isGone) {
+            cluster.delete(CLAIM, VOLUME);
+        }
+
+        assertThat(cluster.run(cluster.undo())).contains(VOLUME);
+        assertThat(cluster.text(VOLUME, "/spec/persistentVolumeReclaimPolicy")).isEqualTo("Retain");
+        assertThat(cluster.text(VOLUME, "/metadata/deletionTimestamp")).isEmpty();
     }
 }

@@ -181,7 +181,7 @@ final class RestoreTest {
     void cancelledDeletion_keepsEditsSinceTheMoment_andNamesWhatCannotBeRead() {
         long then = storage.revision();
         put(WEB, "web", "", "'replicas': 7");
-        put(WEB, "web", TERMINATING, "");
+        put(WEB, "web", TERMINATING, "'replicas': 7");
         storage.put(SECRET, "k8s:enc:aesgcm:v1:one:y".getBytes(UTF_8));
 
         assertThat(plan(SHOP, then).items()).contains(Item.left(key(SECRET), Reason.MAYBE_TERMINATING.of()));

@@ -351,4 +351,63 @@ final class UndoTest {
             assertThat(sample.undo().items()).as("seed %d", seed).isEmpty();
         }
     }
+
+    @Test
+    void cancelledDeletion_keepsWhatWasEditedMeanwhile() {
+        cluster.patch(MAP, TERMINATING);
+        cluster.patch(MAP, "data: {a: '2'}");
+
+        assertThat(cluster.run(cluster.undo())).containsExactly(MAP);
+        assertThat(cluster.text(MAP, "/data/a")).isEqualTo("2");
+    }
+
+    @Test
+    void ofTwoObjectsWithOneName_theLastComesBack_andTheFirstIsNamed() {
+        cluster.delete(SECRET);
+        Burst first = cluster.bursts().getFirst();
+        cluster.make(SECRET, "data: {password: 'rotated'}");
+        cluster.delete(SECRET);
+
+        assertThat(remark(cluster.undo(), SECRET)).isEqualTo(Reason.HAD_NAMESAKE);
+        cluster.run(cluster.undo());
+        assertThat(cluster.text(SECRET, "/data/password")).isEqualTo("rotated");
+        cluster.options = SampleCluster.REPLACE;
+        cluster.run(cluster.undo(first));
+        assertThat(cluster.text(SECRET, "/data/password")).isEqualTo("old");
+    }
+
+    @Test
+    void editOfANeighbourInTheSameList_stopsTheRevert() {
+        cluster.patchAs("kubectl", WEB, "spec: {list: [1]}");
+        cluster.patchAs("helm", WEB, "spec: {list: [1, 'env']}");
+        cluster.patchAs("kubectl", WEB, "spec: {list: [2, 'env']}");
+
+        assertThat(remark(cluster.undo(cluster.bursts().getFirst()), WEB)).isEqualTo(Reason.EDITED_AFTER);
+    }
+
+    @Test
+    void everydayDeletion_isTakenBackIfItsKindIsNamed() {
+        cluster.delete(SET);
+
+        assertThat(cluster.run(undo("shop", "rs", "", ""))).containsExactly(SET);
+    }
+
+    @Test
+    void namespaceThatGoesAfterThePlan_getsNoObject() {
+        cluster.delete(MAP);
+        RestorePlan plan = cluster.undo();
+        cluster.patch(SHOP, TERMINATING);
+
+        assertThat(cluster.run(plan)).isEmpty();
+    }
+
+    @Test
+    void scanAfterTheSpan_keepsOnlyWhatBearsOnIt() {
+        List.of(MAP, WEB).forEach(key -> cluster.patch(key, "data: {a: '2'}"));
+        cluster.patch(MAP, "data: {a: '3'}");
+
+        assertThat(ChangeScan.of(cluster.storage, cluster.mark, cluster.mark + 1, Selection.ALL, _ -> {}))
+                .map(it -> it.key().key())
+                .containsExactly(MAP, MAP);
+    }
 }

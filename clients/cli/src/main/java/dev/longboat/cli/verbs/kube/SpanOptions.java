@@ -87,7 +87,11 @@ final class SpanOptions {
                     .<RuntimeException>map(KubeException::new)
                     .orElseGet(() -> new UsageException("the span ends before it begins"));
         }
-        return new Span(start, end, false, selection, !isDeletedOnly);
+        Span span = new Span(start, end, false, selection, !isDeletedOnly);
+        if (since != null) {
+            call.say("to repeat the command for this very span, give %s in place of its times", span.revisions());
+        }
+        return span;
     }
 
     private static Instant time(Call call, String option, String text) {

@@ -138,6 +138,7 @@ export default {
       FIXED: 'These fields are never reverted: %s',
       NOT_COMPARABLE: 'Its fields cannot be reverted, because it is encrypted or now stored in another version.',
       UNREAD_LAST: 'Unreadable; if it had finalizers, it comes back terminating.',
+      HAD_NAMESAKE: 'An earlier object of this name was deleted too; to get that one instead, run: %s',
       HAD_NEWER: 'It had a newer version, at revision %s.',
       OUTDATED: 'These had newer versions: %s. To get them as they last were, run this instead: %s',
       ALSO_DELETED: 'Also deleted, and still missing: %s. To bring them back, run: %s',
