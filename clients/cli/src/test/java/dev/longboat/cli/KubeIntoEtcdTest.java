@@ -74,6 +74,9 @@ final class KubeIntoEtcdTest {
     void otherCluster_orACopyThatLags_isRefused() {
         follower.close();
         etcd.store().put(SYSTEM, object("theirs"));
+        assertThat(kube(0, "changes --after-rev " + copy.store().revision()))
+                .contains("check that import --follow runs")
+                .doesNotContain("no object");
         assertThat(kube(4, "undo --since 1h --yes --into " + url)).contains("UID theirs there, and ours here");
         etcd.store().put(SYSTEM, object("ours"));
         assertThat(kube(5, "undo --since 1h --yes --into " + url)).contains("lags behind etcd by 2 revisions");

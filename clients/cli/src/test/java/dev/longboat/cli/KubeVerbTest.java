@@ -135,6 +135,7 @@ final class KubeVerbTest {
         assertThat(kube(2, "undo --after-rev 3 --namespace= --yes")).contains("empty");
         assertThat(kube(2, "undo cm/ --after-rev 3 --yes")).contains("missing: NAME");
         assertThat(kube(2, "undo --after-rev 3 -l a=(b --yes")).contains("not a selector");
+        assertThat(kube(3, "undo --after-rev 3 -n shpo --yes")).contains("namespace shpo was not found");
         assertThat(kube(3, "undo --burst 4-99 --yes")).contains("no burst");
         assertThat(kube(4, "undo --after-rev 99 --yes")).contains("future");
         assertThat(kube(0, "changes --etcd-prefix /other")).contains("no key below /other/");

@@ -33,8 +33,11 @@ public record Burst(long first, long last, List<Change> changes) {
             if (group == null
                     || (change.cause.isEmpty()
                             && change.time().isAfter(group.getLast().time().plus(PAUSE)))) {
-                group = new ArrayList<>();
-                groups.add(group);
+                // A revision begins at most one burst, so that its number names that.
+                if (groups.isEmpty() || groups.getLast().getFirst().revision() != change.revision()) {
+                    groups.add(new ArrayList<>());
+                }
+                group = groups.getLast();
                 byActor.put(change.actor(), group);
             }
             group.add(change);

@@ -2,6 +2,7 @@ package dev.longboat.kube;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -121,6 +122,6 @@ public final class Change {
         }
         return manager().isEmpty()
                 ? type + " " + ((type == Type.EDITED && fields().isEmpty()) ? key.folder() : detail.paths())
-                : "write by " + manager();
+                : "write by " + manager().toLowerCase(Locale.ROOT);
     }
 }

@@ -3,7 +3,6 @@ package dev.longboat.kube;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.longboat.kube.Notice.Reason;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
@@ -40,13 +39,21 @@ public final class CopyState {
                 : storage.hasKeyWithoutLease("masterleases/");
     }
 
-    /// Says when history ends, if this is a live copy that has heard nothing for a minute.
-    /// Kubernetes writes every few seconds.
+    /// Says when history ends, if this is a live copy that has missed Kubernetes' heartbeats.
     public static Optional<Notice> staleness(Storage storage, Instant now) {
+        return endBefore(storage, now.minusSeconds(15));
+    }
+
+    /// Says when history ends, if this is a live copy. What etcd has had since is unknown.
+    public static Optional<Notice> end(Storage storage) {
+        return endBefore(storage, Instant.MAX);
+    }
+
+    private static Optional<Notice> endBefore(Storage storage, Instant time) {
         return readableCheckpoint(storage)
                 .filter(it -> !says(it, FINISHED))
                 .map(it -> Instant.ofEpochSecond(it.stampMs() / 1000))
-                .filter(last -> last.isBefore(now.minus(Duration.ofMinutes(1))))
+                .filter(last -> last.isBefore(time))
                 .map(last -> Reason.HISTORY_ENDS.of(last));
     }
 

@@ -62,6 +62,8 @@ public record Notice(Reason reason, List<String> arguments) {
         NOT_COMPARABLE("its fields cannot be reverted, because it is encrypted or now stored in another version"),
         UNREAD_LAST("unreadable; if it had finalizers, it comes back terminating"),
         HAD_NAMESAKE("an earlier object of this name was deleted too; to get that one instead, run: %s"),
+        SHORT_LIVED("it did not exist before the span"),
+        HELM_RECORD("it is a record of Helm; helm rollback takes an upgrade back"),
         HAD_NEWER("it had a newer version, at revision %s"),
         OUTDATED("these had newer versions: %s. To get them as they last were, run this instead: %s"),
         ALSO_DELETED("also deleted, and still missing: %s. To bring them back, run: %s"),

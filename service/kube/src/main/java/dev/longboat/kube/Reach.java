@@ -3,6 +3,8 @@ package dev.longboat.kube;
 import dev.longboat.kube.Notice.Reason;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.LongPredicate;
 
 /// How far back a question about the past can be answered. Immutable.
@@ -30,6 +32,22 @@ public record Reach(long after, Optional<Notice> limit) {
                 now.getEpochSecond(),
                 each -> storage.revisionAt(Instant.ofEpochSecond(each)).orElse(0) >= oldest);
         return new Reach(oldest, Optional.of(Reason.HISTORY_BEGINS.of(Instant.ofEpochSecond(second), oldest)));
+    }
+
+    /// Returns the last revision before a time, or 0 if it is forgotten. The store's index has only
+    /// seconds, so the writes of that second are read.
+    public static long revisionBefore(Storage storage, Instant time) {
+        long start = storage.revisionAt(time).orElse(0);
+        TreeSet<Long> earlier = new TreeSet<>(Set.of(start));
+        long end = storage.revisionAt(time.plusSeconds(1)).orElse(0);
+        if (start > 0 && end > start) {
+            storage.forEachWrite("", "~", start, end, (_, version) -> {
+                if (version.stampMs() < time.toEpochMilli()) {
+                    earlier.add(version.revision());
+                }
+            });
+        }
+        return earlier.last();
     }
 
     /// Returns the first number from which on a test holds, or `high` if there is none before it.

@@ -1,5 +1,6 @@
 package dev.longboat.kube;
 
+import dev.longboat.kube.Notice.Reason;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -27,6 +28,15 @@ public record Selection(String namespace, List<Kind> kinds, String name, LabelSe
                         .noneMatch(kind -> kind.isNamespaced() || kind.folder().equals(ObjectKey.NAMESPACES));
         String meant = namespace.isEmpty() && !name.isEmpty() ? "default" : namespace;
         return new Selection(ignoresNamespace ? "" : meant, named, name, selector);
+    }
+
+    /// Fails if it names a namespace of which history knows nothing.
+    public void requireNamespace(Storage storage) {
+        ObjectKey key = new ObjectKey(ObjectKey.NAMESPACES, "", namespace);
+        if (!namespace.isEmpty()
+                && storage.historyPage(key.key(), Long.MAX_VALUE, 1).isEmpty()) {
+            throw new KubeException(Reason.NOT_FOUND.of(key));
+        }
     }
 
     boolean has(ObjectKey key) {

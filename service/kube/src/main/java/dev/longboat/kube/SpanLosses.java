@@ -132,7 +132,12 @@ final class SpanLosses {
                     .findFirst()
                     .map(first -> Reason.EDITED_BEFORE.of(key.command("undo") + " --after-rev " + (first.revision() - 1)
                             + " --until-rev " + edits.getLast().revision()));
-            losses.wanted.add(new Losses.Deleted(intact, last, namesake.or(() -> remark)));
+            losses.wanted.add(new Losses.Deleted(
+                    intact,
+                    last,
+                    namesake.or(() -> remark)
+                            .or(() -> Optional.of(Reason.SHORT_LIVED.of())
+                                    .filter(_ -> intact.createRevision() > losses.moment))));
         } else if (key.isPlainData()) {
             losses.wanted.add(new Losses.Deleted(
                     beforeUninstall(deletion, intact).orElse(intact),
@@ -173,7 +178,11 @@ final class SpanLosses {
         if (before.isEmpty()) {
             losses.leave(key, Reason.EDIT_FORGOTTEN.of());
         } else if (key.isIn(ObjectKey.SECRETS) && span.selection().name().isEmpty()) {
-            losses.leave(key, Reason.SECRET_EDIT.of(span.command() + " " + key.arguments()));
+            losses.leave(
+                    key,
+                    HELM_RECORD.matcher(key.name()).matches()
+                            ? Reason.HELM_RECORD.of()
+                            : Reason.SECRET_EDIT.of(span.command() + " " + key.arguments()));
         } else {
 
             losses.wanted.add(new Losses.Edited(

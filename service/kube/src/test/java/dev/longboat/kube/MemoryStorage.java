@@ -113,7 +113,7 @@ final class MemoryStorage implements Storage, Target {
         long revision = Math.max(
                 1,
                 versions.stream()
-                        .filter(it -> it.stampMs() < time.toEpochMilli())
+                        .filter(it -> it.stampMs() < time.getEpochSecond() * 1000)
                         .count());
         return revision < oldest ? OptionalLong.empty() : OptionalLong.of(revision);
     }

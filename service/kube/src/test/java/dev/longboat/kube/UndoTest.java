@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.kube.Notice.Reason;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -136,6 +137,7 @@ final class UndoTest {
                         "lbclient kube undo --after-rev " + cluster.mark + " --deleted-only"));
         assertThat(plan.warnings())
                 .contains(Reason.GRANTS.of("clusterrolebinding admins", "ClusterRole admin", "User ada"));
+        assertThat(remark(plan, "configmaps/shop/late")).isEqualTo(Reason.SHORT_LIVED);
         assertThat(remark(plan, "configmaps/shop/new")).isEqualTo(Reason.MADE);
         assertThat(cluster.run(plan)).containsExactlyInAnyOrder(SECRET, "configmaps/shop/late", BINDING);
         assertThat(cluster.text(SECRET, "/data/password")).isEqualTo("rotated");
@@ -409,5 +411,26 @@ final class UndoTest {
         assertThat(ChangeScan.of(cluster.storage, cluster.mark, cluster.mark + 1, Selection.ALL, _ -> {}))
                 .map(it -> it.key().key())
                 .containsExactly(MAP, MAP);
+    }
+
+    @Test
+    void timeWithAFraction_dividesTheWritesOfItsSecond() {
+        cluster.patch(MAP, "data: {a: '2'}");
+        cluster.storage.pass(Duration.ofMillis(600));
+        cluster.patch(MAP, "data: {a: '3'}");
+
+        assertThat(Reach.revisionBefore(cluster.storage, Instant.parse("1970-01-01T00:20:00.5Z")))
+                .isEqualTo(cluster.mark + 1);
+    }
+
+    @Test
+    void changesOfOneRevision_beginOneBurst() {
+        Version written = cluster.storage.get(MAP, 0).orElseThrow();
+        List<Change> changes = List.of(
+                new Change(SampleCluster.key(MAP), Change.Type.EDITED, written),
+                new Change(SampleCluster.key(WEB), Change.Type.RESTORED, written));
+        changes.forEach(change -> change.isSelected = true);
+
+        assertThat(Burst.of(changes)).map(Burst::changes).containsExactly(changes);
     }
 }

@@ -17,7 +17,9 @@ import dev.longboat.kube.Storage;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Prints what has happened in a cluster. Confined to the main thread.
 record ChangePages(Call call, Storage storage, KubeProgress progress) {
@@ -109,14 +111,16 @@ record ChangePages(Call call, Storage storage, KubeProgress progress) {
     /// Says that nothing has happened only if that is known.
     private void close(Reach reach, boolean isEmpty, Phrase nothing) throws IOException {
         call.stdout().flush();
-        if (reach.limit().isPresent()) {
-            call.here().say(ObjectPages.phrase(reach.limit().get()));
-        } else if (isEmpty && !storage.hasKeys()) {
+        List<Notice> limits = Stream.of(
+                        reach.limit(), isEmpty ? CopyState.end(storage) : CopyState.staleness(storage, Instant.now()))
+                .flatMap(Optional::stream)
+                .toList();
+        if (isEmpty && !storage.hasKeys()) {
             call.say("there is no key below %s; check the server and --etcd-prefix", storage.prefix());
-        } else if (isEmpty) {
+        } else if (isEmpty && limits.isEmpty()) {
             call.here().say(nothing);
         }
-        CopyState.staleness(storage, Instant.now()).map(ObjectPages::phrase).ifPresent(call.here()::say);
+        limits.stream().map(ObjectPages::phrase).forEach(call.here()::say);
     }
 
     /// Joins the names of fields. A table has only the first few.

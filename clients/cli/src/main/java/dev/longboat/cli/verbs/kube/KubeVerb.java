@@ -232,6 +232,7 @@ public final class KubeVerb implements Verb {
         check.run();
         if (action == Action.undo) {
             Span changes = span.span(call, source, selection(source));
+            changes.selection().requireNamespace(source);
             return dialog.run(() -> restore.plan(changes, Instant.now()), check, Optional.empty());
         }
         ObjectKey root = object(source);
@@ -254,6 +255,7 @@ public final class KubeVerb implements Verb {
                 throw new KubeException(Reason.LIVE_COPY.of());
             }
             call.say("warning: %s", ObjectPages.phrase(Reason.LIVE_COPY.of()));
+            CopyState.end(storage).map(ObjectPages::phrase).ifPresent(call.here()::say);
         }
     }
 

@@ -27,7 +27,7 @@ final class SpanOptions {
     @Option(names = "--after-rev", paramLabel = "N", description = "Only the changes after this revision.")
     private @Nullable Long after;
 
-    @Option(names = "--until", paramLabel = "TIME", description = "undo: the last second of the span; default now.")
+    @Option(names = "--until", paramLabel = "TIME", description = "undo: when the span ends; default now.")
     private @Nullable String until;
 
     @Option(names = "--until-rev", paramLabel = "N", description = "undo: the last revision of the span.")
@@ -67,7 +67,8 @@ final class SpanOptions {
         } else if (since(call).isAfter(Instant.now())) {
             throw new UsageException("--since is in the future: %s", since(call));
         }
-        return Reach.since(storage, since(call), Instant.now());
+        return Reach.toRevision(
+                storage, revision(call, storage, "--since", since == null ? "1h" : since), Instant.now());
     }
 
     Span span(Call call, Storage storage, Selection selection) {
@@ -77,8 +78,7 @@ final class SpanOptions {
         Reach start = start(call, storage);
         long end = untilRevision != null ? untilRevision : storage.revision();
         if (until != null) {
-            end = storage.revisionAt(time(call, "--until", until).plusSeconds(1))
-                    .orElse(0);
+            end = revision(call, storage, "--until", until);
         }
         if (end > storage.revision()) {
             throw new KubeException(Reason.FUTURE.of(end));
@@ -92,6 +92,14 @@ final class SpanOptions {
             call.say("to repeat the command for this very span, give %s in place of its times", span.revisions());
         }
         return span;
+    }
+
+    /// A time counts to the millisecond if it is written so, and otherwise to the second.
+    private static long revision(Call call, Storage storage, String option, String text) {
+        Instant time = time(call, option, text);
+        return text.contains(".")
+                ? Reach.revisionBefore(storage, time)
+                : storage.revisionAt(time).orElse(0);
     }
 
     private static Instant time(Call call, String option, String text) {

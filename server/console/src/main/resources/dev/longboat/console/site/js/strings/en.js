@@ -139,6 +139,8 @@ export default {
       NOT_COMPARABLE: 'Its fields cannot be reverted, because it is encrypted or now stored in another version.',
       UNREAD_LAST: 'Unreadable; if it had finalizers, it comes back terminating.',
       HAD_NAMESAKE: 'An earlier object of this name was deleted too; to get that one instead, run: %s',
+      SHORT_LIVED: 'It did not exist before the span',
+      HELM_RECORD: 'It is a record of Helm; helm rollback takes an upgrade back',
       HAD_NEWER: 'It had a newer version, at revision %s.',
       OUTDATED: 'These had newer versions: %s. To get them as they last were, run this instead: %s',
       ALSO_DELETED: 'Also deleted, and still missing: %s. To bring them back, run: %s',

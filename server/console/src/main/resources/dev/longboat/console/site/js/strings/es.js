@@ -143,6 +143,8 @@ export default {
       NOT_COMPARABLE: 'Sus campos no se pueden revertir, porque está cifrado o ahora se guarda en otra versión.',
       UNREAD_LAST: 'Ilegible; si tenía finalizadores, vuelve en estado de terminación.',
       HAD_NAMESAKE: 'También se borró un objeto anterior con este nombre; para obtener ese en su lugar, ejecute: %s',
+      SHORT_LIVED: 'No existía antes del intervalo',
+      HELM_RECORD: 'Es un registro de Helm; helm rollback deshace una actualización',
       HAD_NEWER: 'Tenía una versión más reciente, en la revisión %s.',
       OUTDATED: 'Estos tenían versiones más recientes: %s. Para obtener su último estado, ejecute en su lugar: %s',
       ALSO_DELETED: 'También se borraron y siguen faltando: %s. Para recuperarlos, ejecute: %s',

@@ -143,6 +143,8 @@ export default {
       NOT_COMPARABLE: 'Os seus campos não podem ser revertidos, porque está cifrado ou agora é guardado em outra versão.',
       UNREAD_LAST: 'Ilegível; se tinha finalizadores, volta em encerramento.',
       HAD_NAMESAKE: 'Um objeto anterior com este nome também foi apagado; para obter esse em vez deste, execute: %s',
+      SHORT_LIVED: 'Não existia antes do intervalo',
+      HELM_RECORD: 'É um registro do Helm; helm rollback desfaz uma atualização',
       HAD_NEWER: 'Tinha uma versão mais recente, na revisão %s.',
       OUTDATED: 'Estes tinham versões mais recentes: %s. Para obter o seu último estado, execute em vez disso: %s',
       ALSO_DELETED: 'Também foram apagados e ainda faltam: %s. Para recuperá-los, execute: %s',
