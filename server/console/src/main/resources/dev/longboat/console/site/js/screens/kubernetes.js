@@ -16,6 +16,13 @@ import { Diff } from '../parts/value.js';
 
 const spans = [['15m', '15 min'], ['1h', '1 h'], ['6h', '6 h'], ['24h', '24 h']];
 
+/**
+ * The options with which a question is asked again and again.
+ * @param {number} seconds
+ * @returns {{}}
+ */
+const every = (seconds) => ({ every: seconds * 1000 });
+
 /** The sign and the colour of each type of change. */
 const marks = {
   made: ['+', 'created'],
@@ -31,7 +38,7 @@ const marks = {
  * @param {{ address: Record<string, string | undefined> }} props
  */
 export function Kubernetes({ address: { since = '1h', namespace, etcd_prefix: prefix, limit, dialog, burst } }) {
-  const answer = useAnswer('/kube/changes', { since, namespace, etcd_prefix: prefix, limit }, { every: 10_000 });
+  const answer = useAnswer('/kube/changes', { since, namespace, etcd_prefix: prefix, limit }, every(10));
   const options = [...(namespace ? ['-n', namespace] : []), ...(prefix ? ['--etcd-prefix', prefix] : [])];
   return html`
     <div class="title"><h1>${text.screens.kubernetes}</h1><span class="quiet">${text.kube.hint}</span></div>
@@ -48,7 +55,7 @@ export function Kubernetes({ address: { since = '1h', namespace, etcd_prefix: pr
 
 /** A line for the overview, if the store has a Kubernetes. */
 export function KubernetesNews() {
-  const { data, error } = useAnswer('/kube/changes', { limit: 0 }, { every: 30_000 });
+  const { data, error } = useAnswer('/kube/changes', { limit: 0 }, every(30));
   return (data?.kubernetes || error?.status === 400) && html`
     <div class=${classes('tools', data?.missing > 0 && 'notice')}>
       <a class="button" href=${linkTo('kubernetes')}>${text.screens.kubernetes}</a>
