@@ -209,6 +209,7 @@ final class Matrix {
             uses.add(new Use("get/1", key + "", rule, store -> store.get(key.only())));
             uses.add(new Use(
                     "get/2", key + " as it was", rule, store -> store.get(key.only(), View.at(store.revision()))));
+            uses.add(new Use("origin/1", key + "", rule, store -> store.origin(key.only())));
             uses.add(new Use("tryGet/2", key + "", rule, store -> store.tryGet(key.only(), View.NEWEST)));
             uses.add(new Use("tryGet/3", key + "", rule, store -> store.tryGet(key.only(), View.NEWEST, ANY_AGE)));
         }
@@ -367,6 +368,9 @@ final class Matrix {
         uses.add(new Use("revision/0", "", somewhere(Right.READ), GuardedStore::revision));
         uses.add(new Use("oldestRevision/0", "", somewhere(Right.READ), GuardedStore::oldestRevision));
         uses.add(new Use("revisionAt/1", "", somewhere(Right.READ), store -> store.revisionAt(Instant.MAX)));
+        uses.add(new Use("now/0", "", _ -> true, GuardedStore::now));
+        uses.add(new Use("clockAhead/0", "", somewhere(Right.READ), GuardedStore::clockAhead));
+        uses.add(new Use("correctClock/0", "", onAll(Right.ADMIN), GuardedStore::correctClock));
         uses.add(new Use("id/0", "", somewhere(Right.READ), GuardedStore::id));
         uses.add(new Use("upload/1", "", somewhere(Right.WRITE), store -> store.upload(CALLER)));
         uses.add(new Use("statistics/0", "", onAll(Right.READ), GuardedStore::statistics));

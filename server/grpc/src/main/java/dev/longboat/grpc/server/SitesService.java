@@ -122,6 +122,7 @@ public final class SitesService implements BindableService {
     }
 
     private static KeyDescription description(GuardedStore store, DescribeKeyRequest request) {
+        store.requireAnyRight();
         KeyOrigin origin = store.origin(Keys.of(request.getKey()));
         KeyDescription.Builder answer = KeyDescription.newBuilder().setShared(origin.isShared());
         origin.leasedElsewhere()
