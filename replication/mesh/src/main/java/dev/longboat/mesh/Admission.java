@@ -8,26 +8,52 @@ import dev.longboat.api.Update;
 import dev.longboat.engine.SiteStore;
 import dev.longboat.engine.UpdateScan;
 import dev.longboat.rows.UpdateTags;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Decides which updates of another site are merged, and notes those that are refused (ME6). The
 /// watermark passes them all the same, so they block no later ones. Confined to the thread `mesh`.
 record Admission(SiteStore site, PeerState sender) {
+    private static final System.Logger LOGGER = System.getLogger("dev.longboat.mesh");
     private static final int KEY_CHARS_SHOWN = 60;
+
+    /// How many refusals of one link are logged, so that no site can fill the log.
+    private static final int LOGGED_MAX = 1000;
 
     /// How many updates of a key are searched for one that is sent again.
     private static final int SEARCHED_MAX = 10_000;
 
-    boolean admits(Update update) {
-        Optional<SiteGrants> grants = sender.agreement().ours().grants();
-        if (grants.isEmpty()) {
-            return true;
+    /// Returns the parts that may be merged. A refused removal takes its settlements with it.
+    List<UpdatePart> admitted(List<UpdatePart> parts) {
+        if (sender.agreement().ours().grants().isEmpty()) {
+            return parts;
         }
+        record Change(Key key, long revision) {}
+        Function<UpdatePart, Change> change = part -> new Change(part.update().key(), part.revision());
+        Map<Boolean, List<UpdatePart>> byVerdict =
+                parts.stream().collect(Collectors.partitioningBy(it -> admits(it.update())));
+        Set<Change> refused = byVerdict.getOrDefault(false, List.of()).stream()
+                .filter(it -> !UpdateTags.isNote(it.update()))
+                .map(change)
+                .collect(Collectors.toSet());
+        return byVerdict.getOrDefault(true, List.of()).stream()
+                .filter(it -> !UpdateTags.isSettlement(it.update()) || !refused.contains(change.apply(it)))
+                .toList();
+    }
+
+    private boolean admits(Update update) {
+        SiteGrants grants = sender.agreement().ours().grants().orElseThrow();
         if (UpdateTags.isSettlement(update)) {
-            return maySettle(grants.get(), update);
+            return maySettle(grants, update);
         }
-        boolean isAllowed = grants.get().allow(sender.name(), update);
+        boolean isAllowed = grants.allow(sender.name(), update);
         if (!isAllowed) {
             noteRefusal(update);
         }
@@ -53,31 +79,53 @@ record Admission(SiteStore site, PeerState sender) {
         }
     }
 
-    /// An earlier release sends back what it has got from here, which is not worth a word.
     private void noteRefusal(Update update) {
         Agreement agreement = sender.agreement();
         String text = update.key().toString().replaceAll("\\p{Cntrl}", "?");
         String shown = text.codePointCount(0, text.length()) > KEY_CHARS_SHOWN
                 ? text.substring(0, text.offsetByCodePoints(0, KEY_CHARS_SHOWN)) + "..."
                 : text;
+        String kind = update.kind() == Update.Kind.TRIM
+                ? "trim or purge"
+                : update.kind().name().toLowerCase(Locale.ROOT);
+        String what = kind + " of " + shown;
+        if (sender.loggedRefusals().size() == LOGGED_MAX
+                || sender.loggedRefusals().contains(what)
+                || !isNews(update)) {
+            return;
+        }
+        sender.loggedRefusals().add(what);
+        LOGGER.log(System.Logger.Level.WARNING, "refused from {0}, as beyond its grants: {1}", sender.name(), what);
         if (agreement.refused().size() < Agreement.REFUSED_MAX
-                && !agreement.refused().contains(shown)
-                && (agreement.theirs().level() != LinkTerms.Level.EARLIER || SiteGrants.isMadeAt(sender.name(), update))
-                && !isHeld(update)) {
+                && !agreement.refused().contains(shown)) {
             sender.agree(agreement.refusing(Stream.concat(agreement.refused().stream(), Stream.of(shown))
                     .toList()));
         }
     }
 
-    /// Whether this site has an update already, from a time when it was allowed.
-    private boolean isHeld(Update update) {
-        try (UpdateScan scan = site.scan(KeyRange.only(update.key()))) {
+    /// A comparison also brings what was allowed earlier, and what the sender has got from here. The
+    /// latter matters if this site has lost it by a restore, because it then wins at the sender.
+    private boolean isNews(Update update) {
+        if (SiteGrants.isMadeAt(sender.name(), update)) {
+            return !holds(
+                    update.key(),
+                    held -> held.kind() == update.kind() && held.rank().equals(update.rank()));
+        }
+        boolean isReprise = update.author().startsWith("version ");
+        return !isReprise
+                && newest(update.key()).stream().allMatch(update.rank()::beats)
+                && !holds(
+                        update.key(),
+                        held -> !UpdateTags.isSettlement(held) && !update.rank().beats(held.rank()));
+    }
+
+    private boolean holds(Key key, Predicate<Update> test) {
+        try (UpdateScan scan = site.scan(KeyRange.only(key))) {
             return Stream.generate(scan::next)
                     .limit(SEARCHED_MAX)
                     .takeWhile(Optional::isPresent)
                     .map(held -> held.orElseThrow().update())
-                    .anyMatch(
-                            held -> held.kind() == update.kind() && held.rank().equals(update.rank()));
+                    .anyMatch(test);
         }
     }
 }

@@ -14,25 +14,18 @@ import java.util.Optional;
 /// Says which updates go to another site, in pushes, pages and digests alike (ME6). Immutable.
 ///
 /// @param hasNotes whether the receiver understands the notes of `UpdateTags`
-/// @param onlyOf the name of this site if the receiver confines it, and so takes only its own
-///     updates. Those beyond its grants are sent all the same, so that both show the refusal
-record Outflow(RangeSet keys, boolean hasNotes, Optional<String> onlyOf) {
+record Outflow(RangeSet keys, boolean hasNotes) {
     static Outflow toAll(Share share) {
-        return new Outflow(new RangeSet(share.ranges()), true, Optional.empty());
+        return new Outflow(new RangeSet(share.ranges()), true);
     }
 
-    static Outflow under(Agreement agreement, Share share, String ownName) {
+    static Outflow under(Agreement agreement, Share share) {
         RangeSet readable = agreement.ours().grants().map(SiteGrants::read).orElse(RangeSet.ALL);
-        return new Outflow(
-                readable.intersection(new RangeSet(share.ranges())),
-                agreement.hasNotes(),
-                agreement.theirs().grants().map(_ -> ownName));
+        return new Outflow(readable.intersection(new RangeSet(share.ranges())), agreement.hasNotes());
     }
 
     boolean sends(Update update) {
-        return keys.contains(update.key())
-                && (hasNotes || !UpdateTags.isNote(update))
-                && (onlyOf.isEmpty() || UpdateTags.isSettlement(update) || SiteGrants.isMadeAt(onlyOf.get(), update));
+        return keys.contains(update.key()) && (hasNotes || !UpdateTags.isNote(update));
     }
 
     /// Opens a scan of the updates of a range that both sites should hold.

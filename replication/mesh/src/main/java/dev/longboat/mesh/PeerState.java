@@ -3,9 +3,11 @@ package dev.longboat.mesh;
 import dev.longboat.api.KeyRange;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /// What this site knows of another one. Confined to the thread `mesh`.
@@ -34,6 +36,7 @@ final class PeerState {
 
     private final String name;
     private final Deque<Envelope> held = new ArrayDeque<>();
+    private final Set<String> loggedRefusals = new HashSet<>();
     private final PageLimit pageLimit = new PageLimit();
     private final PullTimeout pullTimeout = new PullTimeout();
     private final MergeBackoff pause = new MergeBackoff();
@@ -112,6 +115,11 @@ final class PeerState {
 
     void agree(Agreement next) {
         checkpoint = checkpoint.under(next);
+    }
+
+    /// What the [Admission] has logged since the link began.
+    Set<String> loggedRefusals() {
+        return loggedRefusals;
     }
 
     LinkReport report() {
@@ -274,6 +282,7 @@ final class PeerState {
     ///
     /// @param revision the present one of this site
     void restart(Share common, long revision) {
+        loggedRefusals.clear();
         checkpoint = PeerCheckpoint.first(common, revision)
                 .rallying(rollbackCounter())
                 .under(agreement().refusing(List.of()));

@@ -28,6 +28,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /// The [PeerState]s of a site, which it keeps in its store under `m/link/NAME`. They are always
 /// saved together, because the watermark of one site may rest on that of another. Confined to the
@@ -51,8 +52,8 @@ final class PeerStates {
     private Trust trust = Trust.ANYBODY;
     private long heartbeatMillis = UpdatePublisher.HEARTBEAT_MILLIS;
 
-    /// The keys that the store is known to take for shared.
-    private Optional<RangeSet> recordedShare = Optional.empty();
+    /// The keys that the store is known to take for offered, and for shared.
+    private List<RangeSet> recordedShare = List.of();
 
     /// Doubles with each write that takes longer, or a store that is only slow might never merge.
     private long waitMillis = WAIT_MILLIS;
@@ -144,7 +145,7 @@ final class PeerStates {
     Outflow outflowTo(String name) {
         return find(name)
                 .map(it ->
-                        Outflow.under(it.agreement(), share.and(it.checkpoint().share()), site.name()))
+                        Outflow.under(it.agreement(), share.and(it.checkpoint().share())))
                 .orElseGet(() -> Outflow.toAll(Share.NONE));
     }
 
@@ -152,23 +153,27 @@ final class PeerStates {
     /// If it has dropped keys, its watermarks and those that others have of it claim too much, so
     /// all sites compare.
     void recordShare() {
-        RangeSet shared = all().stream()
-                .map(it ->
+        RangeSet offered = ofAnyLink(it ->
                         it.agreement().theirs().grants().map(SiteGrants::read).orElse(RangeSet.ALL))
-                .reduce(RangeSet::union)
-                .orElse(RangeSet.ALL)
                 .intersection(new RangeSet(share.ranges()));
-        if (recordedShare.equals(Optional.of(shared))) {
+        RangeSet taken = ofAnyLink(it -> new RangeSet(it.checkpoint().share().ranges()));
+        List<RangeSet> shared = List.of(offered, offered.intersection(taken));
+        if (recordedShare.equals(shared)) {
             return;
         }
-        Optional<Operation> change = site.sharing(shared.ranges());
+        Optional<Operation> change = site.sharing(offered.ranges(), taken.ranges());
         if (change.isPresent() && site.hasDropped()) {
             all().forEach(it -> restart(it, it.checkpoint().share()));
             saveWith(Transaction.of(change.get(), site.disowning()), Map.of());
         } else if (change.isPresent()) {
             saveWith(Transaction.of(change.get()), Map.of());
         }
-        recordedShare = Optional.of(shared);
+        recordedShare = shared;
+    }
+
+    /// A site that knows no other must expect one that shares everything.
+    private RangeSet ofAnyLink(Function<PeerState, RangeSet> keys) {
+        return all().stream().map(keys).reduce(RangeSet::union).orElse(RangeSet.ALL);
     }
 
     /// Returns the state of the sender of a message. It begins anew if they share other keys now.

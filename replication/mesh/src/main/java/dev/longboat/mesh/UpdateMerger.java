@@ -79,7 +79,7 @@ final class UpdateMerger implements AutoCloseable {
                     "the writes of this site wait, because a disk is slow or too few nodes of a cluster have disk space");
         }
         peerState.receive(at);
-        List<Transaction> transactions = transactions(parts);
+        List<Transaction> transactions = transactions(admission.admitted(parts));
         try {
             commitQuickly(transactions, watermark);
         } catch (StoreException | CompletionException _) { // Perhaps it was only too much at once.
@@ -171,8 +171,7 @@ final class UpdateMerger implements AutoCloseable {
         UpdatePart first = null;
         for (UpdatePart part : parts) {
             Key key = part.update().key();
-            Optional<NewValue> value =
-                    isShared.test(key) && admission.admits(part.update()) ? valueOf(part) : Optional.empty();
+            Optional<NewValue> value = isShared.test(key) ? valueOf(part) : Optional.empty();
             if (value.isEmpty()) {
                 continue;
             }

@@ -7,6 +7,7 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.Rank;
 import dev.longboat.api.Sweep;
 import dev.longboat.api.Update;
+import dev.longboat.engine.Store;
 import dev.longboat.testkit.Samples;
 import dev.longboat.testkit.Seeds;
 import java.nio.charset.StandardCharsets;
@@ -133,6 +134,52 @@ final class ConfinedShopTest {
             chain.settle();
 
             assertThat(SiteViews.shown(chain.hub.store(), Key.of("common/k"))).containsExactly("second", "unseen");
+        }
+    }
+
+    @Test
+    void refusedPurge_leavesTheLastWriteOfAnotherShopProtected() {
+        try (Chain chain = new Chain(0, 3, 1000).confined().started()) {
+            Store offline = chain.shops.get(2).store();
+            chain.broker.cut(chain.shops.get(2));
+            chain.shops.get(1).store().put("common/k", "unseen");
+            chain.world.pass(2000);
+            chain.shops.get(0).store().sweep(KeyRange.all(), new Sweep.Purge());
+            chain.world.pass(2000);
+            Stream.of("first.", "second").forEach(value -> offline.put("common/k", value));
+            offline.sweep(KeyRange.all(), new Sweep.Keep(1));
+            chain.settle();
+
+            assertThat(SiteViews.shown(chain.hub.store(), Key.of("common/k"))).containsExactly("second", "unseen");
+        }
+    }
+
+    @Test
+    void writesThatARestoredHubHasLost_areNamedAtBoth_untilTheShopDropsThem() {
+        try (Chain chain = new Chain(0, 1, 1000).confined().started()) {
+            SimulatedSite shop = chain.shops.getFirst();
+            chain.hub.store().put("prices/fig", "1");
+            chain.hub.backUp();
+            Stream.of("2", "3", "4").forEach(value -> chain.hub.store().put("prices/fig", value));
+            chain.settle();
+            chain.hub.restore();
+            chain.started();
+            assertThat(List.of(shop, chain.hub))
+                    .allSatisfy(site -> assertThat(Chain.verdict(site)).contains("prices/fig"));
+
+            shop.cutPower();
+            shop.share(new Share(List.of("shop0/")));
+            chain.started();
+            shop.store().sweep(KeyRange.prefix("prices/"), new Sweep.Purge());
+            shop.cutPower();
+            shop.share(Share.ALL);
+            chain.started();
+            assertThat(Chain.value(shop, "prices/fig")).contains("1");
+
+            chain.hub.store().put("prices/fig", "newest");
+            chain.settle();
+            assertThat(Chain.value(shop, "prices/fig")).contains("newest");
+            assertThat(Chain.verdict(shop)).isEqualTo("In step with hub.");
         }
     }
 }

@@ -135,6 +135,9 @@ final class SiteClient {
     /// lost by that.
     private void cleanUp(SiteStore site, Key key, Deed deed) {
         ledger.mayDrop(site.name(), key);
+        if (deed == Deed.DELETE) {
+            mayReplace(site, key);
+        }
         KeyRange only = KeyRange.only(key);
         var _ = site.store()
                 .commit(Transaction.of(

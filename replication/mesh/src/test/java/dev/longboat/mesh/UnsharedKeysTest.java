@@ -10,6 +10,7 @@ import dev.longboat.api.Transaction;
 import dev.longboat.engine.Store;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -23,6 +24,7 @@ final class UnsharedKeysTest {
         "purge, share",
         "purge, offline",
         "purge, grants",
+        "purge, hub",
         "delete, share",
         "delete, grants",
         "delete and purge, offline",
@@ -54,6 +56,21 @@ final class UnsharedKeysTest {
         }
     }
 
+    @Test
+    void deleteAtTheHub_isNotUndoneByTheStaleCopyOfAShop() {
+        try (Chain chain = new Chain(0, 1, 1000).started()) {
+            chain.hub.store().put("b/1", "1");
+            chain.settle();
+            share(chain, "share", "a/");
+            chain.hub.store().delete(KEY);
+            share(chain, "share", "");
+            chain.settle();
+
+            assertThat(List.of(chain.hub, chain.shops.getFirst()))
+                    .allMatch(site -> SiteViews.shown(site.store(), KEY).isEmpty());
+        }
+    }
+
     private static void share(Chain chain, String way, String prefix) {
         SimulatedSite shop = chain.shops.getFirst();
         if (way.equals("offline")) {
@@ -62,9 +79,10 @@ final class UnsharedKeysTest {
         if (way.equals("grants")) {
             chain.grant(shop, SiteGrants.of(List.of(), List.of(), List.of(KeyRange.prefix(prefix))));
         } else {
-            shop.cutPower();
-            shop.share(new Share(List.of(prefix)));
-            shop.start();
+            SimulatedSite narrowing = way.equals("hub") ? chain.hub : shop;
+            narrowing.cutPower();
+            narrowing.share(new Share(List.of(prefix)));
+            narrowing.start();
         }
         chain.world.pass(3000);
     }

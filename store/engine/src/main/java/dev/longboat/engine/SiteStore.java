@@ -146,20 +146,21 @@ public final class SiteStore {
     /// only here. Keys that it has deleted meanwhile and now shares again are purged here first,
     /// so that these deletes stay local too.
     ///
+    /// @param offered the keys that this site wants to share
+    /// @param taken those that any other site does. Deletes of the rest are still sent later
     /// @return the operation that makes the change; empty if there is none
-    public Optional<Operation> sharing(List<KeyRange> keys) {
-        RangeSet shared = new RangeSet(keys);
+    public Optional<Operation> sharing(List<KeyRange> offered, List<KeyRange> taken) {
+        RangeSet shared = new RangeSet(offered);
         UnsharedKeys before = read(store, history -> UnsharedKeys.of(history.newest(SiteKeys.UNSHARED)));
-        if (!tracks() || before.keys().equals(RangeSet.ALL.minus(shared))) {
+        UnsharedKeys after = before.sharing(shared, new RangeSet(taken), store.revision());
+        if (!tracks() || before.equals(after)) {
             return Optional.empty();
         }
-        before.keys()
+        before.withdrawn()
                 .intersection(shared)
                 .ranges()
                 .forEach(range -> new SiteSweeps(store).purgeLocalDeletes(range, before));
-        return Optional.of(new Operation.Put(
-                SiteKeys.UNSHARED,
-                NewValue.of(before.sharing(shared, store.revision()).encode())));
+        return Optional.of(new Operation.Put(SiteKeys.UNSHARED, NewValue.of(after.encode())));
     }
 
     /// Whether the site has ever removed versions of a key that it did not share.

@@ -54,7 +54,7 @@ final class ShopsRecipeTest {
             shell.follow(PAGE, "Counting");
             assertThat(shell.transcript()).contains("does not add up");
 
-            shell.run("hub site list", "shop1 … --write prefix:shop/1/ --write key:stock/shop1");
+            shell.run("hub site list", "shop1 … --write key:stock/shop1 --admin prefix:shop/1/");
             shell.run("shop set stock/hub 0; shop set shop/1/online yes --ttl 1h");
             shell.run("hub ttl shop/1/online -o table # repeat until it has arrived", "site … shop1");
             shell.run(

@@ -312,11 +312,19 @@ public final class RunningSite implements Sites, AutoCloseable {
         boolean hasNewKey = driver.add(other, grants);
         String limits = grants.isPresent()
                 ? confinement(wasConfined)
-                : wasConfined ? " It keeps its grants; to lift them, remove it first." : "";
+                : wasConfined ? " It keeps its grants; to lift them, remove it first." : warningOfNoGrants();
         return hasNewKey
                 ? other.site() + " is trusted with its new key, and no longer with the old one." + limits
                 : other.site() + " is trusted." + limits
                         + " Unless you have done so, run this there: lbclient site add " + driver.introduction();
+    }
+
+    /// At a hub that confines its other sites, the grants have probably been forgotten.
+    private String warningOfNoGrants() {
+        return driver.status().peers().stream()
+                        .anyMatch(peer -> peer.link().granted().isPresent())
+                ? " Unlike others here it has no grants, so it may read and purge all shared keys."
+                : "";
     }
 
     private String confinement(boolean wasConfined) {

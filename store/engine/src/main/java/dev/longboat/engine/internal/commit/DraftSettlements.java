@@ -56,7 +56,7 @@ final class DraftSettlements {
         return (storedKey, keysDelta, valueRevision, change) -> {
             next.change(storedKey, keysDelta, valueRevision, change);
             Key key = Key.ofStored(storedKey);
-            if (StoredKeys.isData(storedKey) && (change instanceof Change.Put || !unshared.contains(key))) {
+            if (StoredKeys.isData(storedKey) && (change instanceof Change.Put || !unshared.isWithdrawn(key))) {
                 var _ = unlessDamaged(() -> settle(key));
             }
         };

@@ -18,6 +18,10 @@ import java.util.Optional;
 /// for each range: since u64 · length u32 · stored from · length u32 · stored to   (big-endian)
 /// ```
 public record UnsharedKeys(List<Span> spans) {
+    /// Stands for the revision of keys that this site offers, and no other takes. It still keeps them
+    /// up to date, so its deletes are no clean-up, and stale copies must not undo them.
+    private static final long NOT_TAKEN = Long.MAX_VALUE;
+
     /// Keys that have not been shared after a revision.
     public record Span(KeyRange keys, long since) {}
 
@@ -51,11 +55,20 @@ public record UnsharedKeys(List<Span> spans) {
         return target.toByteArray();
     }
 
-    public RangeSet keys() {
-        return new RangeSet(spans.stream().map(Span::keys).toList());
+    /// Returns the keys that this site does not offer.
+    public RangeSet withdrawn() {
+        return new RangeSet(spans.stream()
+                .filter(span -> span.since() != NOT_TAKEN)
+                .map(Span::keys)
+                .toList());
     }
 
     public boolean contains(Key key) {
+        return spans.stream().anyMatch(span -> span.keys().contains(key));
+    }
+
+    /// Whether even a delete of a key stays local.
+    public boolean isWithdrawn(Key key) {
         return containedAt(key, Long.MAX_VALUE);
     }
 
@@ -71,13 +84,18 @@ public record UnsharedKeys(List<Span> spans) {
                 && containedAt(row.update().key(), row.revision());
     }
 
-    /// Returns what is not shared if these keys are from a revision on.
-    public UnsharedKeys sharing(RangeSet shared, long revision) {
+    /// Returns the unshared keys after the shares have changed at a revision.
+    public UnsharedKeys sharing(RangeSet shared, RangeSet taken, long revision) {
         List<Span> next = new ArrayList<>();
         for (Span span : spans) {
-            RangeSet.of(span.keys()).minus(shared).ranges().forEach(left -> next.add(new Span(left, span.since())));
+            RangeSet.of(span.keys())
+                    .intersection(withdrawn())
+                    .minus(shared)
+                    .ranges()
+                    .forEach(left -> next.add(new Span(left, span.since())));
         }
-        RangeSet.ALL.minus(shared).minus(keys()).ranges().forEach(added -> next.add(new Span(added, revision)));
+        RangeSet.ALL.minus(shared).minus(withdrawn()).ranges().forEach(added -> next.add(new Span(added, revision)));
+        shared.minus(taken).ranges().forEach(keys -> next.add(new Span(keys, NOT_TAKEN)));
         return new UnsharedKeys(next);
     }
 }

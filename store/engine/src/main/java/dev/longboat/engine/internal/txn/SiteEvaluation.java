@@ -85,7 +85,7 @@ final class SiteEvaluation {
     /// Notes that a put or a delete of this site replaces a row from elsewhere.
     void replaced(Key key, KeyState before, Update.Kind by) throws IOException {
         track(() -> {
-            if (by == Update.Kind.PUT || !unshared().contains(key)) {
+            if (by == Update.Kind.PUT || !unshared().isWithdrawn(key)) {
                 lastWrites.settleTop(key, before, _ -> true);
             }
         });
@@ -169,7 +169,7 @@ final class SiteEvaluation {
             append(merge, before);
             return true;
         }
-        boolean canGoAhead = isChange && isSettled(update, last);
+        boolean canGoAhead = isChange && isOutOfFlight(update, last);
         if ((!canGoAhead && evaluation.mustWait(KeyRange.only(key))) || isObsolete(update)) {
             return false;
         }
@@ -213,7 +213,7 @@ final class SiteEvaluation {
     }
 
     /// Whether nothing in flight can change the rows that have the ordinal of an update.
-    private boolean isSettled(Update update, Moment last) throws IOException {
+    private boolean isOutOfFlight(Update update, Moment last) throws IOException {
         return last.removalRevision() <= view.inFlight().baseRevision()
                 && view.applied()
                         .newestChange(update.key().stored())
