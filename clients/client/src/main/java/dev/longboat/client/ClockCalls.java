@@ -26,8 +26,8 @@ public final class ClockCalls {
                 ClockCalls::reading));
     }
 
-    /// Gives new commits the time of the server's clock, which must be right. Stored stamps stay. It
-    /// needs the right `ADMIN` on all keys.
+    /// Gives new commits the time of the server's clock, which must be right. Stored stamps stay.
+    /// It needs the right `ADMIN` on all keys.
     ///
     /// @return the reading before the correction
     public ClockReading correct() {

@@ -103,8 +103,9 @@ record Admission(SiteStore site, PeerState sender) {
         }
     }
 
-    /// A comparison also brings what was allowed earlier, and what the sender has got from here. The
-    /// latter matters if this site has lost it by a restore, because it then wins at the sender.
+    /// A comparison also brings what was allowed earlier, and what the sender has got from here.
+    /// The latter matters if this site has lost it by a restore, because it then wins at the
+    /// sender.
     private boolean isNews(Update update) {
         if (SiteGrants.isMadeAt(sender.name(), update)) {
             return !holds(

@@ -16,7 +16,8 @@ record Agreement(LinkTerms ours, LinkTerms theirs, List<String> refused) {
         return ours.level() == LinkTerms.Level.TRACKING && theirs.level() == LinkTerms.Level.TRACKING;
     }
 
-    /// Whether either site confines the other. A watermark then stands for only some of the updates.
+    /// Whether either site confines the other. A watermark then stands for only some of the
+    /// updates.
     boolean isConfined() {
         return ours.grants().isPresent() || theirs.grants().isPresent();
     }

@@ -22,8 +22,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /// The signing keys that a site keeps in its store: its own secret under `m/secret`, and the public
-/// keys of the sites that have been introduced under `m/site/NAME`, with the grants of confined ones
-/// under `m/grants/NAME`. So all nodes of a cluster have them, and so does a backup. All methods may block. Immutable.
+/// keys of the sites that have been introduced under `m/site/NAME`, with the grants of confined
+/// ones under `m/grants/NAME`. So all nodes of a cluster have them, and so does a backup. All
+/// methods may block. Immutable.
 record Keyring(Store store, String site, Randomness randomness) {
     private static final Key SECRET = Key.of(Keyspace.SITES, "m/secret");
     private static final String PREFIX = "m/site/";

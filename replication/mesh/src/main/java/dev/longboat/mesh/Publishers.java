@@ -82,7 +82,8 @@ final class Publishers {
         if (!context.sender().isOpen()) {
             nextHelloMillis = Long.MIN_VALUE;
         } else if (broadcast.isEmpty() && peerStates.trust().acceptsAnybody() && context.millis() >= nextHelloMillis) {
-            // Sites that nobody has introduced find each other only by a broadcast. This one is empty.
+            // Sites that nobody has introduced find each other only by a broadcast. This one is
+            // empty.
             nextHelloMillis = context.millis() + peerStates.heartbeatMillis();
             context.send(
                     Optional.empty(),

@@ -2,7 +2,8 @@
 ///
 /// **Nouns.** A [SiteDriver] runs one site. While its process speaks for the site, an [ActiveSite]
 /// connects a [Mesh] to the [BrokerConnection].
-/// - *Push.* The [Publishers] send what this site writes to all sites or to each, and repeat nothing.
+/// - *Push.* The [Publishers] send what this site writes to all sites or to each, and repeat
+///   nothing.
 /// - *Terms.* Each message has its sender's [LinkTerms], and a link runs under the [Agreement] of
 ///   both. The [Outflow] and the [Admission] hold a confined site to its [SiteGrants].
 /// - *Anti-entropy.* An [AntiEntropyPull] fetches what a site has missed from a [PullCursor] at
@@ -37,8 +38,8 @@
 /// - ME4. A watermark is never durable before the updates that it stands for.
 /// - ME5. Only messages that a trusted site has signed are read, and none twice by one
 ///   [ActiveSite].
-/// - ME6. A confined site is sent nothing of keys that it may not read, and nothing is accepted from
-///   it beyond its grants or in another site's name.
+/// - ME6. A confined site is sent nothing of keys that it may not read, and nothing is accepted
+///   from it beyond its grants or in another site's name.
 @NullMarked
 package dev.longboat.mesh;
 

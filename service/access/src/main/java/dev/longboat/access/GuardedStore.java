@@ -419,15 +419,10 @@ public final class GuardedStore {
         return KeyOrigin.of(store, key);
     }
 
-    /// See [StoreClock#ahead].
-    public Duration clockAhead() {
+    /// See [StoreClock].
+    public ClockStatus clock() {
         requireAnyRight();
-        return StoreClock.of(store).ahead();
-    }
-
-    /// See [StoreClock#now].
-    public Instant now() {
-        return StoreClock.of(store).now();
+        return ClockStatus.of(StoreClock.of(store));
     }
 
     /// See [StoreClock#correct].

@@ -368,8 +368,7 @@ final class Matrix {
         uses.add(new Use("revision/0", "", somewhere(Right.READ), GuardedStore::revision));
         uses.add(new Use("oldestRevision/0", "", somewhere(Right.READ), GuardedStore::oldestRevision));
         uses.add(new Use("revisionAt/1", "", somewhere(Right.READ), store -> store.revisionAt(Instant.MAX)));
-        uses.add(new Use("now/0", "", _ -> true, GuardedStore::now));
-        uses.add(new Use("clockAhead/0", "", somewhere(Right.READ), GuardedStore::clockAhead));
+        uses.add(new Use("clock/0", "", somewhere(Right.READ), GuardedStore::clock));
         uses.add(new Use("correctClock/0", "", onAll(Right.ADMIN), GuardedStore::correctClock));
         uses.add(new Use("id/0", "", somewhere(Right.READ), GuardedStore::id));
         uses.add(new Use("upload/1", "", somewhere(Right.WRITE), store -> store.upload(CALLER)));

@@ -39,7 +39,7 @@ public final class ClocksService implements BindableService {
                                                 responder,
                                                 () -> responder.answer(state(
                                                         responder.store(),
-                                                        responder.store().clockAhead())))))
+                                                        responder.store().clock().ahead())))))
                 .method(
                         ClocksGrpc.getCorrectClockMethod(),
                         SitesService.received(CorrectClockRequest.parser()),
@@ -55,7 +55,7 @@ public final class ClocksService implements BindableService {
 
     private static Reply state(GuardedStore store, Duration ahead) {
         return Reply.of(ClockState.newBuilder()
-                .setTimeMs(store.now().toEpochMilli())
+                .setTimeMs(store.clock().now().toEpochMilli())
                 .setAheadMs(ahead.toMillis())
                 .build());
     }

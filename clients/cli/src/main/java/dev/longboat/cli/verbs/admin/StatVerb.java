@@ -20,7 +20,8 @@ public final class StatVerb implements Verb {
         try {
             var _ = ClockVerb.warnIfAhead(call, call.client().clock().read());
         } catch (LongboatException _) {
-            // The statistics stand without this, which a server of an earlier release does not tell.
+            // The statistics stand without this, which a server of an earlier release does not
+            // tell.
         }
         return ExitCode.OK;
     }

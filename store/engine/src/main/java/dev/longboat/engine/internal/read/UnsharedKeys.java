@@ -18,8 +18,8 @@ import java.util.Optional;
 /// for each range: since u64 · length u32 · stored from · length u32 · stored to   (big-endian)
 /// ```
 public record UnsharedKeys(List<Span> spans) {
-    /// Stands for the revision of keys that this site offers, and no other takes. It still keeps them
-    /// up to date, so its deletes are no clean-up, and stale copies must not undo them.
+    /// Stands for the revision of keys that this site offers, and no other takes. It still keeps
+    /// them up to date, so its deletes are no clean-up, and stale copies must not undo them.
     private static final long NOT_TAKEN = Long.MAX_VALUE;
 
     /// Keys that have not been shared after a revision.

@@ -1,0 +1,12 @@
+package dev.longboat.access;
+
+import dev.longboat.engine.StoreClock;
+import java.time.Duration;
+import java.time.Instant;
+
+/// What a [StoreClock] says at one moment. Immutable.
+public record ClockStatus(Instant now, Duration ahead) {
+    static ClockStatus of(StoreClock clock) {
+        return new ClockStatus(clock.now(), clock.ahead());
+    }
+}
