@@ -39,7 +39,10 @@ public final class ClocksService implements BindableService {
                                                 responder,
                                                 () -> responder.answer(state(
                                                         responder.store(),
-                                                        responder.store().clock().ahead())))))
+                                                        responder
+                                                                .store()
+                                                                .clock()
+                                                                .ahead())))))
                 .method(
                         ClocksGrpc.getCorrectClockMethod(),
                         SitesService.received(CorrectClockRequest.parser()),
