@@ -42,8 +42,8 @@ final class PackageDocsTest {
             String module = doc.source().module();
             List<Source> tests = SOURCES.stream()
                     .filter(source -> source.isTest() && !source.isPackageDoc())
-                    .filter(source ->
-                            List.of(module, "testkit", "engine", "releases").contains(source.module()))
+                    .filter(source -> List.of(module, "testkit", "engine", "releases", "examples")
+                            .contains(source.module()))
                     .toList();
             return doc.uncited(tests).stream().map(invariant -> module + " " + invariant);
         });

@@ -2,6 +2,7 @@ package dev.longboat.cli.verbs.etcd;
 
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.ShownText;
+import dev.longboat.cli.verbs.etcd.connection.EtcdException;
 import dev.longboat.client.Key;
 import dev.longboat.client.KeyValue;
 import dev.longboat.client.Value;

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
+import dev.longboat.cli.verbs.etcd.connection.EtcdException;
 import dev.longboat.client.Key;
 import dev.longboat.kube.CopyState;
 import dev.longboat.kube.PauseDriver;

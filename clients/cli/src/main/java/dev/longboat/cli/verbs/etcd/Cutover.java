@@ -6,6 +6,7 @@ import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.verbs.etcd.Checkpoint.Stage;
+import dev.longboat.cli.verbs.etcd.connection.EtcdException;
 import dev.longboat.client.Key;
 import dev.longboat.client.KeyValue;
 import dev.longboat.client.LongboatException;

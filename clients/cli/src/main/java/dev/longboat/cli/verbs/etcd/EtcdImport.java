@@ -7,6 +7,7 @@ import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.output.StatusLine;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
+import dev.longboat.cli.verbs.etcd.connection.EtcdException;
 import dev.longboat.client.Key;
 import dev.longboat.client.KeyVersion;
 import dev.longboat.client.LongboatClient;

@@ -2,6 +2,8 @@ package dev.longboat.cli.verbs.etcd;
 
 import com.google.protobuf.ByteString;
 import dev.longboat.cli.language.Phrase;
+import dev.longboat.cli.verbs.etcd.connection.EtcdConnection;
+import dev.longboat.cli.verbs.etcd.connection.EtcdException;
 import dev.longboat.etcdproto.KVGrpc;
 import dev.longboat.etcdproto.KeyValue;
 import dev.longboat.etcdproto.LeaseGrpc;

@@ -2,6 +2,8 @@ package dev.longboat.cli.verbs.etcd;
 
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.ShownText;
+import dev.longboat.cli.verbs.etcd.connection.EtcdConnection;
+import dev.longboat.cli.verbs.etcd.connection.EtcdException;
 import dev.longboat.etcdproto.KVGrpc;
 import dev.longboat.etcdproto.LeaseGrantRequest;
 import dev.longboat.etcdproto.LeaseGrpc;

@@ -2,6 +2,8 @@ package dev.longboat.cli.verbs.etcd;
 
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.process.ExitCode;
+import dev.longboat.cli.verbs.etcd.connection.EtcdConnection;
+import dev.longboat.cli.verbs.etcd.connection.EtcdException;
 import dev.longboat.etcdproto.MaintenanceGrpc;
 import dev.longboat.etcdproto.ResponseHeader;
 import dev.longboat.etcdproto.StatusRequest;

@@ -4,6 +4,7 @@ import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.StatusLine;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.verbs.etcd.Checkpoint.Stage;
+import dev.longboat.cli.verbs.etcd.connection.EtcdException;
 import dev.longboat.client.Key;
 import dev.longboat.client.Lifetime;
 import dev.longboat.client.LongboatException;

@@ -1,5 +1,6 @@
 package dev.longboat.cli.verbs.etcd;
 
+import dev.longboat.cli.verbs.etcd.connection.EtcdException;
 import dev.longboat.client.Commit;
 import dev.longboat.client.Condition;
 import dev.longboat.client.KeptLease;

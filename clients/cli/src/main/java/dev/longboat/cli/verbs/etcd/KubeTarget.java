@@ -1,6 +1,8 @@
 package dev.longboat.cli.verbs.etcd;
 
 import com.google.protobuf.ByteString;
+import dev.longboat.cli.verbs.etcd.connection.EtcdConnection;
+import dev.longboat.cli.verbs.etcd.connection.EtcdException;
 import dev.longboat.etcdproto.Compare;
 import dev.longboat.etcdproto.KVGrpc;
 import dev.longboat.etcdproto.KeyValue;

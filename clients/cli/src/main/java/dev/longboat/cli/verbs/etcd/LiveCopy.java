@@ -3,6 +3,7 @@ package dev.longboat.cli.verbs.etcd;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.verbs.etcd.Checkpoint.Stage;
+import dev.longboat.cli.verbs.etcd.connection.EtcdException;
 import dev.longboat.client.Commit;
 import dev.longboat.client.Condition;
 import dev.longboat.client.Key;

@@ -1,6 +1,6 @@
 /// Moves keys and leases between a running etcd and the server, for `import` and `export`.
 ///
-/// An [EtcdDialer] opens an [EtcdConnection], which an [EtcdSource] reads and an [EtcdTarget]
+/// An `EtcdDialer` opens an `EtcdConnection`, which an [EtcdSource] reads and an [EtcdTarget]
 /// writes. [EtcdImport] and [EtcdExport] copy one revision, with its [CopiedLeases].
 ///
 /// A [Follower] keeps a [LiveCopy] up to date: by a [Comparison] and a [Resync] at first and after

@@ -1,4 +1,4 @@
-package dev.longboat.cli.verbs.etcd;
+package dev.longboat.cli.verbs.etcd.connection;
 
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.process.ExitCode;
@@ -24,9 +24,9 @@ import java.util.stream.Collectors;
 /// Calls one member of an etcd, and the next when that does not answer. It logs in when etcd asks
 /// for that, and again when the token has expired. A request may be sent more than once. Every
 /// failure is an [EtcdException]. Safe for concurrent use.
-final class EtcdConnection implements AutoCloseable {
+public final class EtcdConnection implements AutoCloseable {
     /// The deadline of a call that gives etcd next to no work, and so shows whether a member hangs.
-    static final Duration PROBE_DEADLINE = Duration.ofSeconds(10);
+    public static final Duration PROBE_DEADLINE = Duration.ofSeconds(10);
 
     private static final Duration DEADLINE = Duration.ofMinutes(1);
     private static final int RETRIES = 2;
@@ -43,30 +43,30 @@ final class EtcdConnection implements AutoCloseable {
     private volatile boolean loggedIn;
     private volatile String token = "";
 
-    record Member(String address, ManagedChannel channel) {}
+    public record Member(String address, ManagedChannel channel) {}
 
     /// @param members their channels are owned by this object from now on
     /// @param flag    as in [EtcdDialer]
-    EtcdConnection(List<Member> members, Optional<AuthenticateRequest> login, String flag) {
+    public EtcdConnection(List<Member> members, Optional<AuthenticateRequest> login, String flag) {
         this.members = members;
         this.login = login;
         this.flag = flag;
     }
 
     /// How often a member was given up. A stream from before that may be dead.
-    int failovers() {
+    public int failovers() {
         return failovers.get();
     }
 
-    String address() {
+    public String address() {
         return members.stream().map(Member::address).collect(Collectors.joining(","));
     }
 
-    <Q, R> R call(MethodDescriptor<Q, R> method, Q request) {
+    public <Q, R> R call(MethodDescriptor<Q, R> method, Q request) {
         return call(method, request, DEADLINE);
     }
 
-    <Q, R> R call(MethodDescriptor<Q, R> method, Q request, Duration deadline) {
+    public <Q, R> R call(MethodDescriptor<Q, R> method, Q request, Duration deadline) {
         for (int attempt = 1; ; attempt++) {
             int turn = failovers.get();
             try {
@@ -84,7 +84,7 @@ final class EtcdConnection implements AutoCloseable {
     }
 
     /// Opens a stream to the member that has answered the last call.
-    <Q, R> BlockingClientCall<Q, R> stream(MethodDescriptor<Q, R> method) {
+    public <Q, R> BlockingClientCall<Q, R> stream(MethodDescriptor<Q, R> method) {
         return ClientCalls.blockingBidiStreamingCall(channel(token), method, CallOptions.DEFAULT);
     }
 
@@ -171,7 +171,7 @@ final class EtcdConnection implements AutoCloseable {
     }
 
     /// Returns the innermost cause, which knows best why a connection has failed.
-    static String said(Status status) {
+    public static String said(Status status) {
         String said = status.getDescription() == null ? status.getCode().name() : status.getDescription();
         for (Throwable cause = status.getCause(); cause != null; cause = cause.getCause()) {
             said = cause.getMessage() == null ? said : cause.getMessage();

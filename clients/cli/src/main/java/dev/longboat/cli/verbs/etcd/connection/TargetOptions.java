@@ -1,4 +1,4 @@
-package dev.longboat.cli.verbs.etcd;
+package dev.longboat.cli.verbs.etcd.connection;
 
 import dev.longboat.cli.verbs.access.PasswordOption;
 import java.nio.file.Path;
@@ -7,7 +7,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// The options that say how an etcd is reached that is written to. Confined to the main thread.
-final class TargetOptions {
+public final class TargetOptions {
     @Option(names = "--target-ca", paramLabel = "FILE", description = "Use TLS, and trust this authority of etcd.")
     private @Nullable Path authority;
 
@@ -20,7 +20,7 @@ final class TargetOptions {
     @Mixin
     private PasswordOption password = new PasswordOption();
 
-    EtcdDialer dialer() {
+    public EtcdDialer dialer() {
         return new EtcdDialer("--target", authority, certificate, key, password);
     }
 }

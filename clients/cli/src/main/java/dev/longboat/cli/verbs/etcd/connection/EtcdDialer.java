@@ -1,4 +1,4 @@
-package dev.longboat.cli.verbs.etcd;
+package dev.longboat.cli.verbs.etcd.connection;
 
 import dev.longboat.certs.Certificates;
 import dev.longboat.certs.KeyedCertificate;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// Longboat server is sent there (L6). Confined to the main thread.
 ///
 /// @param flag what the names of the options for TLS begin with, such as `--source`
-record EtcdDialer(
+public record EtcdDialer(
         String flag,
         @Nullable Path authority,
         @Nullable Path certificate,
@@ -38,7 +38,7 @@ record EtcdDialer(
 
     private record Address(String host, int port) {}
 
-    boolean isGiven() {
+    public boolean isGiven() {
         return asksForTls() || password.isGiven();
     }
 
@@ -47,7 +47,7 @@ record EtcdDialer(
     }
 
     /// Returns the etcd at a URL. Nothing is sent to it yet.
-    EtcdConnection connect(Call call, String location) throws IOException {
+    public EtcdConnection connect(Call call, String location) throws IOException {
         Matcher url = URL.matcher(location);
         if (!url.matches()) {
             throw malformed();

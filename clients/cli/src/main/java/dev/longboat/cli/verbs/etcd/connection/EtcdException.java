@@ -1,55 +1,55 @@
-package dev.longboat.cli.verbs.etcd;
+package dev.longboat.cli.verbs.etcd.connection;
 
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.process.ExitCode;
 
 /// A copy from or to an etcd cannot begin, or cannot go on. The phrase says why, and what to do.
 /// Immutable.
-sealed class EtcdException extends RuntimeException {
+public sealed class EtcdException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final ExitCode code;
     private final transient Phrase phrase;
 
-    EtcdException(ExitCode code, Phrase phrase) {
+    public EtcdException(ExitCode code, Phrase phrase) {
         super(phrase.toString());
         this.code = code;
         this.phrase = phrase;
     }
 
-    static EtcdException refused(Phrase phrase) {
+    public static EtcdException refused(Phrase phrase) {
         return new EtcdException(ExitCode.REFUSED, phrase);
     }
 
     /// Sets the thread's interrupt flag again, and returns the failure that ends the work.
-    static EtcdException interrupted() {
+    public static EtcdException interrupted() {
         Thread.currentThread().interrupt();
         return new EtcdException(ExitCode.UNAVAILABLE, Phrase.of("the copy was interrupted"));
     }
 
-    ExitCode code() {
+    public ExitCode code() {
         return code;
     }
 
-    Phrase phrase() {
+    public Phrase phrase() {
         return phrase;
     }
 
     /// Whether etcd has answered with this text. Its errors have no other identity.
-    boolean says(String text) {
+    public boolean says(String text) {
         return phrase.toString().contains(text);
     }
 
     /// Whether a request had more bytes or operations than etcd takes.
-    boolean isTooLarge() {
+    public boolean isTooLarge() {
         return says("request is too large") || says("larger than max") || says("too many operations");
     }
 
     /// etcd no longer has the revision that was asked for. Immutable.
-    static final class Compacted extends EtcdException {
+    public static final class Compacted extends EtcdException {
         private static final long serialVersionUID = 1L;
 
-        Compacted(String address) {
+        public Compacted(String address) {
             super(
                     ExitCode.EXHAUSTED,
                     Phrase.of("etcd at %s was compacted during the import; stop its writers first", address));
@@ -57,10 +57,10 @@ sealed class EtcdException extends RuntimeException {
     }
 
     /// The [ImportLock] or the [Checkpoint] is not as this process left it. Immutable.
-    static final class Fenced extends EtcdException {
+    public static final class Fenced extends EtcdException {
         private static final long serialVersionUID = 1L;
 
-        Fenced() {
+        public Fenced() {
             super(ExitCode.REFUSED, Phrase.of("another import has taken over the copy"));
         }
     }
