@@ -11,6 +11,10 @@
   <name>Longboat examples</name>
   <description>Programs to start from: the store in a process, in three of them, and through the client.</description>
 
+  <properties>
+    <junit4.version>4.13.2</junit4.version>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-engine</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-quorum</artifactId></dependency>
@@ -21,7 +25,23 @@
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.google.guava</groupId><artifactId>guava-testlib</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>junit</groupId><artifactId>junit</artifactId><version>4.13.2</version><scope>test</scope></dependency>
+    <dependency><groupId>junit</groupId><artifactId>junit</artifactId><version>${junit4.version}</version><scope>test</scope></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>test</scope></dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <!-- Guava's suites need JUnit 4's classes. Where Surefire sees them among the dependencies, it ignores the tags. -->
+        <configuration>
+          <junitArtifactName>none:none</junitArtifactName>
+          <classpathDependencyExcludes><exclude>junit:junit</exclude></classpathDependencyExcludes>
+          <additionalClasspathDependencies>
+            <dependency><groupId>junit</groupId><artifactId>junit</artifactId><version>${junit4.version}</version></dependency>
+          </additionalClasspathDependencies>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>
