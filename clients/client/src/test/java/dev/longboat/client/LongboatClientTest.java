@@ -98,7 +98,7 @@ class LongboatClientTest {
 
     private static List<Thread> loopsSince(Set<Thread> before) {
         return Thread.getAllStackTraces().keySet().stream()
-                .filter(thread -> !before.contains(thread) && thread.getName().startsWith("multiThreadIoEventLoop"))
+                .filter(thread -> !before.contains(thread) && thread.getName().startsWith("nioEventLoop"))
                 .toList();
     }
 

@@ -18,6 +18,7 @@ import dev.longboat.api.Undo;
 import dev.longboat.api.View;
 import dev.longboat.api.WatchQuery;
 import dev.longboat.engine.Caller;
+import dev.longboat.engine.WriteId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -151,6 +152,18 @@ final class Matrix {
                     store -> store.withWriteOnly().commit(transaction)));
             uses.add(new Use(
                     "commitAsync/2", what, step.isAllowed(), store -> done(store.commitAsync(transaction, CALLER))));
+            WriteId id = new WriteId(1, 1, 1, 1);
+            uses.add(new Use(
+                    "commitAsync/3",
+                    what,
+                    step.isAllowed(),
+                    store -> done(store.commitAsync(transaction, CALLER, id))));
+            // A single store knows no outcome, but the rights are checked before it is asked.
+            uses.add(new Use(
+                    "resolve/2",
+                    what,
+                    step.isAllowed(),
+                    store -> store.resolve(transaction, id).isCompletedExceptionally()));
         }
     }
 
