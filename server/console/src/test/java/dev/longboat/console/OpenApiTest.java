@@ -50,6 +50,7 @@ final class OpenApiTest {
             "/damaged_files",
             "/quota",
             "/merging",
+            "Cluster/properties/nodes/items/properties/damaged",
             "Cluster/properties/nodes/items/properties/trouble",
             "Cluster/properties/nodes/items/properties/term",
             "Leader/properties/leader",
@@ -240,6 +241,7 @@ final class OpenApiTest {
             checked("POST", path, root.upload("POST", path, "A=1\nB", "name", ".env", "prefix", "q/", "replace", true));
         }
         get(root, "/export/preview");
+        get(root, "/export/preview", "prefix", "q/", "format", "yaml");
         checked("DELETE", "/value/raw", root.upload("DELETE", "/value/raw", "", "key", "p/a"));
     }
 
