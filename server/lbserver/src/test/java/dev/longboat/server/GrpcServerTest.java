@@ -591,7 +591,7 @@ final class GrpcServerTest {
         assertThat(server.exported().stream()
                         .map(service -> service.getServiceDescriptor().getName()))
                 .filteredOn(name -> !name.startsWith("grpc."))
-                .hasSize(9)
+                .hasSize(10)
                 .extracting(name -> health.check(
                                 HealthCheckRequest.newBuilder().setService(name).build())
                         .getStatus())
