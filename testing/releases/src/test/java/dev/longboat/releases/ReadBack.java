@@ -38,8 +38,9 @@ record ReadBack(Recording recording, Map<String, List<JsonNode>> answers) {
         if (recording.release().equals(Recording.OLDER) && recording.name().startsWith("backup-")) {
             answers.put(lastReadByTime(answers.keySet()), List.of(error("REVISION_LOST")));
         }
-        if (recording.name().equals("secure")) {
+        if (List.of("secure", "site").contains(recording.name())) {
             // Each login, and each event of the audit trail, takes a revision.
+            // So does the record of what a site shares, which its first start after an upgrade writes.
             Stream.of("stat", "horizon")
                     .flatMap(command -> answers.getOrDefault(command, List.of()).stream())
                     .forEach(document -> ((ObjectNode) document).remove("revision"));
