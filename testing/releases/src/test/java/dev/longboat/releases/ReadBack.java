@@ -40,7 +40,7 @@ record ReadBack(Recording recording, Map<String, List<JsonNode>> answers) {
         }
         if (List.of("secure", "site").contains(recording.name())) {
             // Each login, and each event of the audit trail, takes a revision.
-            // So does the record of what a site shares, which its first start after an upgrade writes.
+            // So does the record of what a site shares, which is written after an upgrade.
             Stream.of("stat", "horizon")
                     .flatMap(command -> answers.getOrDefault(command, List.of()).stream())
                     .forEach(document -> ((ObjectNode) document).remove("revision"));
