@@ -1,6 +1,9 @@
 package dev.longboat.peers;
 
 import dev.longboat.api.CorruptionException;
+import dev.longboat.api.KeyCursor;
+import dev.longboat.api.KeyRange;
+import dev.longboat.api.Order;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.View;
@@ -150,9 +153,10 @@ final class ReplicaHasher {
                 if (!isWanted.join()) {
                     return notCompared("its hash is not needed");
                 }
-                int hash = KeysHash.of(moment, bytes -> noteRead(store, moment, bytes))
-                        .crc32c();
-                return progress().setHash(hash).build();
+                try (KeyCursor keys = moment.range(KeyRange.all(), Order.ASCENDING)) {
+                    int hash = KeysHash.crc32c(keys, bytes -> noteRead(store, moment, bytes));
+                    return progress().setHash(hash).build();
+                }
             }
         }
 

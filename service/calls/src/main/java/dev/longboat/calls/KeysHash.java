@@ -9,7 +9,6 @@ import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.api.Order;
 import dev.longboat.api.View;
-import dev.longboat.engine.Snapshot;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.concurrent.CancellationException;
@@ -35,16 +34,10 @@ public record KeysHash(long revision, int crc32c) {
         }
     }
 
-    /// Reads every key of a snapshot.
+    /// Returns the checksum of what is left in a cursor.
     ///
     /// @param progress is told the length of each piece that was read, and may wait or throw
-    public static KeysHash of(Snapshot moment, IntConsumer progress) {
-        try (KeyCursor keys = moment.range(KeyRange.all(), Order.ASCENDING)) {
-            return new KeysHash(moment.revision(), crc32c(keys, progress));
-        }
-    }
-
-    private static int crc32c(KeyCursor keys, IntConsumer progress) {
+    public static int crc32c(KeyCursor keys, IntConsumer progress) {
         CRC32C sum = new CRC32C();
         Consumer<byte[]> add = piece -> {
             sum.update(piece);
