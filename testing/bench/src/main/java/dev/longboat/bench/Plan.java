@@ -29,7 +29,8 @@ final class Plan {
                     .replaceAll("--(slices|rounds)=\\S+", "--$1=1")
                     .replaceAll("--(seconds|traffic)=\\S+", "--$1=0.05")
                     .replaceAll("--(warm-up|settle)=\\S+", "--$1=0")
-                    .replaceAll("--days=\\S+", "--days=0.001 --objects=1000 --scenes=lock,churn")
+                    .replaceAll("--days=\\S+", "--days=0.001")
+                    .replaceFirst("^aged", "aged --objects=1000 --scenes=lock,churn")
                     .replaceAll("--gets=\\S+", "--gets=20");
             return new Part(tiny, 15);
         }
@@ -89,6 +90,7 @@ final class Plan {
                     "engine --as=" + Ratios.EMBEDDED + " --systems=store,rocksdb,lmdb,disk --value-bytes=128"
                             + " --pairs=10000 --clients=1 --settle=6" + FIVE_SLICES,
                     60),
+            new Part("quiet --seconds=60 --days=1 --warm-up=15", 360),
             new Part("growth --changes=100000,1000000", 120),
             new Part("aged --days=1 --seconds=4 --warm-up=3 --ignore-aims", 420, 6));
 

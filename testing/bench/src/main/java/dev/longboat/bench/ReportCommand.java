@@ -64,6 +64,10 @@ final class ReportCommand implements Callable<Integer> {
         if (!aged.isEmpty()) {
             tables.put(AgedExperiment.NAME, AgedReport.table(aged));
         }
+        Rows quiet = results.rows(Sheet.QUIET);
+        if (!quiet.isEmpty()) {
+            tables.put(QuietExperiment.NAME, QuietReport.table(quiet));
+        }
         Map<String, String> facts = Facts.read(directory);
         Path html = directory.resolve("report.html");
         Files.writeString(html, Paper.html(report(facts, titles, tables), directory));

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 ///
 /// The columns of all sheets:
 /// - `experiment`: `latency`, `scale`, `engine`, `overwrite`, `prefix`, `sync`, `restart`,
-///   `growth`, `aged`, `three-nodes`, `three-nodes-fresh`, or the name after `--as`
+///   `growth`, `aged`, `quiet`, `three-nodes`, `three-nodes-fresh`, or the name after `--as`
 /// - `system`: the system, by its name in `docs/bench.md`
 /// - `clients`: clients at once, each with a connection of its own
 /// - `in_flight`: operations that one client has in flight in a session
@@ -59,6 +59,7 @@ import java.util.stream.Stream;
 /// - `changes`: changes in the store
 /// - `job`: the job of `growth`
 /// - `figure`: what is measured of it, with the unit
+/// - `layout`: `server`, or `cluster`
 /// - `phase`: `warm`, or `restarted`
 /// - `p50_ms`: median time of a job's calls
 /// - `p95_ms`: 95th percentile
@@ -92,6 +93,9 @@ enum Sheet {
     GROWTH("growth.csv", "experiment changes job figure", "amount"),
     /// A row has the times of a job at a server with a long history, warm or after a restart.
     AGED("aged.csv", "experiment job system phase", "p50_ms p95_ms start_ms first_ms writer_max_ms refused"),
+    /// A row has the times of a job at a quiet system, in the slice that ends at `second`.
+    QUIET("quiet.csv", "experiment layout second system job", "p50_ms p95_ms server_cpu_s server_rss_bytes"),
+
     /// A row names a part of a [Plan] that has ended well, and says how long it took.
     PARTS("parts.csv", "command", "seconds"),
     /// A row names a system that was left out, and says why.
