@@ -52,10 +52,10 @@
     <module>service/formats</module>
     <module>service/kube</module>
     <module>service/certs</module>
-    <module>service/s3</module>
     <module>service/access</module>
     <module>service/survey</module>
     <module>service/calls</module>
+    <module>service/s3</module>
     <module>replication/peers</module>
     <module>replication/quorum</module>
     <module>replication/mesh</module>

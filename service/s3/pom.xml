@@ -14,12 +14,14 @@
 
   <dependencies>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-backup</artifactId></dependency>
+    <dependency><groupId>dev.longboat</groupId><artifactId>longboat-engine</artifactId></dependency>
+    <!-- Only the schedule needs it, which lbclient does not run. -->
+    <dependency><groupId>dev.longboat</groupId><artifactId>longboat-calls</artifactId><optional>true</optional></dependency>
     <dependency><groupId>com.google.crypto.tink</groupId><artifactId>tink</artifactId></dependency>
     <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-certs</artifactId></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>sts</artifactId></dependency>
-    <dependency><groupId>dev.longboat</groupId><artifactId>longboat-engine</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-testkit</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -8,6 +8,7 @@ import dev.longboat.disk.FileErrors;
 import dev.longboat.disk.NodeLayout;
 import dev.longboat.engine.StoreRestore;
 import dev.longboat.peers.FoundingRule;
+import dev.longboat.s3.schedule.BackupLog;
 import dev.longboat.server.config.ConfigException;
 import dev.longboat.server.config.ServerConfig;
 import dev.longboat.server.listen.WebPort;

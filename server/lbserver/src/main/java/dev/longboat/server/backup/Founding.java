@@ -14,6 +14,7 @@ import dev.longboat.peers.FoundingRule;
 import dev.longboat.peers.SeedSource;
 import dev.longboat.s3.BackupLocation;
 import dev.longboat.s3.BucketException;
+import dev.longboat.s3.schedule.BackupLog;
 import dev.longboat.server.config.BackupConfig;
 import java.io.IOException;
 import java.lang.System.Logger.Level;

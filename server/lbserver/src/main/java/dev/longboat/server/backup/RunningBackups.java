@@ -4,6 +4,9 @@ import dev.longboat.api.StoreException;
 import dev.longboat.calls.CallStatistics;
 import dev.longboat.disk.Clock;
 import dev.longboat.s3.BackupLocation;
+import dev.longboat.s3.schedule.BackupLog;
+import dev.longboat.s3.schedule.BackupOrigin;
+import dev.longboat.s3.schedule.BackupSchedule;
 import dev.longboat.server.config.BackupConfig;
 import dev.longboat.server.config.ServerConfig;
 import dev.longboat.server.listen.Backing;
@@ -59,7 +62,7 @@ public final class RunningBackups implements AutoCloseable {
         backups.warning().ifPresent(warning -> BackupLog.LOGGER.log(Level.WARNING, warning));
         BackupLocation location = backups.to().get();
         BackupOrigin origin = backing.member().isPresent()
-                ? new BackupOrigin.OfNode(
+                ? new NodeOrigin(
                         backing.store(),
                         backing.member().get(),
                         config.node().orElseThrow().entrance().name(),

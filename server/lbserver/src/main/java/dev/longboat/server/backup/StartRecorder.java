@@ -4,6 +4,7 @@ import dev.longboat.api.StoreException;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreImages;
+import dev.longboat.s3.schedule.BackupLog;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;

@@ -1,4 +1,4 @@
-/// Backups that a server takes by itself: the [BackupSchedule], and [Founding] a store from one.
+/// The wiring of scheduled backups in [RunningBackups], and [Founding] a store from one.
 @NullMarked
 package dev.longboat.server.backup;
 

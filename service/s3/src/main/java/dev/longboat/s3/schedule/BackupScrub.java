@@ -1,4 +1,4 @@
-package dev.longboat.server.backup;
+package dev.longboat.s3.schedule;
 
 import dev.longboat.backup.Image;
 import dev.longboat.backup.ObjectStore;

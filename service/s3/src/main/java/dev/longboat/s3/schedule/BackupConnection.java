@@ -1,4 +1,4 @@
-package dev.longboat.server.backup;
+package dev.longboat.s3.schedule;
 
 import dev.longboat.api.BackupException;
 import dev.longboat.backup.ObjectStore;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// The place of `--backup-to`, as one thread uses it. It is opened anew every minute, so that
 /// renewed keys are used, and another thread can see that a request has stalled. Confined to one
 /// thread, but for [#reportStall] and [#stop].
-final class BackupConnection implements ObjectStore {
+public final class BackupConnection implements ObjectStore {
     private static final long LIFE_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final long STALL_SECONDS = 25;
 

@@ -1,4 +1,4 @@
-package dev.longboat.server.backup;
+package dev.longboat.s3.schedule;
 
 import dev.longboat.backup.ObjectStore;
 import dev.longboat.backup.internal.IndexHeader;
@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 
 /// Tells the log and the metrics how scheduled backups go. Every failure is counted, but the same
 /// one is logged once a minute, and so is success. Safe for concurrent use.
-final class BackupLog {
-    static final System.Logger LOGGER = System.getLogger("dev.longboat.server.BackupSchedule");
+public final class BackupLog {
+    public static final System.Logger LOGGER = System.getLogger("dev.longboat.server.BackupSchedule");
 
     private static final long REPEAT_NANOS = TimeUnit.MINUTES.toNanos(1);
 

@@ -1,19 +1,14 @@
-package dev.longboat.server.backup;
+package dev.longboat.s3.schedule;
 
 import dev.longboat.disk.DataDirectory;
 import dev.longboat.disk.LinuxDisk;
-import dev.longboat.engine.Features;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreImages;
-import dev.longboat.peers.Member;
-import dev.longboat.proto.v1.NodeState;
-import dev.longboat.raft.NodeStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.Objects;
-import java.util.stream.Stream;
 
 /// The server whose store is backed up. The defaults are those of one that is alone. Confined to
 /// the thread of the [BackupSchedule], but for [#store].
@@ -48,7 +43,7 @@ public interface BackupOrigin {
     }
 
     /// A clone has the name and the ids of its machine too, so only the boot tells them apart.
-    private static int hostOf(Path data) throws IOException {
+    static int hostOf(Path data) throws IOException {
         Path boot = Path.of("/proc/sys/kernel/random/boot_id");
         return Objects.hash(
                 Files.isReadable(boot) ? Files.readAllLines(boot) : "",
@@ -88,39 +83,6 @@ public interface BackupOrigin {
         @Override
         public int host() throws IOException {
             return hostOf(data);
-        }
-    }
-
-    /// A node. A cluster that is founded from a backup has another id.
-    record OfNode(Store store, Member member, String name, Path data) implements BackupOrigin {
-        @Override
-        public int host() throws IOException {
-            return hostOf(data);
-        }
-
-        @Override
-        public String series() {
-            return "cluster-" + member.node().join().clusterId();
-        }
-
-        @Override
-        public boolean isLeading() {
-            return member.node().join().status().role() == NodeStatus.Role.LEADING;
-        }
-
-        @Override
-        public boolean reaches(String node) {
-            return nodes().anyMatch(other -> other.getName().equals(node) && other.getRole() != NodeState.Role.UNKNOWN);
-        }
-
-        @Override
-        public boolean allKnowLines() {
-            return nodes().filter(other -> other.getVoter() || other.getRole() != NodeState.Role.UNKNOWN)
-                    .allMatch(other -> new Features(other.getFeatures()).containsAll(Features.BACKUP_LINES));
-        }
-
-        private Stream<NodeState> nodes() {
-            return member.status().join().getNodesList().stream();
         }
     }
 }

@@ -1,4 +1,4 @@
-package dev.longboat.server.backup;
+package dev.longboat.s3.schedule;
 
 import dev.longboat.api.NotLeadingException;
 import dev.longboat.api.StoreClosedException;
@@ -345,7 +345,7 @@ public final class BackupSchedule {
     }
 
     /// Closes the place, after the last step.
-    void disconnect() {
+    public void disconnect() {
         place.close();
     }
 }

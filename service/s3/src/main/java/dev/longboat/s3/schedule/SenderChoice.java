@@ -1,4 +1,4 @@
-package dev.longboat.server.backup;
+package dev.longboat.s3.schedule;
 
 import dev.longboat.backup.ObjectStore;
 import dev.longboat.backup.internal.BackupIndex;

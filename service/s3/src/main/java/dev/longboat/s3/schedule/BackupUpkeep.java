@@ -1,4 +1,4 @@
-package dev.longboat.server.backup;
+package dev.longboat.s3.schedule;
 
 import dev.longboat.backup.internal.BackupIndex;
 import dev.longboat.backup.internal.IndexHeader;
@@ -139,7 +139,7 @@ public final class BackupUpkeep {
     }
 
     /// Closes the place, after the last step.
-    void disconnect() {
+    public void disconnect() {
         place.close();
     }
 }

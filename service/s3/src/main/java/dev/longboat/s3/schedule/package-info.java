@@ -1,0 +1,9 @@
+/// The backups that a server takes by itself. The server lends the threads.
+///
+/// A [BackupSchedule] uploads what has changed in the store of a [BackupOrigin]. [Lineage] chooses
+/// the line, and [SenderChoice] the node that uploads. [BackupUpkeep] prunes old backups, and
+/// [BackupScrub] reads them back. All of them report to the [BackupLog].
+@NullMarked
+package dev.longboat.s3.schedule;
+
+import org.jspecify.annotations.NullMarked;
