@@ -2,12 +2,11 @@ package dev.longboat.backup;
 
 import dev.longboat.api.BackupException;
 import dev.longboat.backup.internal.BackupIndex;
-import dev.longboat.backup.internal.Checksums;
 import dev.longboat.backup.internal.IndexHeader;
 import dev.longboat.backup.internal.Piece;
+import dev.longboat.backup.internal.PieceWriter;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.DamagedFileException;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
@@ -20,17 +19,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /// Receives one backup for a [BackupRepository]. Nobody sees it before it is published. If it is
 /// given up, the next attempt finds its pieces and does not upload them again. Confined to one
 /// thread at a time.
 public final class RepositoryUpload {
-    /// A shorter piece at the end of a file that has grown is sent again with what follows, so that
-    /// frequent backups do not leave thousands of tiny objects.
-    private static final int SHORT_PIECE_BYTES = 1 << 20;
-
     /// Each backup reads back so many pieces of the one before, and one in 30 of the rest.
     private static final int READ_BACK_MIN = 8;
 
@@ -51,10 +45,10 @@ public final class RepositoryUpload {
     private final Map<String, HeldFile> held = new HashMap<>();
 
     private final List<HeldFile> files = new ArrayList<>();
-    private final List<String> damaged = new ArrayList<>();
+    private final Set<String> damaged = new LinkedHashSet<>();
     private final Map<String, List<Piece>> pieces = new HashMap<>();
     private BackupPart.@Nullable Begin begin;
-    private @Nullable Incoming incoming;
+    private @Nullable PieceWriter incoming;
     private boolean ended;
 
     RepositoryUpload(
@@ -82,7 +76,7 @@ public final class RepositoryUpload {
         this.takenMillis = clock.wallMillis();
     }
 
-    /// Checks a share of the pieces, and those that may be sent again with what follows them. The
+    /// Checks a share of the pieces, and the newest ones, which may be sent again as one. The
     /// file of a damaged one is sent anew.
     private void readBack(BackupIndex index) throws IOException {
         List<Piece> all =
@@ -93,7 +87,11 @@ public final class RepositoryUpload {
         index.catalogue().files().reversed().stream()
                 .filter(file -> file.name().startsWith("journal/"))
                 .limit(2) // The segment that was being written, and the empty one after it.
-                .forEach(file -> share.add(index.piecesOf(file).getLast()));
+                .map(index::piecesOf)
+                .forEach(own -> {
+                    share.add(own.getLast());
+                    share.addAll(PieceWriter.joinable(own));
+                });
         for (Piece piece : share) {
             try {
                 var _ = piece.read(objects);
@@ -129,11 +127,8 @@ public final class RepositoryUpload {
         switch (part) {
             case BackupPart.Begin started -> begin(started);
             case BackupPart.FileBegin file -> begin(file);
-            case BackupPart.Chunk chunk -> current().append(chunk);
-            case BackupPart.FileEnd end -> {
-                current().finish(end);
-                incoming = null;
-            }
+            case BackupPart.Chunk chunk -> append(current(), chunk);
+            case BackupPart.FileEnd end -> finish(current(), end);
             case BackupPart.End _ -> ended = true;
         }
     }
@@ -155,13 +150,53 @@ public final class RepositoryUpload {
         if (!isDue || (file.from() > 0 && (kept == null || kept.bytes() != file.from()))) {
             throw new BackupException("the parts of the backup are out of order at " + file);
         }
-        incoming = new Incoming(file);
-        if (kept != null && file.from() > 0) {
-            incoming.continueFrom(before.orElseThrow(), kept);
+        if (kept == null || file.from() == 0) {
+            incoming = new PieceWriter(this::store, new HeldFile(file.name(), 0, 0), List.of(), file.bytes());
+            return;
         }
+        BackupIndex index = before.orElseThrow();
+        if (index.catalogue().damaged().contains(file.name())) {
+            damaged.add(file.name());
+        }
+        incoming = new PieceWriter(this::store, kept, index.piecesOf(kept), file.bytes());
+        incoming.joinShortPieces((piece, _) -> piece.read(objects));
     }
 
-    private Incoming current() {
+    private static void append(PieceWriter writer, BackupPart.Chunk chunk) throws IOException {
+        ByteBuffer data = chunk.data().slice();
+        if (chunk.offset() != writer.offset()
+                || data.limit() > writer.bytesLeft()
+                || BackupSource.sumOf(data) != chunk.crc32c()) {
+            throw damagedOnTheWay(writer);
+        }
+        writer.append(
+                data.limit(), (at, target) -> target.put(data.slice((int) (at - chunk.offset()), target.remaining())));
+    }
+
+    private void finish(PieceWriter writer, BackupPart.FileEnd end) throws IOException {
+        HeldFile file = writer.file();
+        if (writer.bytesLeft() != 0 || file.crc32c() != end.crc32c()) {
+            throw damagedOnTheWay(writer);
+        }
+        pieces.put(file.name(), writer.pieces());
+        files.add(file);
+        end.damage().ifPresent(_ -> damaged.add(file.name()));
+        incoming = null;
+    }
+
+    private Piece store(byte[] bytes) throws IOException {
+        Piece piece = Piece.of(number, bytes);
+        if (!isPresent(piece)) {
+            piece.write(objects, bytes);
+        }
+        return piece;
+    }
+
+    private static DamagedFileException damagedOnTheWay(PieceWriter writer) {
+        return new DamagedFileException(writer.file().name(), writer.offset(), "it has not arrived as it was sent");
+    }
+
+    private PieceWriter current() {
         if (incoming == null) {
             throw new BackupException("the parts of the backup are out of order: bytes of no file");
         }
@@ -176,7 +211,8 @@ public final class RepositoryUpload {
         if (begin == null || !ended || files.size() != begin.files().size()) {
             throw new BackupException("the backup ended before it was whole");
         }
-        BackupCatalogue catalogue = new BackupCatalogue(begin.store(), begin.revision(), takenMillis, files, damaged);
+        BackupCatalogue catalogue =
+                new BackupCatalogue(begin.store(), begin.revision(), takenMillis, files, List.copyOf(damaged));
         BackupIndex index = new BackupIndex(
                 IndexHeader.of(number, series, catalogue, Optional.empty()),
                 catalogue,
@@ -206,78 +242,6 @@ public final class RepositoryUpload {
         /// Deletes all but so many backups of its series, and what interrupted attempts have left.
         public void prune(int keep) throws IOException {
             repository.prune(index, keep, clock.wallMillis());
-        }
-    }
-
-    /// The file that is being received. Confined to one thread at a time.
-    private final class Incoming {
-        private final BackupPart.FileBegin file;
-        private final List<Piece> stored = new ArrayList<>();
-        private final ByteArrayOutputStream pending = new ByteArrayOutputStream();
-        private final CRC32C sumOfSent = new CRC32C();
-
-        /// What the bytes that were not sent add to the checksum of the file so far.
-        private int sumOfKept;
-
-        private long offset;
-        private boolean wasDamaged;
-
-        Incoming(BackupPart.FileBegin file) {
-            this.file = file;
-        }
-
-        void continueFrom(BackupIndex index, HeldFile kept) throws IOException {
-            stored.addAll(index.piecesOf(kept));
-            offset = kept.bytes();
-            sumOfKept = kept.crc32c();
-            wasDamaged = index.catalogue().damaged().contains(kept.name());
-            if (offset < file.bytes() && stored.getLast().bytes() < SHORT_PIECE_BYTES) {
-                pending.writeBytes(stored.removeLast().read(objects));
-            }
-        }
-
-        void append(BackupPart.Chunk chunk) throws IOException {
-            if (chunk.offset() != offset || BackupSource.sumOf(chunk.data()) != chunk.crc32c()) {
-                throw damagedOnTheWay();
-            }
-            ByteBuffer data = chunk.data().duplicate();
-            byte[] bytes = new byte[data.remaining()];
-            data.get(bytes);
-            if (pending.size() + bytes.length > Piece.BYTES_MAX) {
-                storePending();
-            }
-            pending.writeBytes(bytes);
-            sumOfSent.update(bytes);
-            sumOfKept = Checksums.shifted(sumOfKept, bytes.length);
-            offset += bytes.length;
-        }
-
-        private void storePending() throws IOException {
-            byte[] bytes = pending.toByteArray();
-            pending.reset();
-            Piece piece = Piece.of(number, bytes);
-            if (!isPresent(piece)) {
-                piece.write(objects, bytes);
-            }
-            stored.add(piece);
-        }
-
-        void finish(BackupPart.FileEnd end) throws IOException {
-            if (offset != file.bytes() || ((int) sumOfSent.getValue() ^ sumOfKept) != end.crc32c()) {
-                throw damagedOnTheWay();
-            }
-            if (pending.size() > 0) {
-                storePending();
-            }
-            pieces.put(file.name(), List.copyOf(stored));
-            files.add(new HeldFile(file.name(), file.bytes(), end.crc32c()));
-            if (wasDamaged || end.damage().isPresent()) {
-                damaged.add(file.name());
-            }
-        }
-
-        private DamagedFileException damagedOnTheWay() {
-            return new DamagedFileException(file.name(), offset, "it has not arrived as it was sent");
         }
     }
 }

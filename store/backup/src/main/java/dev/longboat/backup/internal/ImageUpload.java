@@ -1,6 +1,5 @@
 package dev.longboat.backup.internal;
 
-import dev.longboat.api.ScrubFinding;
 import dev.longboat.backup.BackupCatalogue;
 import dev.longboat.backup.BackupSource;
 import dev.longboat.backup.HeldFile;
@@ -29,12 +28,6 @@ import java.util.zip.CRC32C;
 /// *fingerprint* tells that: the hash of a segment's header, which has a random salt, or of a
 /// table's footer, whose checksums vouch for the rest.
 public final class ImageUpload {
-    /// So many short pieces at the end of a growing file are sent again as one. With the two sizes
-    /// that count as short, a byte is sent about three times at most.
-    private static final int SHORT_PIECES_MAX = 16;
-
-    private static final List<Integer> SHORT_PIECE_BYTES = List.of(1 << 20, 64 << 10);
-
     /// The manifest lies inline in pieces of this size, most of which the base has too.
     private static final int INLINE_BYTES = 96;
 
@@ -134,20 +127,13 @@ public final class ImageUpload {
         }
         if (kept.bytes() < file.bytes()) {
             image.damageIn(file, kept.bytes(), file.bytes()).ifPresent(_ -> damaged.add(name));
-            joinShortPieces(file, own, kept.bytes());
         }
-        CRC32C sum = new CRC32C();
-        for (long at = kept.bytes(); at < file.bytes(); at += Piece.BYTES_MAX) {
-            byte[] bytes = new byte[(int) Math.min(Piece.BYTES_MAX, file.bytes() - at)];
-            fill(image, file, at, bytes).ifPresent(_ -> damaged.add(name));
-            sum.update(bytes);
-            own.add(store(bytes));
-        }
-        pieces.put(name, own);
-        return new HeldFile(
-                name,
-                file.bytes(),
-                Checksums.shifted(kept.crc32c(), file.bytes() - kept.bytes()) ^ (int) sum.getValue());
+        PieceWriter writer = new PieceWriter(this::store, kept, own, file.bytes());
+        writer.joinShortPieces((piece, at) -> read(image, file, at, piece.bytes()));
+        writer.append(
+                writer.bytesLeft(), (at, target) -> image.read(file, at, target).ifPresent(_ -> damaged.add(name)));
+        pieces.put(name, writer.pieces());
+        return writer.file();
     }
 
     private String fingerprint(ImageFile file) {
@@ -182,41 +168,6 @@ public final class ImageUpload {
         return true;
     }
 
-    /// Replaces the short pieces at the end of a file by one, if there are many, and if their bytes
-    /// have not been damaged here since.
-    private void joinShortPieces(ImageFile file, List<Piece> own, long end) throws IOException {
-        for (int shortBytes : SHORT_PIECE_BYTES) {
-            int first = own.size();
-            int bytes = 0;
-            while (first > 0 && own.get(first - 1).bytes() < shortBytes) {
-                bytes += own.get(--first).bytes();
-                if (bytes > Piece.BYTES_MAX - shortBytes) {
-                    break;
-                }
-            }
-            List<Piece> parts = own.subList(first, own.size());
-            if (parts.size() >= SHORT_PIECES_MAX && bytes >= shortBytes) {
-                byte[] joined = read(image, file, end - bytes, bytes);
-                if (consistsOf(joined, parts)) {
-                    parts.clear();
-                    own.add(store(joined));
-                }
-                return;
-            }
-        }
-    }
-
-    private static boolean consistsOf(byte[] joined, List<Piece> parts) {
-        int at = 0;
-        for (Piece part : parts) {
-            if (!part.matches(Arrays.copyOfRange(joined, at, at + part.bytes()))) {
-                return false;
-            }
-            at += part.bytes();
-        }
-        return true;
-    }
-
     private Piece store(byte[] bytes) throws IOException {
         Piece piece = Piece.of(number, bytes);
         if (!piece.isIn(known.left())) {
@@ -240,20 +191,13 @@ public final class ImageUpload {
         return index.base().map(BackupIndex.Base::bytes).filter(wanted::matches);
     }
 
+    /// Ignores damage, because each caller hashes the bytes, or knows that they are made.
     private static byte[] read(Image image, ImageFile file, long offset, long length) {
-        byte[] bytes = new byte[Math.toIntExact(length)];
-        var _ = fill(image, file, offset, bytes); // Each caller hashes them, or knows that they are made.
-        return bytes;
-    }
-
-    /// Reads in chunks, because the JDK takes native memory for the whole of each read.
-    private static Optional<ScrubFinding> fill(Image image, ImageFile file, long offset, byte[] bytes) {
-        Optional<ScrubFinding> damage = Optional.empty();
-        for (int at = 0; at < bytes.length; at += BackupSource.CHUNK_BYTES) {
-            ByteBuffer chunk = ByteBuffer.wrap(bytes, at, Math.min(BackupSource.CHUNK_BYTES, bytes.length - at));
-            Optional<ScrubFinding> found = image.read(file, offset + at, chunk.slice());
-            damage = damage.or(() -> found);
+        ByteBuffer bytes = ByteBuffer.allocate(Math.toIntExact(length));
+        for (int at = 0; at < bytes.limit(); at += BackupSource.CHUNK_BYTES) {
+            var _ = image.read(
+                    file, offset + at, bytes.slice(at, Math.min(BackupSource.CHUNK_BYTES, bytes.limit() - at)));
         }
-        return damage;
+        return bytes.array();
     }
 }
