@@ -317,7 +317,13 @@ public final class LongboatClient implements AtomicOperations, AutoCloseable {
     /// the server is of an earlier release. It may take ten times as long as
     /// [ClientOptions#deadline] says.
     public Commit putAll(List<Operation.Put> puts) {
-        return calls.runLong(UnaryCall.transactInBulk(Transaction.of(puts.toArray(Operation[]::new))));
+        return commitInBulk(Transaction.of(puts.toArray(Operation[]::new)));
+    }
+
+    /// Like [#commit], for up to 25,000 conditions and 10,000 puts and deletes of single keys. The
+    /// other limits are those of [#putAll].
+    public Commit commitInBulk(Transaction transaction) {
+        return calls.runLong(UnaryCall.transactInBulk(transaction));
     }
 
     /// Watches keys, and reports every change that is made after this method has returned. For that
