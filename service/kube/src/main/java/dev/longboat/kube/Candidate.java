@@ -85,6 +85,14 @@ record Candidate(
                 .orElseThrow(() -> new KubeException(Notice.Reason.FORGOTTEN.of(key)));
     }
 
+    /// Whether the object has outlived a backup, which therefore does not know how it ended.
+    boolean outlives(Storage storage) {
+        return storage.isBackup()
+                && storage.get(key.key(), 0)
+                        .filter(last -> last.createRevision() == createRevision)
+                        .isPresent();
+    }
+
     List<ObjectKey> ownerKeys() {
         return owners.stream().flatMap(owner -> owner.key().stream()).toList();
     }

@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 
 /// The objects that a deletion may have taken: its root, and those within its reach that existed at
 /// the moment and have been written or deleted since. Objects that were being deleted already are
-/// not among them. Confined to one thread.
+/// not among them. A backup cannot tell what has happened since, so there all within reach count.
+/// Confined to one thread.
 final class Candidates {
 
     private final Storage storage;
@@ -92,8 +93,9 @@ final class Candidates {
                 long revisionNow = current.filter(it -> it.key().equals(old.key()))
                         .map(Version::revision)
                         .orElse(0L);
+                boolean mayDiffer = storage.isBackup() || revisionNow != old.revision();
                 ObjectKey.parse(old.key())
-                        .filter(key -> key.equals(deletion.root()) || (revisionNow != old.revision() && isInReach(key)))
+                        .filter(key -> key.equals(deletion.root()) || (mayDiffer && isInReach(key)))
                         .ifPresent(key -> {
                             changed.computeIfAbsent(key.parent(), _ -> new HashSet<>())
                                     .add(key);

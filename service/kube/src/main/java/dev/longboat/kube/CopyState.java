@@ -51,7 +51,7 @@ public final class CopyState {
 
     private static Optional<Notice> endBefore(Storage storage, Instant time) {
         return readableCheckpoint(storage)
-                .filter(it -> !says(it, FINISHED))
+                .filter(it -> !storage.isBackup() && !says(it, FINISHED))
                 .map(it -> Instant.ofEpochSecond(it.stampMs() / 1000))
                 .filter(last -> last.isBefore(time))
                 .map(last -> Reason.HISTORY_ENDS.of(last));
@@ -84,6 +84,15 @@ public final class CopyState {
         Optional<String> theirs = target.currentOf(KUBE_SYSTEM).map(CopyState::identity);
         if (ours.isEmpty() || !ours.equals(theirs)) {
             throw new KubeException(Reason.OTHER_CLUSTER.of(theirs.orElse("-"), ours.orElse("-")));
+        }
+    }
+
+    /// Fails if a backup has another `kube-system` than the target.
+    public static void requireBackupOf(Storage backup, Target target) {
+        String then = backup.get(KUBE_SYSTEM.key(), 0).map(CopyState::identity).orElse("-");
+        String now = target.currentOf(KUBE_SYSTEM).map(CopyState::identity).orElse("-");
+        if (!then.equals(now)) {
+            throw new KubeException(Reason.OTHER_BACKUP.of(then, now));
         }
     }
 

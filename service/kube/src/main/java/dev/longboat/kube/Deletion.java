@@ -13,8 +13,12 @@ record Deletion(ObjectKey root, long moment, long end, boolean isChosen) {
     static final long OPEN = Long.MAX_VALUE;
 
     /// Finds the last deletion of an object. It began with the first version that has a
-    /// `deletionTimestamp`, or else with the delete.
+    /// `deletionTimestamp`, or else with the delete. If a backup still has the object, its deletion
+    /// came after the backup's last revision.
     static Deletion last(Storage storage, ObjectKey root) {
+        if (storage.isBackup() && storage.get(root.key(), 0).isPresent()) {
+            return since(storage, root, storage.revision());
+        }
         return lastBefore(storage, root, Long.MAX_VALUE);
     }
 

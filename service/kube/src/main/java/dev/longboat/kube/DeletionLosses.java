@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -38,7 +39,7 @@ final class DeletionLosses {
         DeletionLosses finder = new DeletionLosses(storage, deletion);
         Map<ObjectKey, Candidate> members = finder.members();
         members.values().forEach(finder::decide);
-        finder.nameUnreadableNeighbours(members.keySet());
+        finder.nameUnreadableNeighbours(members.keySet(), finder.candidates::isMissing);
         try {
             if (deletion.isChosen()) {
                 finder.nameWhatFollowed(members.keySet(), observer);
@@ -48,6 +49,23 @@ final class DeletionLosses {
         } catch (KubeException e) { // Too much else has happened, which need not stop this restore.
             finder.losses.elsewhere.add(e.notice());
         }
+        return finder.losses;
+    }
+
+    /// Finds what a backup has of the root. Only the target can tell which of that is lost, so the
+    /// [RestorePlanner] is given all that Kubernetes does not make anew.
+    static Losses ofBackup(Storage backup, Deletion deletion, Target target) {
+        DeletionLosses finder = new DeletionLosses(backup, deletion);
+        Predicate<ObjectKey> isMissing = key -> target.currentOf(key).isEmpty();
+        Map<ObjectKey, Candidate> members = finder.members();
+        for (Candidate member : members.values()) {
+            if (!member.isDerived()) {
+                finder.want(member, deletion.isChosen());
+            } else if (isMissing.test(member.key())) {
+                finder.losses.leave(member.key(), Reason.MADE_ANEW.of());
+            }
+        }
+        finder.nameUnreadableNeighbours(members.keySet(), isMissing);
         return finder.losses;
     }
 
@@ -141,13 +159,13 @@ final class DeletionLosses {
     }
 
     /// Names the encrypted objects that are gone from the same namespaces: they may be dependents.
-    private void nameUnreadableNeighbours(Set<ObjectKey> members) {
+    private void nameUnreadableNeighbours(Set<ObjectKey> members, Predicate<ObjectKey> isMissing) {
         Set<String> namespaces = members.stream().map(ObjectKey::namespace).collect(Collectors.toSet());
         candidates.byKey().forEach((key, each) -> {
             if (each.uid().isEmpty()
-                    && candidates.isMissing(key)
                     && !members.contains(key)
-                    && namespaces.contains(key.namespace())) {
+                    && namespaces.contains(key.namespace())
+                    && isMissing.test(key)) {
                 losses.leave(key, Reason.OWNER_UNKNOWN.of());
             }
         });

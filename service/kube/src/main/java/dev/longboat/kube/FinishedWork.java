@@ -16,7 +16,9 @@ record FinishedWork(Draft draft) {
     void check(Step step, Candidate last) {
         ObjectKey key = step.key();
         boolean isWork = key.isIn("jobs", "cronjobs", "pods");
-        if (key.isIn("jobs") && hasUncountedPods(last)) {
+        if (isWork && last.outlives(draft.source) && mayRunOnce(key, draft.read(last))) {
+            draft.leave(key, Reason.OUTCOME_UNKNOWN.of());
+        } else if (key.isIn("jobs") && hasUncountedPods(last)) {
             draft.leave(key, Reason.MAY_RERUN.of());
         } else if (last.revision() != step.object().revision()
                 && (isWork || key.definition().isPresent())) {
@@ -33,6 +35,14 @@ record FinishedWork(Draft draft) {
                 draft.add(hasEnded ? done.with(Reason.FINISHED.of()) : done);
             }
         }
+    }
+
+    /// Whether an object would start work that is not meant to be repeated. A CronJob makes up for
+    /// the last run that its status lacks.
+    private static boolean mayRunOnce(ObjectKey key, KubeObject object) {
+        return key.isIn("cronjobs")
+                ? !object.tree().at("/spec/suspend").asBoolean(false)
+                : !isFinished(object) && !object.text("/spec/restartPolicy").equals("Always");
     }
 
     private static boolean isFinished(KubeObject object) {

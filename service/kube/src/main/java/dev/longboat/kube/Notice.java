@@ -49,6 +49,11 @@ public record Notice(Reason reason, List<String> arguments) {
         LIVE_COPY("this is a live copy, which Kubernetes does not read; write to the etcd that it"
                 + " follows with lbclient's option --into etcd://HOST"),
         OTHER_CLUSTER("the target is not the same Kubernetes: kube-system has the UID %s there, and %s here"),
+        OTHER_BACKUP(
+                "the backup is of another Kubernetes: kube-system has the UID %s in it, and %s in the target; --allow-other-cluster restores anyway"),
+        BACKUP_BEGINS(
+                "the history in this backup begins with revision %s; for what happened before, take an earlier one"),
+        OUTCOME_UNKNOWN("the backup cannot tell whether it has run since; --rerun-finished restores it anyway"),
         MADE("it was made then, and stays"),
         DIFFERS("another object of this name was made since, and differs; --replace overwrites it"),
         MAY_DIFFER("another object of this name was made since, and cannot be compared; --replace overwrites it"),

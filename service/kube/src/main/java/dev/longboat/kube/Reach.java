@@ -27,6 +27,9 @@ public record Reach(long after, Optional<Notice> limit) {
         if (oldest == asked) {
             return new Reach(asked, Optional.empty());
         }
+        if (storage.isBackup()) {
+            return new Reach(oldest, Optional.of(Reason.BACKUP_BEGINS.of(oldest)));
+        }
         long second = first(
                 0,
                 now.getEpochSecond(),

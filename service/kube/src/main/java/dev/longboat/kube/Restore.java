@@ -51,7 +51,11 @@ public record Restore(Storage source, Target target, Options options, Observer o
         if (deletion.moment() < source.oldestRevision()) {
             throw new KubeException(Reason.FORGOTTEN.of(root));
         }
-        return unlessBeingDeleted(plan(() -> DeletionLosses.of(source, deletion, now, observer)), now);
+        return unlessBeingDeleted(
+                plan(() -> source.isBackup()
+                        ? DeletionLosses.ofBackup(source, deletion, target)
+                        : DeletionLosses.of(source, deletion, now, observer)),
+                now);
     }
 
     /// Works out how to take back the changes of a span, and changes nothing.
@@ -67,15 +71,24 @@ public record Restore(Storage source, Target target, Options options, Observer o
     }
 
     private RestorePlan unlessBeingDeleted(RestorePlan plan, Instant now) {
-        long recentMs = now.minus(STUCK_AFTER).toEpochMilli();
         for (Step step : terminatingContainers(plan)) {
-            if (source.history(step.key().key(), Long.MAX_VALUE)
-                    .takeWhile(version -> KubeObject.of(version).isTerminating())
-                    .allMatch(version -> version.stampMs() > recentMs)) {
+            if (isDeletedAfter(step.key(), now.minus(STUCK_AFTER))) {
                 throw new KubeException(Reason.BEING_DELETED.of(step.key()));
             }
         }
         return plan;
+    }
+
+    /// A backup has not seen the deletion begin, so then the object's own time must do.
+    private boolean isDeletedAfter(ObjectKey key, Instant time) {
+        if (source.isBackup()) {
+            return target.currentOf(key).map(KubeObject::of).stream()
+                    .allMatch(
+                            object -> object.text("/metadata/deletionTimestamp").compareTo(time.toString()) > 0);
+        }
+        return source.history(key.key(), Long.MAX_VALUE)
+                .takeWhile(version -> KubeObject.of(version).isTerminating())
+                .allMatch(version -> version.stampMs() > time.toEpochMilli());
     }
 
     private static List<Step> terminatingContainers(RestorePlan plan) {

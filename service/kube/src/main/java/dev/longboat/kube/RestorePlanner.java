@@ -74,6 +74,20 @@ final class RestorePlanner {
             madeAnew(object, difference);
         } else if (difference.present().isTerminating()) {
             restore(loss, Optional.of(StoredObject.digest(now.get().value())), Optional.of(Reason.TERMINATING.of()));
+        } else if (draft.source.isBackup()
+                && !difference.isNone()
+                && object.owners().isEmpty()
+                && !object.key().isIn("leases")) {
+            editedSinceBackup(difference);
+        }
+    }
+
+    /// No undo reaches an edit that only a backup reveals, so a restore offers to take it back.
+    private void editedSinceBackup(Difference difference) {
+        if (options.replaces()) {
+            difference.takeFields(Action.REVERT);
+        } else {
+            difference.leave(Reason.EDITED_AFTER.of());
         }
     }
 

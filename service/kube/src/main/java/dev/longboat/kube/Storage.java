@@ -27,6 +27,11 @@ public interface Storage {
     /// Returns all keys of the same store, without a common prefix.
     Storage root();
 
+    /// Whether this ends in the past, and knows nothing of what has happened since.
+    default boolean isBackup() {
+        return false;
+    }
+
     /// Returns the newest revision.
     long revision();
 
