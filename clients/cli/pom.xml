@@ -31,6 +31,9 @@
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>tools.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></dependency>
     <dependency><groupId>io.github.java-diff-utils</groupId><artifactId>java-diff-utils</artifactId></dependency>
+    <!-- For the compressed values of a backup. -->
+    <dependency><groupId>dev.longboat</groupId><artifactId>longboat-lz4</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>dev.longboat</groupId><artifactId>longboat-zstd</artifactId><scope>runtime</scope></dependency>
     <!-- Last on the class path, so that no other class is looked for in its many jars. -->
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-s3</artifactId></dependency>
     <dependency><groupId>dev.longboat</groupId><artifactId>longboat-grpc</artifactId><scope>test</scope></dependency>

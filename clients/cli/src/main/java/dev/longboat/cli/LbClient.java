@@ -94,6 +94,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -428,7 +429,8 @@ public final class LbClient {
         target = verb.target(options);
         LongboatClient client = connections.to(target.servers(), options.clientOptions(target));
         Report report = report(stdout, format, words);
-        ExitStatus code = verb.run(new Call(client, target, stdout, report, format, inShell, options, here));
+        ExitStatus code =
+                verb.run(new Call(client, target, stdout, report, format, inShell, options, here, Optional.empty()));
         stdout.flush();
         return code;
     }

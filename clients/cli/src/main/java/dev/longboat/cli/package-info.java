@@ -8,6 +8,7 @@
 ///   `verbs.imports`, `verbs.etcd`: the verbs by topic. They share `verbs.options`.
 /// - `shell`, `help`, `classic`: many commands in one run, help pages, and the classic clients.
 /// - `run`: what every verb is given, and how it fails.
+/// - `source`: where keys are read from, which is the server or a backup.
 /// - `contexts`: which servers a run talks to, and as whom.
 /// - `output`: tables, JSON, CSV and raw bytes.
 /// - `process`: arguments, streams, signals and exit codes.
@@ -34,6 +35,7 @@
 /// - L7. At a server with TLS, nothing secret is sent before its authority is confirmed: by a
 ///   fingerprint, by the user, or by an earlier login.
 /// - L8. A write that may have been applied is sent to no other of the `Servers`.
+/// - L9. Reading a backup leaves it as it was, and leaves no copy of it behind.
 @NullMarked
 package dev.longboat.cli;
 

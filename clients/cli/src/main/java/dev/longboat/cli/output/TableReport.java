@@ -235,7 +235,7 @@ public final class TableReport implements Report {
 
         private void detail(List<String> cells, long stampMs, String author) {
             if (detail == Detail.LONG) {
-                cells.add(local(Instant.ofEpochMilli(stampMs)));
+                cells.add(stampMs == 0 ? "" : local(Instant.ofEpochMilli(stampMs)));
             }
             if (detail != Detail.PLAIN) {
                 cells.add(author);

@@ -9,6 +9,10 @@ import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.output.StandardOutput;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.ProcessEnvironment;
+import dev.longboat.cli.process.UsageException;
+import dev.longboat.cli.source.Backup;
+import dev.longboat.cli.source.KeySource;
+import dev.longboat.cli.source.ServerSource;
 import dev.longboat.client.Freshness;
 import dev.longboat.client.Key;
 import dev.longboat.client.LongboatClient;
@@ -16,6 +20,7 @@ import dev.longboat.client.Progress;
 import dev.longboat.client.Value;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Everything that a verb needs for one run. Confined to the main thread.
@@ -28,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 /// @param inShell whether this is one of the lines of a shell
 /// @param options the options that all verbs have
 /// @param here    the process and the user
+/// @param backup  what is read in place of the server
 public record Call(
         LongboatClient client,
         Target target,
@@ -36,7 +42,8 @@ public record Call(
         @Nullable OutputFormat format,
         boolean inShell,
         GlobalOptions options,
-        ProcessEnvironment here) {
+        ProcessEnvironment here,
+        Optional<Backup> backup) {
     /// Returns whether a value ends with a newline even where it is raw by default, because the
     /// answers to other lines of a shell follow it.
     public boolean linesFollow() {
@@ -45,7 +52,24 @@ public record Call(
 
     /// Returns this call with a client whose reads have this freshness.
     public Call reading(Freshness freshness) {
-        return new Call(client.reading(freshness), target, stdout, report, format, inShell, options, here);
+        return new Call(client.reading(freshness), target, stdout, report, format, inShell, options, here, backup);
+    }
+
+    /// Returns this call with a backup as its [#source].
+    public Call reading(Backup other) {
+        return new Call(client, target, stdout, report, format, inShell, options, here, Optional.of(other));
+    }
+
+    /// Returns where keys are read from.
+    public KeySource source() {
+        return backup.isPresent() ? backup.get() : new ServerSource(client);
+    }
+
+    /// Refuses an option that names a time, if the source knows only revisions.
+    public void requireTimes(String option) {
+        if (backup.isPresent() && backup.get().taken().isEmpty()) {
+            throw new UsageException("%s: a snapshot of etcd records no times; name a revision, or nothing", option);
+        }
     }
 
     public Key key(String argument) {

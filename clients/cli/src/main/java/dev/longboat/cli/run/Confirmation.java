@@ -2,6 +2,7 @@ package dev.longboat.cli.run;
 
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.process.ProcessEnvironment;
+import dev.longboat.cli.process.UsageException;
 import dev.longboat.text.TextReader;
 import java.io.Console;
 import java.io.IOException;
@@ -21,6 +22,17 @@ public final class Confirmation {
     /// Returns whether somebody can answer a question, because standard input is a terminal.
     public static boolean canBeAsked(Call call) {
         return call.here().inIsTerminal();
+    }
+
+    /// Tells the user what is about to be done, and fails unless they agree.
+    public static void require(Call call, Phrase summary) throws IOException {
+        if (!canBeAsked(call)) {
+            throw new UsageException("nothing was changed: there is no terminal to ask at, so confirm with --yes");
+        }
+        call.here().say(summary);
+        if (!isConfirmed(call, summary, Phrase.of("Go on? (yes/no) "))) {
+            throw new UsageException("not confirmed; nothing was changed");
+        }
     }
 
     /// Returns whether the answer is yes, in English or in the user's language. It is no if the

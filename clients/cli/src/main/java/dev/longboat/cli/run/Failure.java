@@ -1,7 +1,9 @@
 package dev.longboat.cli.run;
 
 import dev.longboat.api.CorruptionException;
+import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.ResourceExhaustedException;
+import dev.longboat.api.RevisionException;
 import dev.longboat.api.StoreException;
 import dev.longboat.cli.contexts.ContextException;
 import dev.longboat.cli.contexts.Target;
@@ -41,6 +43,8 @@ public record Failure(ExitCode code, Phrase phrase) {
                 new Failure(ExitCode.UNAVAILABLE, target.otherLogin().orElseThrow());
             case LongboatException known -> ofServer(known, meaning(known, target), target, words);
             case SweepStoppedException midway -> ofServer(midway.failure(), midway.phrase(), target, words);
+            case RevisionException _, InvalidRequestException _ ->
+                new Failure(ExitCode.REFUSED, Phrase.of("%s: %s", Phrase.of("refused"), said));
             case CorruptionException _ -> new Failure(ExitCode.DAMAGED, Phrase.of("damaged: %s", said));
             case ResourceExhaustedException _ -> new Failure(ExitCode.EXHAUSTED, Phrase.of("no capacity: %s", said));
             case ContextException unusable -> new Failure(ExitCode.LOCAL_FILE, unusable.phrase());

@@ -16,6 +16,7 @@ import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
+import dev.longboat.cli.verbs.options.BucketOptions;
 import dev.longboat.client.Key;
 import dev.longboat.client.LongboatException;
 import dev.longboat.client.View;

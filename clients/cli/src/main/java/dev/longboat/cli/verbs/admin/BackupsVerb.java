@@ -12,6 +12,7 @@ import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.LocalVerb;
+import dev.longboat.cli.verbs.options.BucketOptions;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.FileErrors;
 import dev.longboat.s3.BackupLocation;

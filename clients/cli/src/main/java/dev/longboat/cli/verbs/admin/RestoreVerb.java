@@ -8,6 +8,7 @@ import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.LocalVerb;
+import dev.longboat.cli.verbs.options.BucketOptions;
 import dev.longboat.cli.verbs.options.PastTime;
 import dev.longboat.engine.RestoredAsOf;
 import dev.longboat.engine.StoreRestore;

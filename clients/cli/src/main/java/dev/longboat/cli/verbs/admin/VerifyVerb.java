@@ -11,6 +11,7 @@ import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.LocalVerb;
+import dev.longboat.cli.verbs.options.BucketOptions;
 import dev.longboat.disk.Disk;
 import dev.longboat.engine.StoreVerifier;
 import dev.longboat.s3.BackupLocation;

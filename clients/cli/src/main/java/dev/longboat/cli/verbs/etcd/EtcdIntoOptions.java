@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// The part of `lbclient kube` that writes to the etcd which a live copy follows. Confined to the
-/// main thread.
+/// The part of `lbclient kube` that writes to an etcd, from its live copy or from a backup.
+/// Confined to the main thread.
 public final class EtcdIntoOptions {
     @Option(
             names = "--into",
             paramLabel = "URL",
-            description = "Plan from this live copy, and write to the etcd that it follows: etcd://[USER@]HOST[:PORT].")
+            description = "Plan from this live copy or from --backup, and write to etcd: etcd://[USER@]HOST[:PORT].")
     private @Nullable String url;
 
     @Mixin
@@ -29,7 +29,7 @@ public final class EtcdIntoOptions {
     public interface Work {
         /// Does the work.
         ///
-        /// @param check fails unless the copy is of this etcd, and has all that it has now
+        /// @param check fails unless a live copy is of this etcd, and has all that it has now
         ExitCode run(Target etcd, Runnable check) throws IOException;
     }
 
@@ -47,7 +47,7 @@ public final class EtcdIntoOptions {
         try (EtcdConnection connection = target.dialer().connect(call, url)) {
             EtcdSource reader = new EtcdSource(connection);
             Target etcd = new KubeTarget(connection, reader, copy.prefix());
-            return work.run(etcd, () -> new CopyCheck(call, reader, copy).run(etcd));
+            return work.run(etcd, copy.isBackup() ? () -> {} : () -> new CopyCheck(call, reader, copy).run(etcd));
         } catch (EtcdException e) {
             call.here().say(e.phrase());
             return e.code();

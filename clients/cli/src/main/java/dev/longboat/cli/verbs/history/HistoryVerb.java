@@ -1,19 +1,24 @@
 package dev.longboat.cli.verbs.history;
 
+import dev.longboat.cli.contexts.Target;
 import dev.longboat.cli.output.Detail;
 import dev.longboat.cli.output.OutputFormat;
 import dev.longboat.cli.output.Report;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
+import dev.longboat.cli.run.GlobalOptions;
 import dev.longboat.cli.run.Verb;
+import dev.longboat.cli.verbs.options.BackupOptions;
 import dev.longboat.cli.verbs.options.ViewOptions;
 import dev.longboat.client.HistoryPage;
 import dev.longboat.client.HistoryQuery;
 import dev.longboat.client.Key;
 import dev.longboat.client.KeyEvent;
+import dev.longboat.client.KeyRange;
 import dev.longboat.client.View;
 import java.io.IOException;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -38,6 +43,9 @@ public final class HistoryVerb implements Verb {
     @Mixin
     private ViewOptions past = new ViewOptions();
 
+    @Mixin
+    private BackupOptions backup = new BackupOptions();
+
     @Option(names = "--limit", paramLabel = "N", description = "The most events; default all.")
     private int limit;
 
@@ -48,15 +56,24 @@ public final class HistoryVerb implements Verb {
     private boolean keysOnly;
 
     @Override
+    public Target target(GlobalOptions options) {
+        return backup.target(options);
+    }
+
+    @Override
     public ExitCode run(Call call) throws IOException {
         if (limit < 0) {
             throw new UsageException("--limit: a limit is never negative: %d", limit);
         }
+        return backup.read(call, past, List.of(KeyRange.only(call.key(key))), this::list);
+    }
+
+    private ExitCode list(Call call) throws IOException {
         Key asked = call.key(key);
         View view = past.view(call);
         HistoryQuery query = HistoryQuery.of(asked).in(view).limit(by.isEmpty() ? limit : 0);
         query = keysOnly ? query.withoutValues() : query;
-        HistoryPage page = call.client().history(query);
+        HistoryPage page = call.source().history(query);
         if (page.events().isEmpty()) {
             return call.notFound(asked);
         }
@@ -77,10 +94,10 @@ public final class HistoryVerb implements Verb {
                 break;
             }
             query = query.before(page.events().getLast()).limit(by.isEmpty() ? (int) Math.min(left, 1000) : 0);
-            page = call.client().history(query);
+            page = call.source().history(query);
         }
         rows.end();
-        if (call.format() == OutputFormat.table && view.equals(View.NEWEST)) {
+        if (call.format() == OutputFormat.table && view.equals(View.NEWEST) && !backup.isGiven()) {
             new ConflictTable(call.client().sites().conflictsOf(asked))
                     .showLosers(call, by, limit == 0 ? Long.MAX_VALUE : limit, keysOnly);
         }

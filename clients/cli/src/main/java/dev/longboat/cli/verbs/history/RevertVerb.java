@@ -9,6 +9,8 @@ import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
+import dev.longboat.cli.source.Backup;
+import dev.longboat.cli.verbs.options.BackupOptions;
 import dev.longboat.cli.verbs.options.KeyChoice;
 import dev.longboat.cli.verbs.options.ViewOptions;
 import dev.longboat.client.KeyRange;
@@ -32,7 +34,8 @@ import picocli.CommandLine.Option;
             "Bring keys back to what they were at a revision or a time, all of them in one new revision.",
             "Keys that were not there then are deleted. The versions between stay in the history, and a revert can",
             "be undone. A key is left alone if it had a lease or a time to live then, as a lock has, or if what it",
-            "was is no longer kept. If all are, the exit code is 4."
+            "was is no longer kept. If all are, the exit code is 4.",
+            "With --backup, it shows its plan and asks. Many keys then take several revisions, and it can be run again."
         },
         footer = {
             "",
@@ -40,7 +43,8 @@ import picocli.CommandLine.Option;
             "  lbclient revert config --at-rev 41",
             "  lbclient revert --prefix config/ --as-of yesterday --dry-run  (what it would change)",
             "  lbclient revert --prefix config/ --as-of 'yesterday 14:03'",
-            "  lbclient revert --prefix config/ --as-of 10m --keep-newer     (deletes nothing)"
+            "  lbclient revert --prefix config/ --as-of 10m --keep-newer     (deletes nothing)",
+            "  lbclient revert --prefix config/ --as-of 7d --backup s3://bucket/prefix"
         })
 public final class RevertVerb implements Verb {
     private static final int LISTED = 100;
@@ -50,6 +54,9 @@ public final class RevertVerb implements Verb {
 
     @Mixin
     private ViewOptions past = new ViewOptions();
+
+    @Mixin
+    private BackupOptions backup = new BackupOptions();
 
     @Option(names = "--keep-newer", description = "Keep keys that were not there then.")
     private boolean keepNewer;
@@ -64,6 +71,11 @@ public final class RevertVerb implements Verb {
     private boolean dryRun;
 
     @Option(
+            names = {"-y", "--yes"},
+            description = "With --backup: do not ask.")
+    private boolean yes;
+
+    @Option(
             names = "--limit",
             paramLabel = "N",
             description = "With --dry-run: the most keys to list, up to 1000; default 100.")
@@ -71,12 +83,30 @@ public final class RevertVerb implements Verb {
 
     @Override
     public ExitCode run(Call call) throws IOException {
-        if (!past.isGiven()) {
+        if (!past.isGiven() && !backup.isGiven()) {
             throw new UsageException("say to when: --at-rev or --as-of");
         }
         if (limit < 0) {
             throw new UsageException("--limit: a limit is never negative: %d", limit);
         }
+        if (backup.isGiven()) {
+            if (unchangedSince != null) {
+                throw new UsageException("%s does not belong to %s", "--if-unchanged-since", "--backup");
+            }
+            BackupRevert.requireRights(call, keys.keys(call), dryRun);
+        }
+        return backup.read(
+                call, past, List.of(keys.keys(call)), backup.isGiven() ? this::fromBackup : this::fromHistory);
+    }
+
+    private ExitCode fromBackup(Call call) throws IOException {
+        Backup source = call.backup().orElseThrow();
+        long revision = past.isGiven() ? past.view(call).revision() : source.revision();
+        return new BackupRevert(call, source, new Revert(keys.keys(call), revision, keepNewer, 0), limit, dryRun, yes)
+                .run();
+    }
+
+    private ExitCode fromHistory(Call call) throws IOException {
         Revert revert = new Revert(keys.keys(call), past.view(call).revision(), keepNewer, seen());
         if (dryRun) {
             RevertPreview preview = call.client().foreseeRevert(revert, limit);
@@ -137,6 +167,16 @@ public final class RevertVerb implements Verb {
                 : version.get().value();
     }
 
+    static Facts facts(Revert revert, Reverted reverted, long keysLeft) {
+        return new Facts()
+                .change(reverted.revision())
+                .number("to_revision", revert.revision())
+                .number("keys_created", reverted.created())
+                .number("keys_changed", reverted.changed())
+                .number("keys_deleted", reverted.deleted())
+                .number("keys_left", keysLeft);
+    }
+
     /// Writes what was done, or would be, and returns the exit code for it.
     ///
     /// @param rows are written below the numbers
@@ -153,13 +193,7 @@ public final class RevertVerb implements Verb {
         } else if (reverted.keys() == 0) {
             call.say("nothing to do: everything is as it was then");
         }
-        Facts head = new Facts()
-                .change(reverted.revision())
-                .number("to_revision", revert.revision())
-                .number("keys_created", reverted.created())
-                .number("keys_changed", reverted.changed())
-                .number("keys_deleted", reverted.deleted())
-                .number("keys_left", reverted.unknown());
+        Facts head = facts(revert, reverted, reverted.unknown());
         boolean isJson = call.format() == OutputFormat.json || call.format() == OutputFormat.ndjson;
         if (isJson
                 && reverted.keys() > 0

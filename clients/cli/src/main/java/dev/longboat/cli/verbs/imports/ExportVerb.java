@@ -1,11 +1,17 @@
 package dev.longboat.cli.verbs.imports;
 
+import dev.longboat.cli.contexts.Target;
 import dev.longboat.cli.process.ExitCode;
+import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
+import dev.longboat.cli.run.GlobalOptions;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.etcd.EtcdExportOptions;
+import dev.longboat.cli.verbs.options.BackupOptions;
 import dev.longboat.cli.verbs.options.ViewOptions;
+import dev.longboat.client.KeyRange;
 import java.io.IOException;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -41,13 +47,28 @@ public final class ExportVerb implements Verb {
     private ViewOptions past = new ViewOptions();
 
     @Mixin
+    private BackupOptions backup = new BackupOptions();
+
+    @Mixin
     private FileExport file = new FileExport();
 
     @Mixin
     private EtcdExportOptions etcd = new EtcdExportOptions();
 
     @Override
+    public Target target(GlobalOptions options) {
+        return backup.target(options);
+    }
+
+    @Override
     public ExitCode run(Call call) throws IOException {
+        if (etcd.isGiven() && backup.isGiven()) {
+            throw new UsageException("--to copies only the present, because leases have no history");
+        }
+        return backup.read(call, past, List.of(new KeyRange.Prefix(call.key(prefix))), this::export);
+    }
+
+    private ExitCode export(Call call) throws IOException {
         if (etcd.isGiven()) {
             file.requireNone(call);
             return etcd.run(call, call.key(prefix), past.view(call));

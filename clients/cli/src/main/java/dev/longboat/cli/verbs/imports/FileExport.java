@@ -9,7 +9,6 @@ import dev.longboat.cli.run.Call;
 import dev.longboat.client.Key;
 import dev.longboat.client.KeyRange;
 import dev.longboat.client.KeyValue;
-import dev.longboat.client.RangeCursor;
 import dev.longboat.client.RangeQuery;
 import dev.longboat.client.View;
 import dev.longboat.formats.Format;
@@ -17,8 +16,10 @@ import dev.longboat.formats.FormatException;
 import dev.longboat.formats.Pair;
 import dev.longboat.formats.PairWriter;
 import java.io.IOException;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /// Writes keys to standard output as a file, with the options of `export` for that. Confined to the
@@ -62,7 +63,8 @@ final class FileExport {
         }
         int stripped = strips ? prefix.size() : keeps ? 0 : PairWriter.strippedByDefault(format, prefix.bytes());
         RangeQuery query = RangeQuery.of(new KeyRange.Prefix(prefix)).in(view).valueBytesMax(Pair.VALUE_BYTES_MAX);
-        try (RangeCursor pairs = call.client().range(query)) {
+        try (Stream<KeyValue> range = call.source().range(query)) {
+            Iterator<KeyValue> pairs = range.iterator();
             if (!pairs.hasNext()) {
                 call.say("no key begins with '%s'", ShownText.of(prefix));
                 if (format.isConfiguration()) {
@@ -76,7 +78,7 @@ final class FileExport {
         }
     }
 
-    private ExitCode write(Call call, RangeCursor pairs, Format format, int stripped) throws IOException {
+    private ExitCode write(Call call, Iterator<KeyValue> pairs, Format format, int stripped) throws IOException {
         PairWriter writer = PairWriter.of(format, call.stdout().stream(), asText, isTyped);
         ExitCode code = ExitCode.OK;
         long leased = 0;

@@ -1,5 +1,6 @@
 package dev.longboat.cli.verbs.keys;
 
+import dev.longboat.cli.contexts.Target;
 import dev.longboat.cli.output.OutputFormat;
 import dev.longboat.cli.output.Report;
 import dev.longboat.cli.process.ExitCode;
@@ -7,7 +8,9 @@ import dev.longboat.cli.process.PartFile;
 import dev.longboat.cli.process.ShutdownGuard;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
+import dev.longboat.cli.run.GlobalOptions;
 import dev.longboat.cli.run.Verb;
+import dev.longboat.cli.verbs.options.BackupOptions;
 import dev.longboat.cli.verbs.options.FreshnessOption;
 import dev.longboat.cli.verbs.options.ListOptions;
 import dev.longboat.cli.verbs.options.RevisionViews;
@@ -52,6 +55,7 @@ import picocli.CommandLine.Parameters;
             "  lbclient get --prefix user/",
             "  lbclient get user/7 --rev 41          (as it was at that revision)",
             "  lbclient get user/7 --as-of 5m        (as it was five minutes ago)",
+            "  lbclient get user/7 --backup /backups/daily",
             "  lbclient get film --out film.mkv      (the whole file or none)",
             "  lbclient get backup | tar t           (to a pipe: the bytes, nothing added)",
             "  lbclient get user/7 -o json           (with revision, version and the rest)"
@@ -74,6 +78,9 @@ public final class GetVerb implements Verb {
     private ViewOptions past = new ViewOptions();
 
     @Mixin
+    private BackupOptions backup = new BackupOptions();
+
+    @Mixin
     private FreshnessOption fresh = new FreshnessOption();
 
     @Option(names = "--out", paramLabel = "FILE", description = "Write the value to a file.")
@@ -82,6 +89,11 @@ public final class GetVerb implements Verb {
     @Override
     public boolean isRawForPipes() {
         return true;
+    }
+
+    @Override
+    public Target target(GlobalOptions options) {
+        return backup.target(options);
     }
 
     @Override
@@ -95,7 +107,10 @@ public final class GetVerb implements Verb {
         if (file != null && keys.size() != 1) {
             throw new UsageException("--out takes the value of one KEY");
         }
-        return read(fresh.apply(call));
+        List<KeyRange> asked = prefix != null
+                ? List.of(new KeyRange.Prefix(call.key(prefix)))
+                : keys.stream().map(call::key).map(KeyRange::only).toList();
+        return backup.read(fresh.apply(call), past, asked, this::read);
     }
 
     private ExitCode read(Call call) throws IOException {
@@ -112,12 +127,12 @@ public final class GetVerb implements Verb {
     }
 
     private ExitCode several(Call call) throws IOException {
-        View view = past.isGiven() ? past.view(call) : RevisionViews.at(revision(call));
+        View view = past.isGiven() || backup.isGiven() ? past.view(call) : RevisionViews.at(revision(call));
         Report.Rows rows = call.report().rows(false);
         List<Key> asked = keys.stream().map(call::key).distinct().toList();
         List<Key> missing = new ArrayList<>();
         for (Key key : asked) {
-            Optional<KeyValue> found = call.client().get(key, view);
+            Optional<KeyValue> found = call.source().get(key, view);
             if (found.isPresent()) {
                 rows.row(found.get());
             } else {
@@ -156,7 +171,7 @@ public final class GetVerb implements Verb {
             }
             return ExitCode.OK;
         }
-        Optional<KeyValue> found = call.client().get(asked, view);
+        Optional<KeyValue> found = call.source().get(asked, view);
         if (found.isPresent()) {
             call.report().found(found.get());
             return ExitCode.OK;
@@ -166,7 +181,7 @@ public final class GetVerb implements Verb {
     }
 
     private static Optional<KeyVersion> stream(Call call, Key key, View view, OutputStream out) throws IOException {
-        return call.withProgress(progress -> call.client().getStream(key, view, out, progress));
+        return call.withProgress(progress -> call.source().getStream(key, view, out, progress));
     }
 
     /// Writes the value to a file. The file appears whole, replacing an older one, or not at all.

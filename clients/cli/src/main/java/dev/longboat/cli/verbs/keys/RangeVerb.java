@@ -1,7 +1,9 @@
 package dev.longboat.cli.verbs.keys;
 
+import dev.longboat.cli.contexts.Target;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
+import dev.longboat.cli.run.GlobalOptions;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.options.ListOptions;
 import dev.longboat.client.KeyRange;
@@ -30,6 +32,11 @@ public final class RangeVerb implements Verb {
 
     @Mixin
     private ListOptions list = new ListOptions();
+
+    @Override
+    public Target target(GlobalOptions options) {
+        return list.target(options);
+    }
 
     @Override
     public ExitCode run(Call call) throws IOException {

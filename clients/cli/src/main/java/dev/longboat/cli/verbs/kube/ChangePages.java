@@ -44,7 +44,7 @@ record ChangePages(Call call, Storage storage, KubeProgress progress) {
                         .limit(limit)
                         .forEach(it -> rows.row(
                                 burst.id(),
-                                it.time(),
+                                ObjectPages.time(it.time()),
                                 it.revision(),
                                 word(it.type()),
                                 it.key().kind(),
@@ -72,7 +72,7 @@ record ChangePages(Call call, Storage storage, KubeProgress progress) {
         burst.changes().stream()
                 .limit(limit)
                 .forEach(it -> rows.row(
-                        it.time(),
+                        ObjectPages.time(it.time()),
                         word(it.type()),
                         it.key().kind(),
                         it.key().namespace(),
@@ -95,7 +95,7 @@ record ChangePages(Call call, Storage storage, KubeProgress progress) {
         Records rows = new Records("deleted", "time", "revision", "kind", "namespace", "name", "state");
         for (DeletedObject gone : DeletedObject.list(storage, selection, since, reach, progress)) {
             rows.row(
-                    gone.time(),
+                    ObjectPages.time(gone.time()),
                     gone.revision(),
                     gone.key().kind(),
                     gone.key().namespace(),

@@ -1,17 +1,13 @@
 package dev.longboat.cli.verbs.kube;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import dev.longboat.cli.source.ServerSource;
 import dev.longboat.client.Condition;
 import dev.longboat.client.FolderEntry;
 import dev.longboat.client.FolderPage;
 import dev.longboat.client.FolderQuery;
-import dev.longboat.client.HistoryQuery;
 import dev.longboat.client.Key;
-import dev.longboat.client.KeyEvent;
 import dev.longboat.client.KeyRange;
 import dev.longboat.client.KeyValue;
-import dev.longboat.client.KeyVersion;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
 import dev.longboat.client.Operation;
@@ -37,11 +33,16 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// The keys of Kubernetes at a server. Safe for concurrent use.
-///
-/// @param prefix with a slash at the end
-record ClientStorage(LongboatClient client, String prefix) implements Storage, Target {
+/// The keys of Kubernetes at a server. Confined to the main thread.
+final class ClientStorage extends SourceStorage implements Target {
     static final String TRIMMED = "REVISION_TRIMMED";
+
+    private final LongboatClient client;
+
+    ClientStorage(LongboatClient client, String prefix) {
+        super(new ServerSource(client), prefix);
+        this.client = client;
+    }
 
     @Override
     public Storage root() {
@@ -92,48 +93,10 @@ record ClientStorage(LongboatClient client, String prefix) implements Storage, T
     /// Reads at most one key, and returns the revision of that read.
     private long probe(KeyRange keys, long revision) {
         try (RangeCursor first = client.range(
-                RangeQuery.of(keys).in(view(revision)).withoutValues().limit(1))) {
+                RangeQuery.of(keys).in(View.at(revision)).withoutValues().limit(1))) {
             first.forEachRemaining(_ -> {});
             return first.revision();
         }
-    }
-
-    @Override
-    public boolean hasKeyWithoutLease(String folder) {
-        try (RangeCursor keys = client.range(RangeQuery.prefix(prefix + folder).withoutValues())) {
-            return keys.stream().anyMatch(pair -> pair.version().lease() == 0);
-        }
-    }
-
-    @Override
-    public Optional<Version> get(String key, long revision) {
-        return client.get(Key.of(prefix + key), view(revision)).map(this::version);
-    }
-
-    @Override
-    public Stream<Version> range(String folder, long revision, boolean withValues) {
-        RangeQuery query = RangeQuery.prefix(prefix + folder).in(view(revision));
-        return client.range(withValues ? query : query.withoutValues()).stream()
-                .filter(pair -> pair.key().isText())
-                .map(this::version);
-    }
-
-    @Override
-    public List<Version> historyPage(String key, long before, int limit) {
-        HistoryQuery query = new HistoryQuery(Key.of(prefix + key), View.NEWEST, before, limit, false);
-        return client.history(query).events().stream()
-                .map(this::withValue)
-                .map(this::change)
-                .toList();
-    }
-
-    /// Fetches a value that was too long for its page. Its revision may be below the oldest one.
-    private KeyEvent withValue(KeyEvent event) {
-        return event instanceof KeyEvent.Put(KeyValue pair) && pair.valueOmitted()
-                ? new KeyEvent.Put(client.get(
-                                pair.key(), View.NEWEST.stampMax(pair.version().stampMs()))
-                        .orElse(pair))
-                : event;
     }
 
     @Override
@@ -215,32 +178,5 @@ record ClientStorage(LongboatClient client, String prefix) implements Storage, T
         return client.commit(new Transaction(conditions, puts, List.of())).succeeded()
                 ? Target.Outcome.COMMITTED
                 : Target.Outcome.CONFLICT;
-    }
-
-    private static View view(long revision) {
-        return revision == 0 ? View.NEWEST : View.at(revision);
-    }
-
-    private String relative(Key key) {
-        return new String(key.bytes(), UTF_8).substring(prefix.length());
-    }
-
-    private Version change(KeyEvent event) {
-        return switch (event) {
-            case KeyEvent.Put(KeyValue pair) -> version(pair);
-            case KeyEvent.Deleted gone ->
-                Version.delete(relative(gone.key()), gone.revision(), gone.ordinal(), gone.stampMs());
-        };
-    }
-
-    private Version version(KeyValue pair) {
-        KeyVersion it = pair.version();
-        return new Version(
-                relative(it.key()),
-                it.revision(),
-                it.createRevision(),
-                it.ordinal(),
-                it.stampMs(),
-                pair.valueOmitted() ? new byte[0] : pair.value().bytes());
     }
 }

@@ -4,10 +4,13 @@ import dev.longboat.cli.output.OutputFormat;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
+import dev.longboat.cli.run.GlobalOptions;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.etcd.EtcdIntoOptions;
+import dev.longboat.cli.verbs.options.BackupOptions;
 import dev.longboat.cli.verbs.options.RevisionViews;
 import dev.longboat.cli.verbs.options.ViewOptions;
+import dev.longboat.client.KeyRange;
 import dev.longboat.client.LongboatException;
 import dev.longboat.kube.CopyState;
 import dev.longboat.kube.Kinds;
@@ -62,7 +65,8 @@ import picocli.CommandLine.Spec;
             "  lbclient kube history deploy/web -n shop",
             "  lbclient kube diff deploy/web -n shop --as-of yesterday",
             "  lbclient kube deleted --since 2h",
-            "  lbclient kube restore namespace shop --dry-run"
+            "  lbclient kube restore namespace shop --dry-run",
+            "  lbclient kube restore namespace shop --backup snapshot.db --into etcd://db1"
         })
 public final class KubeVerb implements Verb {
     /// The actions as they are written on the command line.
@@ -94,7 +98,7 @@ public final class KubeVerb implements Verb {
             Set.of(Action.undo),
             "--limit",
             Set.of(Action.history, Action.changes),
-            "--dry-run --yes --replace --allow-unreadable --rerun-finished",
+            "--dry-run --yes --replace --allow-unreadable --rerun-finished --allow-other-cluster",
             Set.of(Action.restore, Action.undo),
             TARGET_OPTIONS,
             Set.of(Action.restore, Action.undo));
@@ -126,6 +130,9 @@ public final class KubeVerb implements Verb {
 
     @Mixin
     private ViewOptions past = new ViewOptions();
+
+    @Mixin
+    private BackupOptions backup = new BackupOptions();
 
     @Option(names = "--with-rev", paramLabel = "N", description = "Compare with this revision; default the newest.")
     private long with;
@@ -170,6 +177,11 @@ public final class KubeVerb implements Verb {
     @Option(names = "--rerun-finished", description = "Let Jobs and Pods run again that have finished since.")
     private boolean rerunsFinished;
 
+    @Option(
+            names = "--allow-other-cluster",
+            description = "With --backup: also write to another cluster than the one that it was taken from.")
+    private boolean allowsOtherCluster;
+
     @Mixin
     private EtcdIntoOptions into = new EtcdIntoOptions();
 
@@ -177,9 +189,33 @@ public final class KubeVerb implements Verb {
     private String prefix = Storage.USUAL_PREFIX;
 
     @Override
+    public dev.longboat.cli.contexts.Target target(GlobalOptions options) {
+        return writesToServer() ? options.target() : backup.target(options);
+    }
+
+    private boolean writesToServer() {
+        return (action == Action.restore || action == Action.undo) && !into.isGiven();
+    }
+
+    @Override
     public ExitCode run(Call call) throws IOException {
         checkOptions();
-        ClientStorage storage = new ClientStorage(call.client(), Storage.normalized(prefix));
+        ClientStorage server = new ClientStorage(call.client(), Storage.normalized(prefix));
+        if (backup.isGiven() && writesToServer()) {
+            long _ = server.revision(); // A server that does not answer shows before the download.
+        }
+        // A diff ends at the newest backup, and not at the first one after its moment.
+        return backup.read(
+                call,
+                action == Action.diff ? new ViewOptions() : past,
+                List.of(KeyRange.prefix(server.prefix())),
+                reading -> run(reading, server));
+    }
+
+    private ExitCode run(Call call, ClientStorage server) throws IOException {
+        Storage storage = call.backup()
+                .<Storage>map(it -> new BackupStorage(it, server.prefix()))
+                .orElse(server);
         ObjectPages pages = new ObjectPages(call, storage, new Rendering(showsSecrets, showsManagedFields));
         try (KubeProgress progress = new KubeProgress(call)) {
             ChangePages lists = new ChangePages(call, storage, progress);
@@ -197,11 +233,12 @@ public final class KubeVerb implements Verb {
                             span.start(call, storage),
                             selection(storage),
                             limitOr(call.format() == OutputFormat.table ? BURST_LIMIT : Integer.MAX_VALUE),
-                            (" " + kind + " " + name).stripTrailing() + given("--namespace --selector --etcd-prefix"));
+                            (" " + kind + " " + name).stripTrailing()
+                                    + given("--namespace --selector --etcd-prefix " + BackupOptions.NAMES));
                 case restore, undo ->
                     into.isGiven()
                             ? into.run(call, storage, (etcd, check) -> takeBack(call, storage, etcd, check, progress))
-                            : takeBack(call, storage, storage, () -> requireNoCopy(call, storage), progress);
+                            : takeBack(call, storage, server, () -> requireNoCopy(call, server), progress);
             };
         } catch (CancellationException _) {
             return ExitCode.UNAVAILABLE;
@@ -227,9 +264,17 @@ public final class KubeVerb implements Verb {
             throws IOException {
         Restore restore =
                 new Restore(source, target, new Restore.Options(replaces, writesUnreadable, rerunsFinished), progress);
-        RestoreDialog dialog =
-                new RestoreDialog(call, restore, progress, given("--etcd-prefix " + TARGET_OPTIONS), dryRun, yes);
+        RestoreDialog dialog = new RestoreDialog(
+                call,
+                restore,
+                progress,
+                given("--etcd-prefix --allow-other-cluster " + TARGET_OPTIONS + " " + BackupOptions.NAMES),
+                dryRun,
+                yes);
         check.run();
+        if (source.isBackup() && !allowsOtherCluster) {
+            CopyState.requireBackupOf(source, target);
+        }
         if (action == Action.undo) {
             Span changes = span.span(call, source, selection(source));
             changes.selection().requireNamespace(source);
@@ -262,9 +307,12 @@ public final class KubeVerb implements Verb {
     /// Returns those of some options that were given, as they would be typed again.
     private String given(String options) {
         return matched(options)
-                .map(option -> " " + option + " "
-                        + Notice.quoted(
-                                spec.findOption(option).originalStringValues().getLast()))
+                .map(option -> spec.findOption(option).arity().max() == 0
+                        ? " " + option
+                        : " " + option + " "
+                                + Notice.quoted(spec.findOption(option)
+                                        .originalStringValues()
+                                        .getLast()))
                 .collect(Collectors.joining());
     }
 

@@ -34,6 +34,11 @@ record ObjectPages(Call call, Storage storage, Rendering rendering) {
                 notice.arguments().stream().<Object>map(ShownText::of).toList());
     }
 
+    /// Returns the cell of a time. It is empty for a snapshot of etcd, which records none.
+    static Object time(Instant time) {
+        return time.equals(Instant.EPOCH) ? "" : time;
+    }
+
     ExitCode get(ObjectKey key, long revision) throws IOException {
         Optional<Version> version = storage.get(key.key(), revision);
         if (version.isEmpty()) {
@@ -75,7 +80,8 @@ record ObjectPages(Call call, Storage storage, Rendering rendering) {
             Object detail = fields.isEmpty() && object.notice().isPresent()
                     ? phrase(object.notice().get())
                     : Phrase.exactly(ShownText.of(String.join(", ", fields)));
-            rows.row(version.revision(), Instant.ofEpochMilli(version.stampMs()), change(version, object), detail);
+            rows.row(
+                    version.revision(), time(Instant.ofEpochMilli(version.stampMs())), change(version, object), detail);
         }
         call.report().records(new Facts(), rows);
         if (next.isPresent()) {
@@ -142,7 +148,7 @@ record ObjectPages(Call call, Storage storage, Rendering rendering) {
     private String title(ObjectKey key, Optional<Version> side) {
         return key + "  "
                 + side.map(version -> call.words().told("revision %d", version.revision()) + "  "
-                                + Instant.ofEpochMilli(version.stampMs()))
+                                + time(Instant.ofEpochMilli(version.stampMs())))
                         .orElseGet(() -> call.words().told("not there"));
     }
 

@@ -6,7 +6,6 @@ import dev.longboat.cli.output.OutputFormat;
 import dev.longboat.cli.output.Records;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
-import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Confirmation;
 import dev.longboat.kube.Notice;
@@ -46,7 +45,7 @@ record RestoreDialog(
             return ExitCode.OK;
         }
         if (!isConfirmed) {
-            ask(plan);
+            Confirmation.require(call, Phrase.of("objects to restore: %d", plan.count()));
             check.run();
             boolean isSame = planner.get().fingerprint().equals(plan.fingerprint());
             progress.clear();
@@ -67,11 +66,17 @@ record RestoreDialog(
             call.say("%s is not restored: %s", root.orElseThrow(), phrase(obstacle.get()));
         } else if (others.isEmpty() && plan.elsewhere().isEmpty()) {
             call.say("nothing is left to restore");
+            if (restore.source().isBackup()) {
+                call.say(
+                        "what was lost before revision %d comes back only from an earlier moment or backup",
+                        plan.moment());
+            }
         } else {
             call.say("this plan writes no object");
         }
         sayWhatIsMissing(others, plan);
-        boolean isCutOff = plan.elsewhere().stream().anyMatch(it -> it.reason() == Reason.HISTORY_BEGINS);
+        boolean isCutOff = plan.elsewhere().stream()
+                .anyMatch(it -> it.reason() == Reason.HISTORY_BEGINS || it.reason() == Reason.BACKUP_BEGINS);
         return obstacle.isPresent() || (root.isEmpty() && !others.isEmpty()) || isCutOff
                 ? ExitCode.EXHAUSTED
                 : ExitCode.OK;
@@ -109,17 +114,6 @@ record RestoreDialog(
             case REPLACE -> Phrase.of("replace");
             case SKIP -> Phrase.of("skip");
         };
-    }
-
-    private void ask(RestorePlan plan) throws IOException {
-        if (!Confirmation.canBeAsked(call)) {
-            throw new UsageException("nothing was changed: there is no terminal to ask at, so confirm with --yes");
-        }
-        Phrase summary = Phrase.of("objects to restore: %d", plan.count());
-        call.here().say(summary);
-        if (!Confirmation.isConfirmed(call, summary, Phrase.of("Go on? (yes/no) "))) {
-            throw new UsageException("not confirmed; nothing was changed");
-        }
     }
 
     private ExitCode carryOut(RestorePlan plan) {

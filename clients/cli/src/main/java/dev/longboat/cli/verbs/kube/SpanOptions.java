@@ -57,13 +57,19 @@ final class SpanOptions {
         }
     }
 
+    /// The last hour means nothing in a backup, so there the default is all of its history.
     Instant since(Call call) {
+        if (since == null && call.backup().isPresent()) {
+            return Instant.EPOCH;
+        }
         return time(call, "--since", since == null ? "1h" : since);
     }
 
     Reach start(Call call, Storage storage) {
         if (after != null) {
             return Reach.toRevision(storage, after, Instant.now());
+        } else if (since == null && storage.isBackup()) {
+            return Reach.toRevision(storage, 0, Instant.now());
         } else if (since(call).isAfter(Instant.now())) {
             throw new UsageException("--since is in the future: %s", since(call));
         }
@@ -103,6 +109,7 @@ final class SpanOptions {
     }
 
     private static Instant time(Call call, String option, String text) {
+        call.requireTimes(option);
         return PastTime.parse(option, text, ZonedDateTime.now(call.here().zone()));
     }
 }

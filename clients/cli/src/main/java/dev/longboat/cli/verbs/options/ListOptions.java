@@ -1,14 +1,19 @@
 package dev.longboat.cli.verbs.options;
 
+import dev.longboat.cli.contexts.Target;
 import dev.longboat.cli.output.Detail;
 import dev.longboat.cli.output.Report;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
+import dev.longboat.cli.run.GlobalOptions;
 import dev.longboat.client.KeyRange;
-import dev.longboat.client.RangeCursor;
+import dev.longboat.client.KeyValue;
 import dev.longboat.client.RangeQuery;
 import java.io.IOException;
+import java.util.Iterator;
+import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -19,6 +24,9 @@ public final class ListOptions {
 
     @Mixin
     private ViewOptions past = new ViewOptions();
+
+    @Mixin
+    private BackupOptions backup = new BackupOptions();
 
     @Mixin
     private FreshnessOption fresh = new FreshnessOption();
@@ -35,6 +43,10 @@ public final class ListOptions {
     @Option(names = "--long", description = "Also say when each version was written, and by whom.")
     private boolean detailed;
 
+    public Target target(GlobalOptions options) {
+        return backup.target(options);
+    }
+
     public ExitCode run(Call call, KeyRange selector) throws IOException {
         return run(call, selector, keysOnly);
     }
@@ -44,6 +56,10 @@ public final class ListOptions {
         if (limit < 0) {
             throw new UsageException("--limit: a limit is never negative: %d", limit);
         }
+        return backup.read(call, past, List.of(selector), reading -> read(reading, selector, withoutValues));
+    }
+
+    private ExitCode read(Call call, KeyRange selector, boolean withoutValues) throws IOException {
         RangeQuery query = RangeQuery.of(selector)
                 .in(past.view(call))
                 .limit(limit)
@@ -51,7 +67,7 @@ public final class ListOptions {
         query = reverse ? query.reversed() : query;
         query = withoutValues ? query.withoutValues() : query;
         if (count) {
-            call.report().count(fresh.apply(call).client().count(query));
+            call.report().count(fresh.apply(call).source().count(query));
             return ExitCode.OK;
         }
         list(fresh.apply(call), query, withoutValues, detailed ? Detail.LONG : Detail.PLAIN);
@@ -64,7 +80,8 @@ public final class ListOptions {
     }
 
     private static void list(Call call, RangeQuery query, boolean withoutValues, Detail detail) throws IOException {
-        try (RangeCursor pairs = call.client().range(query)) {
+        try (Stream<KeyValue> range = call.source().range(query)) {
+            Iterator<KeyValue> pairs = range.iterator();
             boolean more = pairs.hasNext(); // If the server refuses, nothing is written.
             Report.Rows rows = call.report().rows(withoutValues, detail);
             for (; more; more = pairs.hasNext()) {

@@ -3,7 +3,9 @@ package dev.longboat.cli.verbs.options;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.client.View;
+import java.time.Instant;
 import java.time.ZonedDateTime;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -22,26 +24,37 @@ public final class ViewOptions {
                     + " yesterday, 'yesterday 14:03' or 2026-01-31T12:00:00Z.")
     private @Nullable String asOf;
 
+    /// What `asOf` meant when it was first needed, which may be a long download ago.
+    private @Nullable Instant time;
+
     /// Returns whether one of the options was given.
     public boolean isGiven() {
         return revision != null || asOf != null;
     }
 
-    /// Returns the chosen view. If a time was given, asks the server for its revision at that time.
+    /// Returns the chosen view. If a time was given, asks the source for its revision at that time.
     public View view(Call call) {
+        long named = revision();
+        if (asOf != null) {
+            call.requireTimes("--as-of");
+        }
+        return View.at(time(call).map(call.source()::revisionAt).orElse(named));
+    }
+
+    /// Returns the revision that was given, or 0.
+    long revision() {
         if (revision != null && asOf != null) {
             throw new UsageException("give either --rev or --as-of, not both");
+        } else if (revision != null && revision < 1) {
+            throw new UsageException("%s: revisions begin at 1, not at %d", "--rev", revision);
         }
-        if (revision != null) {
-            if (revision < 1) {
-                throw new UsageException("%s: revisions begin at 1, not at %d", "--rev", revision);
-            }
-            return View.at(revision);
+        return revision == null ? 0 : revision;
+    }
+
+    Optional<Instant> time(Call call) {
+        if (time == null && asOf != null) {
+            time = PastTime.parse("--as-of", asOf, ZonedDateTime.now(call.here().zone()));
         }
-        if (asOf == null) {
-            return View.NEWEST;
-        }
-        ZonedDateTime now = ZonedDateTime.now(call.here().zone());
-        return View.at(call.client().revisionAt(PastTime.parse("--as-of", asOf, now)));
+        return Optional.ofNullable(time);
     }
 }

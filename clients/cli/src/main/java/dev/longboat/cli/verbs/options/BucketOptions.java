@@ -1,4 +1,4 @@
-package dev.longboat.cli.verbs.admin;
+package dev.longboat.cli.verbs.options;
 
 import dev.longboat.api.BackupException;
 import dev.longboat.backup.FinishedBackup;
@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 
 /// The options of the verbs that reach backups, which may be in a bucket. Confined to the main
 /// thread.
-final class BucketOptions {
+public final class BucketOptions {
     @Option(
             names = "--s3-endpoint",
             paramLabel = "URL",
@@ -37,7 +37,7 @@ final class BucketOptions {
     private @Nullable Path keyFile;
 
     /// Returns the location that the value of an option names.
-    BackupLocation location(Call call, String text) {
+    public BackupLocation location(Call call, String text) {
         String expanded = BackupLocation.isUrl(text)
                 ? text
                 : new PathConverter(call.here().env()).convert(text).toString();
@@ -47,7 +47,7 @@ final class BucketOptions {
                 .withKeyFile(Optional.ofNullable(keyFile));
     }
 
-    S3Options s3(Call call) {
+    public S3Options s3(Call call) {
         Optional<URI> url = Optional.ofNullable(endpoint)
                 .map(text -> S3Options.parseEndpoint(text)
                         .orElseThrow(() -> new UsageException(
@@ -56,7 +56,7 @@ final class BucketOptions {
     }
 
     /// Returns the one backup in a directory or an archive, which is never encrypted.
-    static FinishedBackup plain(BackupLocation location) {
+    public static FinishedBackup plain(BackupLocation location) {
         FinishedBackup backup = FinishedBackup.at(location.path().orElseThrow());
         if (location.isEncrypted()) {
             throw new BackupException(location + " is not encrypted, and so is refused with --backup-key-file");
@@ -67,16 +67,21 @@ final class BucketOptions {
     /// Opens a repository to read one of its backups.
     ///
     /// @param command the words that a message puts before the name of another backup
-    BackupReader reader(Call call, BackupLocation location, Optional<String> line, String command) throws IOException {
-        String options = (endpoint == null ? "" : " --s3-endpoint " + quoted(endpoint))
+    public BackupReader reader(Call call, BackupLocation location, Optional<String> line, String command)
+            throws IOException {
+        return new BackupReader(
+                location, location.open(s3(call)), line, name -> command + " " + quoted(name) + given());
+    }
+
+    /// Returns these options as they would be typed again.
+    String given() {
+        return (endpoint == null ? "" : " --s3-endpoint " + quoted(endpoint))
                 + (instanceRole ? " --s3-instance-role" : "")
                 + (keyFile == null ? "" : " --backup-key-file " + quoted(keyFile.toString()));
-        return new BackupReader(
-                location, location.open(s3(call)), line, name -> command + " " + quoted(name) + options);
     }
 
     /// Returns a text as one word of a shell.
-    static String quoted(String text) {
+    public static String quoted(String text) {
         return text.matches("[\\w./:@+=-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 }

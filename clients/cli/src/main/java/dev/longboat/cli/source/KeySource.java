@@ -1,0 +1,32 @@
+package dev.longboat.cli.source;
+
+import dev.longboat.client.HistoryPage;
+import dev.longboat.client.HistoryQuery;
+import dev.longboat.client.Key;
+import dev.longboat.client.KeyValue;
+import dev.longboat.client.KeyVersion;
+import dev.longboat.client.Progress;
+import dev.longboat.client.RangeQuery;
+import dev.longboat.client.View;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Keys and their past. Each method reads like the client's method of the same name. Confined to
+/// the main thread.
+public interface KeySource {
+    long revisionAt(Instant time);
+
+    /// Returns the pairs while they are read. The stream must be closed.
+    Stream<KeyValue> range(RangeQuery query);
+
+    long count(RangeQuery query);
+
+    Optional<KeyValue> get(Key key, View view);
+
+    Optional<KeyVersion> getStream(Key key, View view, OutputStream sink, Progress progress) throws IOException;
+
+    HistoryPage history(HistoryQuery query);
+}

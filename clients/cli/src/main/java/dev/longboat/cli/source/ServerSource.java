@@ -1,0 +1,49 @@
+package dev.longboat.cli.source;
+
+import dev.longboat.client.HistoryPage;
+import dev.longboat.client.HistoryQuery;
+import dev.longboat.client.Key;
+import dev.longboat.client.KeyValue;
+import dev.longboat.client.KeyVersion;
+import dev.longboat.client.LongboatClient;
+import dev.longboat.client.Progress;
+import dev.longboat.client.RangeQuery;
+import dev.longboat.client.View;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The keys of a running server. Safe for concurrent use.
+public record ServerSource(LongboatClient client) implements KeySource {
+    @Override
+    public long revisionAt(Instant time) {
+        return client.revisionAt(time);
+    }
+
+    @Override
+    public Stream<KeyValue> range(RangeQuery query) {
+        return client.range(query).stream();
+    }
+
+    @Override
+    public long count(RangeQuery query) {
+        return client.count(query);
+    }
+
+    @Override
+    public Optional<KeyValue> get(Key key, View view) {
+        return client.get(key, view);
+    }
+
+    @Override
+    public Optional<KeyVersion> getStream(Key key, View view, OutputStream sink, Progress progress) throws IOException {
+        return client.getStream(key, view, sink, progress);
+    }
+
+    @Override
+    public HistoryPage history(HistoryQuery query) {
+        return client.history(query);
+    }
+}

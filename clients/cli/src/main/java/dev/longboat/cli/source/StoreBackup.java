@@ -1,0 +1,229 @@
+package dev.longboat.cli.source;
+
+import dev.longboat.api.BackupException;
+import dev.longboat.api.EventCursor;
+import dev.longboat.api.ResourceExhaustedException;
+import dev.longboat.api.RevisionException;
+import dev.longboat.api.StoreException;
+import dev.longboat.backup.BackupCatalogue;
+import dev.longboat.backup.FinishedBackup;
+import dev.longboat.backup.StagedDirectory;
+import dev.longboat.backup.internal.MomentLostException;
+import dev.longboat.cli.output.ByteCount;
+import dev.longboat.client.HistoryPage;
+import dev.longboat.client.HistoryQuery;
+import dev.longboat.client.Key;
+import dev.longboat.client.KeyEvent;
+import dev.longboat.client.KeyRange;
+import dev.longboat.client.KeyValue;
+import dev.longboat.client.Progress;
+import dev.longboat.client.RangeQuery;
+import dev.longboat.client.View;
+import dev.longboat.disk.Clock;
+import dev.longboat.disk.DamagedFileException;
+import dev.longboat.disk.Randomness;
+import dev.longboat.engine.Snapshot;
+import dev.longboat.engine.Store;
+import dev.longboat.engine.StoreOptions;
+import dev.longboat.engine.StorePorts;
+import dev.longboat.engine.StoreVerifier;
+import dev.longboat.upgrade.Upgrade;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// One of Longboat's backups, copied to a [ScratchDisk] and opened as a store. Its clock stands
+/// still, so that no lease ends and no history is trimmed while it is read. Confined to the main
+/// thread.
+public final class StoreBackup implements Backup {
+    private static final StoreOptions OPTIONS = StoreOptions.builder()
+            .memoryBytes(64 << 20)
+            .ballastBytes(0)
+            .closingFlushBytesMin(Long.MAX_VALUE)
+            .build();
+
+    /// The space for what the store writes when it is opened.
+    private static final long SPARE_BYTES = 16 << 20;
+
+    private static final int PAGE_EVENTS_MAX = 1000;
+    private static final int PAGE_BYTES_MAX = 4 << 20;
+
+    private final ScratchDisk disk;
+    private final Store store;
+    private final Instant taken;
+
+    private record StoppedClock(long wallMillis, long monotonicNanos) implements Clock {}
+
+    private StoreBackup(ScratchDisk disk, Store store, Instant taken) {
+        this.disk = disk;
+        this.store = store;
+        this.taken = taken;
+    }
+
+    /// Copies a backup, checks every checksum, and upgrades the copy if its format is older.
+    ///
+    /// @param directory on whose file system the copy lies
+    public static StoreBackup open(FinishedBackup backup, Path directory, Progress progress) {
+        BackupCatalogue catalogue = backup.catalogue();
+        long bytes = catalogue.bytes();
+        ScratchDisk disk = new ScratchDisk(directory, written -> {
+            if (written < bytes) {
+                progress.moved(written, bytes);
+            }
+        });
+        try {
+            if (!Files.isDirectory(directory) || !Files.isWritable(directory)) {
+                throw new BackupException("no temporary copy of the backup can be made in " + directory
+                        + "; set TMPDIR to another directory");
+            }
+            requireSpace(disk, bytes + (StoreVerifier.isOlderFormat(backup) ? Upgrade.bytesNeeded(bytes) : 0));
+            StagedDirectory staged = StagedDirectory.begin(disk, "backup");
+            backup.copyTo(staged);
+            Clock clock = new StoppedClock(catalogue.takenMillis(), 0);
+            Store store = Store.open(new StorePorts(staged.disk(), clock, Randomness.system(), false), OPTIONS);
+            long revision = store.revision();
+            if (revision != catalogue.revision()) {
+                store.close();
+                throw new DamagedFileException(
+                        "CATALOGUE",
+                        0,
+                        "it names revision " + catalogue.revision() + ", but its files have " + revision);
+            }
+            return new StoreBackup(disk, store, Instant.ofEpochMilli(catalogue.takenMillis()));
+        } catch (IOException e) {
+            disk.close();
+            throw FinishedBackup.failure(e);
+        } catch (RuntimeException e) {
+            disk.close();
+            throw e;
+        }
+    }
+
+    static void requireSpace(ScratchDisk disk, long bytes) throws IOException {
+        long free = disk.usableBytes();
+        if (free < bytes + SPARE_BYTES) {
+            throw new ResourceExhaustedException(
+                    ResourceExhaustedException.Reason.DISK_FULL,
+                    "a temporary copy of the backup needs " + ByteCount.of(bytes + SPARE_BYTES) + ", and " + disk
+                            + " has " + ByteCount.of(free) + " free; set TMPDIR to a directory with more space");
+        }
+    }
+
+    /// Makes sure that the backup knows what some keys were at a revision. A plain read would take
+    /// a key that was purged afterwards for one that did not exist.
+    ///
+    /// @throws BackupException with the cause by which a `BackupReader` looks for an earlier backup
+    public void requireWhole(KeyRange keys, long revision) {
+        long lost = revision == revision() ? 0 : leftAloneByRevert(keys, revision);
+        if (lost > 0) {
+            try (Stream<KeyValue> then =
+                    range(RangeQuery.of(keys).in(View.at(revision)).withoutValues())) {
+                lost -= then.filter(pair -> pair.version().lease() != 0)
+                        .mapToLong(pair -> leftAloneByRevert(KeyRange.only(pair.key()), revision))
+                        .sum();
+            } catch (RevisionException _) {
+                // A version is forgotten, which the refusal says too.
+            }
+        }
+        if (lost > 0) {
+            throw new BackupException(
+                    "the backup cannot tell what all of these keys were at that moment: versions were purged, forgotten or damaged before it was taken",
+                    new MomentLostException(revision));
+        }
+    }
+
+    /// A revert leaves a key alone if its old version is lost, or had a lease.
+    private long leftAloneByRevert(KeyRange keys, long revision) {
+        return store.foreseeRevert(EngineTypes.range(keys), revision).unknown();
+    }
+
+    @Override
+    public long revision() {
+        return store.revision();
+    }
+
+    @Override
+    public long oldestRevision() {
+        return store.oldestRevision();
+    }
+
+    @Override
+    public Optional<Instant> taken() {
+        return Optional.of(taken);
+    }
+
+    @Override
+    public long revisionAt(Instant time) {
+        return store.revisionAt(time);
+    }
+
+    @Override
+    public Stream<KeyValue> range(RangeQuery query) {
+        long valueBytesMax = query.keysOnly() ? EngineTypes.NO_VALUES : query.valueBytesMax();
+        return store.range(EngineTypes.query(query)).stream().map(pair -> EngineTypes.pair(pair, valueBytesMax));
+    }
+
+    @Override
+    public Optional<KeyValue> get(Key key, View view) {
+        return store.get(EngineTypes.key(key), EngineTypes.view(view))
+                .map(pair -> EngineTypes.pair(pair, Long.MAX_VALUE));
+    }
+
+    @Override
+    public InputStream openValue(Key key, View view) {
+        return store.get(EngineTypes.key(key), EngineTypes.view(view))
+                .orElseThrow()
+                .value()
+                .open();
+    }
+
+    @Override
+    public HistoryPage history(HistoryQuery query) {
+        int limit = query.limit() == 0 ? PAGE_EVENTS_MAX : Math.min(query.limit(), PAGE_EVENTS_MAX);
+        long before = query.beforeRevision() == 0 ? Long.MAX_VALUE : query.beforeRevision();
+        List<KeyEvent> page = new ArrayList<>();
+        long bytes = 0;
+        try (Snapshot snapshot = store.snapshot(EngineTypes.view(query.view()))) {
+            for (var event : snapshot.history(EngineTypes.key(query.key()), before, limit + 1)) {
+                if (page.size() == limit || bytes > PAGE_BYTES_MAX) {
+                    return new HistoryPage(page, true);
+                }
+                page.add(EngineTypes.event(event, query.keysOnly() ? EngineTypes.NO_VALUES : PAGE_BYTES_MAX));
+                bytes += page.getLast() instanceof KeyEvent.Put(KeyValue pair)
+                        ? pair.version().valueBytes()
+                        : 0;
+            }
+        }
+        return new HistoryPage(page, false);
+    }
+
+    @Override
+    public Stream<KeyEvent> lastEvents(KeyRange keys) {
+        try (Snapshot snapshot = store.snapshot()) {
+            EventCursor events = snapshot.events(EngineTypes.range(keys), 0);
+            return Stream.generate(events::next)
+                    .takeWhile(isThere -> isThere)
+                    .map(_ -> {
+                        KeyEvent last = EngineTypes.event(events.current(), EngineTypes.NO_VALUES);
+                        events.skipKey();
+                        return last;
+                    })
+                    .onClose(events::close);
+        }
+    }
+
+    @Override
+    public void close() {
+        try (disk) {
+            store.close();
+        } catch (StoreException _) {
+            // The copy is thrown away, so it does not matter whether its last write succeeds.
+        }
+    }
+}

@@ -1,0 +1,135 @@
+package dev.longboat.cli.verbs.history;
+
+import dev.longboat.cli.language.Phrase;
+import dev.longboat.cli.output.Facts;
+import dev.longboat.cli.output.Records;
+import dev.longboat.cli.output.ShownText;
+import dev.longboat.cli.process.ExitCode;
+import dev.longboat.cli.process.ShutdownGuard;
+import dev.longboat.cli.run.Call;
+import dev.longboat.cli.run.Confirmation;
+import dev.longboat.cli.run.SweepStoppedException;
+import dev.longboat.cli.source.Backup;
+import dev.longboat.client.KeyRange;
+import dev.longboat.client.LongboatException;
+import dev.longboat.client.RangeQuery;
+import dev.longboat.client.Revert;
+import dev.longboat.client.RevertPreview;
+import dev.longboat.client.Reverted;
+import dev.longboat.client.View;
+import java.io.IOException;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Shows the plan of `revert --backup`, asks, and carries it out. It keeps no state: after an
+/// interruption, a new plan has what is still missing. Confined to the main thread.
+///
+/// @param revert has a revision of the backup
+/// @param limit the most keys that the plan lists
+record BackupRevert(Call call, Backup backup, Revert revert, int limit, boolean dryRun, boolean isConfirmed) {
+    /// Fails unless the server answers and lets the user revert all these keys, so that neither
+    /// shows only after the download, or midway. The server judges the rights before it refuses a
+    /// revision that it will never have.
+    static void requireRights(Call call, KeyRange keys, boolean dryRun) {
+        Revert never = new Revert(keys, Long.MAX_VALUE, true, 0);
+        try {
+            var _ = dryRun
+                    ? call.client().foreseeRevert(never, 0).counts()
+                    : call.client().revert(never);
+        } catch (LongboatException.InvalidRequest e) {
+            if (!e.reason().equals("REVISION_FUTURE")) {
+                throw e;
+            }
+        }
+    }
+
+    ExitCode run() throws IOException {
+        View view = View.at(revert.revision());
+        if (backup.first(RangeQuery.of(revert.keys()).in(view).withoutValues()).isEmpty()) {
+            call.say(
+                    "refused: the backup has no such keys at revision %d; nothing was changed. If they were deleted before, name an earlier moment",
+                    revert.revision());
+            return ExitCode.REFUSED;
+        }
+        try (RevertPlan plan = new RevertPlan(call, revert, limit)) {
+            RevertPreview preview = plan.make();
+            Reverted planned = preview.counts();
+            if (dryRun || !isConfirmed || planned.keys() == 0) {
+                call.report().records(facts(planned, planned.unknown()), RevertVerb.items(preview.items()));
+                call.stdout().flush();
+                RevertVerb.sayWhatIsLeftOut(call, preview.items());
+            }
+            explain(planned, plan.bytes());
+            if (dryRun || planned.keys() == 0) {
+                return planned.keys() + planned.unchanged() == 0 ? ExitCode.REFUSED : ExitCode.OK;
+            }
+            if (!isConfirmed) {
+                Confirmation.require(
+                        call,
+                        Phrase.of(
+                                "keys to create: %d, to change: %d, to delete: %d",
+                                planned.created(), planned.changed(), planned.deleted()));
+            }
+            try (ShutdownGuard _ = new ShutdownGuard()) {
+                return carryOut(plan, planned, new RevertWriter(call, backup, view));
+            }
+        }
+    }
+
+    private void explain(Reverted planned, long bytes) {
+        if (planned.unknown() > 0) {
+            call.say("keys left alone, because they had a lease then: %d (%s)", planned.unknown(), names(planned));
+        } else if (planned.keys() == 0) {
+            call.say("nothing to do: everything is as it was then");
+        }
+        if (!RevertWriter.fitsOneRevision(planned.keys(), bytes)) {
+            call.say("this takes several revisions, so readers see it in parts; after an interruption, run it again");
+        }
+    }
+
+    private ExitCode carryOut(RevertPlan plan, Reverted planned, RevertWriter writer) throws IOException {
+        try {
+            writer.write(plan, planned.keys());
+        } catch (IOException | RuntimeException e) {
+            call.say("the restore has stopped; what is back stays, and the same command does the rest");
+            sayHowToUndo(writer);
+            if (e instanceof LongboatException failure) {
+                throw SweepStoppedException.after(writer.written().keys(), failure);
+            }
+            throw e;
+        }
+        Reverted written = writer.written();
+        Records left = new Records("left", "key");
+        Stream.concat(planned.unknownKeys().stream(), written.unknownKeys().stream())
+                .forEach(left::row);
+        Facts facts = facts(written, planned.unknown() + written.unknown());
+        call.report()
+                .records(
+                        writer.revisions().count() > 1
+                                ? facts.text("revisions", writer.revisions().toString())
+                                : facts,
+                        left);
+        call.stdout().flush();
+        if (written.unknown() > 0) {
+            call.say(
+                    "keys left alone, because they were written after the plan: %d (%s); run it again to revert them too",
+                    written.unknown(), names(written));
+        }
+        sayHowToUndo(writer);
+        return written.unknown() > 0 ? ExitCode.EXHAUSTED : ExitCode.OK;
+    }
+
+    private void sayHowToUndo(RevertWriter writer) {
+        if (writer.revisions().count() > 0) {
+            call.say("to take it back: lbclient undo %s", writer.revisions().toString());
+        }
+    }
+
+    private Facts facts(Reverted counts, long left) {
+        return RevertVerb.facts(revert, counts, left);
+    }
+
+    private static String names(Reverted counts) {
+        return counts.unknownKeys().stream().map(ShownText::of).collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,96 @@
+package dev.longboat.cli.verbs.kube;
+
+import dev.longboat.api.RevisionException;
+import dev.longboat.cli.source.Backup;
+import dev.longboat.client.KeyRange;
+import dev.longboat.kube.Storage;
+import dev.longboat.kube.Version;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// The keys of Kubernetes in a backup. Confined to the main thread.
+final class BackupStorage extends SourceStorage {
+    private final Backup backup;
+
+    BackupStorage(Backup backup, String prefix) {
+        super(backup, prefix);
+        this.backup = backup;
+    }
+
+    @Override
+    public Storage root() {
+        return new BackupStorage(backup, "");
+    }
+
+    @Override
+    public boolean isBackup() {
+        return true;
+    }
+
+    @Override
+    public long revision() {
+        return backup.revision();
+    }
+
+    @Override
+    public long oldestRevision() {
+        return backup.oldestRevision();
+    }
+
+    @Override
+    public OptionalLong revisionAt(Instant time) {
+        try {
+            return backup.taken().isEmpty() ? OptionalLong.empty() : OptionalLong.of(backup.revisionAt(time));
+        } catch (RevisionException _) {
+            return OptionalLong.empty();
+        }
+    }
+
+    /// Whoever has a backup can read all of it.
+    @Override
+    public boolean mayRead(String folder) {
+        return true;
+    }
+
+    @Override
+    public void forEachLastChange(String folder, Predicate<String> isWanted, Consumer<Version> visitor) {
+        try (Stream<Version> changes = lastChanges(KeyRange.prefix(prefix + folder))) {
+            changes.filter(last -> isWanted.test(last.key())).forEach(visitor);
+        }
+    }
+
+    private Stream<Version> lastChanges(KeyRange keys) {
+        return backup.lastEvents(keys).filter(last -> last.key().isText()).map(this::change);
+    }
+
+    @Override
+    public void forEachWrite(
+            String from, String to, long after, long until, BiConsumer<Optional<Version>, Version> visitor) {
+        try (Stream<Version> changes = lastChanges(KeyRange.between(prefix + from, prefix + to))) {
+            changes.filter(last -> last.revision() > after).forEach(last -> {
+                Optional<Version> previous =
+                        historyPage(last.key(), after + 1, 1).stream().findFirst();
+                for (long revision : revisions(last.key(), after, Math.min(until, last.revision()))
+                        .reversed()) {
+                    Version write = historyPage(last.key(), revision + 1, 1).getFirst();
+                    visitor.accept(previous.filter(it -> !it.isDelete()), write);
+                    previous = Optional.of(write);
+                }
+            });
+        }
+    }
+
+    /// Returns when a key was written, newest first. All its values might not fit into memory.
+    private List<Long> revisions(String key, long after, long until) {
+        return history(key, until + 1)
+                .map(Version::revision)
+                .takeWhile(revision -> revision > after)
+                .toList();
+    }
+}

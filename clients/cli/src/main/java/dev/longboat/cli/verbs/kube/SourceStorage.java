@@ -1,0 +1,98 @@
+package dev.longboat.cli.verbs.kube;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.longboat.cli.source.KeySource;
+import dev.longboat.client.HistoryQuery;
+import dev.longboat.client.Key;
+import dev.longboat.client.KeyEvent;
+import dev.longboat.client.KeyValue;
+import dev.longboat.client.KeyVersion;
+import dev.longboat.client.RangeQuery;
+import dev.longboat.client.View;
+import dev.longboat.kube.Storage;
+import dev.longboat.kube.Version;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The reads of Kubernetes' keys that are the same at a server and in a backup. Confined to the
+/// main thread.
+abstract class SourceStorage implements Storage {
+    private final KeySource source;
+
+    /// Has a slash at the end.
+    final String prefix;
+
+    SourceStorage(KeySource source, String prefix) {
+        this.source = source;
+        this.prefix = prefix;
+    }
+
+    @Override
+    public String prefix() {
+        return prefix;
+    }
+
+    @Override
+    public boolean hasKeyWithoutLease(String folder) {
+        try (Stream<KeyValue> keys =
+                source.range(RangeQuery.prefix(prefix + folder).withoutValues())) {
+            return keys.anyMatch(pair -> pair.version().lease() == 0);
+        }
+    }
+
+    @Override
+    public Optional<Version> get(String key, long revision) {
+        return source.get(Key.of(prefix + key), View.at(revision)).map(this::version);
+    }
+
+    @Override
+    public Stream<Version> range(String folder, long revision, boolean withValues) {
+        RangeQuery query = RangeQuery.prefix(prefix + folder).in(View.at(revision));
+        return source.range(withValues ? query : query.withoutValues())
+                .filter(pair -> pair.key().isText())
+                .map(this::version);
+    }
+
+    @Override
+    public List<Version> historyPage(String key, long before, int limit) {
+        HistoryQuery query = new HistoryQuery(Key.of(prefix + key), View.NEWEST, before, limit, false);
+        return source.history(query).events().stream()
+                .map(this::withValue)
+                .map(this::change)
+                .toList();
+    }
+
+    /// Fetches a value that was too long for its page. Its revision may be below the oldest one.
+    private KeyEvent withValue(KeyEvent event) {
+        return event instanceof KeyEvent.Put(KeyValue pair) && pair.valueOmitted()
+                ? new KeyEvent.Put(source.get(
+                                pair.key(), View.NEWEST.stampMax(pair.version().stampMs()))
+                        .orElse(pair))
+                : event;
+    }
+
+    String relative(Key key) {
+        return new String(key.bytes(), UTF_8).substring(prefix.length());
+    }
+
+    Version change(KeyEvent event) {
+        return switch (event) {
+            case KeyEvent.Put(KeyValue pair) -> version(pair);
+            case KeyEvent.Deleted gone ->
+                Version.delete(relative(gone.key()), gone.revision(), gone.ordinal(), gone.stampMs());
+        };
+    }
+
+    Version version(KeyValue pair) {
+        KeyVersion it = pair.version();
+        return new Version(
+                relative(it.key()),
+                it.revision(),
+                it.createRevision(),
+                it.ordinal(),
+                it.stampMs(),
+                pair.valueOmitted() ? new byte[0] : pair.value().bytes());
+    }
+}

@@ -1,0 +1,168 @@
+package dev.longboat.cli.verbs.options;
+
+import dev.longboat.api.BackupException;
+import dev.longboat.api.RevisionException;
+import dev.longboat.api.StoreException;
+import dev.longboat.backup.FinishedBackup;
+import dev.longboat.backup.internal.MomentLostException;
+import dev.longboat.cli.contexts.Target;
+import dev.longboat.cli.language.Phrase;
+import dev.longboat.cli.output.ByteCount;
+import dev.longboat.cli.output.StatusLine;
+import dev.longboat.cli.process.ExitCode;
+import dev.longboat.cli.process.ShutdownGuard;
+import dev.longboat.cli.process.UsageException;
+import dev.longboat.cli.run.Call;
+import dev.longboat.cli.run.GlobalOptions;
+import dev.longboat.cli.source.Backup;
+import dev.longboat.cli.source.ScratchDisk;
+import dev.longboat.cli.source.StoreBackup;
+import dev.longboat.client.KeyRange;
+import dev.longboat.s3.BackupLocation;
+import dev.longboat.s3.BackupReader;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/// The options that let a verb read a backup in place of the server. They choose the backup as
+/// `restore` does. Confined to the main thread.
+public final class BackupOptions {
+    /// The names of these options, for a command that is proposed to the user.
+    public static final String NAMES = "--backup --line --s3-endpoint --s3-instance-role --backup-key-file";
+
+    /// A smaller backup is copied before a line about it could be read.
+    private static final long PROGRESS_BYTES_MIN = 16 << 20;
+
+    @Option(
+            names = "--backup",
+            paramLabel = "PLACE",
+            description =
+                    "Read from a backup: a directory, s3://BUCKET/PREFIX, or a snapshot file. Of several, the newest is taken, or the one for --as-of. It needs space for a copy in TMPDIR.")
+    private @Nullable String place;
+
+    @Option(
+            names = "--line",
+            paramLabel = "LINE",
+            description = "Use only the backups of this line, as lbclient backups names it.")
+    private @Nullable String line;
+
+    @Mixin
+    private BucketOptions bucket = new BucketOptions();
+
+    /// What a verb does with [Call#source].
+    public interface Reading {
+        ExitCode run(Call call) throws IOException;
+    }
+
+    public boolean isGiven() {
+        return place != null;
+    }
+
+    /// Returns the server of a verb that only reads. With a backup it needs none.
+    public Target target(GlobalOptions options) {
+        return isGiven() ? Target.NONE : options.target();
+    }
+
+    /// Lets a verb read from the backup, or from the server if none is named.
+    ///
+    /// @param keys what the backup must know of the moment that `past` names
+    public ExitCode read(Call call, ViewOptions past, List<KeyRange> keys, Reading reading) throws IOException {
+        if (place == null) {
+            if (line != null || !bucket.given().isEmpty()) {
+                throw new UsageException("--backup-key-file, --line and --s3-... are for --backup only");
+            }
+            return reading.run(call);
+        } else if (place.isEmpty()) {
+            throw new UsageException("missing: %s", "PLACE");
+        }
+        try (Backup backup =
+                open(call, bucket.location(call, place), new Moment(past.revision(), past.time(call), keys))) {
+            return reading.run(call.reading(backup));
+        } catch (IOException | StoreException | CancellationException e) {
+            if (!Thread.currentThread().isInterrupted()) {
+                throw e;
+            }
+            call.say("interrupted");
+            return ExitCode.UNAVAILABLE;
+        }
+    }
+
+    /// What is asked of a backup.
+    ///
+    /// @param revision 0 if none is named
+    private record Moment(long revision, Optional<Instant> time, List<KeyRange> keys) {
+        void requireIn(StoreBackup backup) {
+            long at = time.map(it -> revisionAt(backup, it)).orElse(revision);
+            if (at != 0) {
+                keys.forEach(range -> backup.requireWhole(range, at));
+            }
+        }
+
+        private static long revisionAt(Backup backup, Instant time) {
+            try {
+                return backup.revisionAt(time);
+            } catch (RevisionException e) {
+                throw new BackupException(
+                        "the backup does not reach back to " + time + ": " + e.getMessage(),
+                        new MomentLostException(0));
+            }
+        }
+    }
+
+    private Backup open(Call call, BackupLocation location, Moment moment) throws IOException {
+        if (!location.isRepository()) {
+            return openPlain(call, location, moment);
+        }
+        String offer = moment.time().isPresent() ? "in place of --as-of, give --backup" : "--backup";
+        // The guard lets the reader take its pin away when a signal ends the process.
+        try (ShutdownGuard _ = new ShutdownGuard();
+                BackupReader reader = bucket.reader(call, location, Optional.ofNullable(line), offer)) {
+            return reader.restore(
+                    moment.time(),
+                    (disk, time) -> copy(
+                            call,
+                            FinishedBackup.on(disk),
+                            disk.toString(),
+                            new Moment(moment.revision(), time, moment.keys())),
+                    note -> call.here().say(Phrase.exactly(note)));
+        }
+    }
+
+    /// Opens the one backup of a directory or a file.
+    private static Backup openPlain(Call call, BackupLocation location, Moment moment) throws IOException {
+        return copy(call, BucketOptions.plain(location), location.toString(), moment);
+    }
+
+    private static Backup copy(Call call, FinishedBackup backup, String name, Moment moment) {
+        Instant taken = Instant.ofEpochSecond(backup.catalogue().takenMillis() / 1000);
+        Instant asked = moment.time().orElse(taken).truncatedTo(ChronoUnit.SECONDS);
+        if (asked.isAfter(taken)) {
+            throw new BackupException("the backup was taken at " + taken + ", and knows nothing of " + asked);
+        }
+        call.say(
+                "reading the backup %s, taken at %s with revision %d",
+                name, taken, backup.catalogue().revision());
+        StoreBackup copy;
+        try (StatusLine status = new StatusLine(call.here())) {
+            copy = StoreBackup.open(backup, ScratchDisk.directory(call.here().env()), (done, total) -> {
+                if (total >= PROGRESS_BYTES_MIN) {
+                    status.show(
+                            Phrase.of("%s of %s, %d %%", ByteCount.of(done), ByteCount.of(total), done * 100 / total));
+                }
+            });
+        }
+        try {
+            moment.requireIn(copy);
+            return copy;
+        } catch (RuntimeException e) {
+            copy.close();
+            throw e;
+        }
+    }
+}

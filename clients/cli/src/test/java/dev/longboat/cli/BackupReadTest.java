@@ -1,0 +1,119 @@
+package dev.longboat.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Verbs read a backup as they read the server when it was taken.
+@Tag("ci")
+final class BackupReadTest {
+    @AutoClose
+    private final BackedUpStore it;
+
+    BackupReadTest(@TempDir Path directory) throws IOException {
+        it = new BackedUpStore(directory);
+        it.store.put("shop/a", "first");
+        it.store.put("shop/gone", "once");
+        it.store.put("shop/a", "compressed ".repeat(100));
+        it.store.delete("shop/gone");
+        it.run(0, "set shop/lock held --ttl 1h");
+    }
+
+    /// Tests invariant L9.
+    @Test
+    void everyRead_printsWhatTheServerPrinted_andLeavesTheBackupAsItWas() throws IOException {
+        it.store.put("film", "frame ".repeat(900_000));
+        Map<String, String> printed = new HashMap<>();
+        for (String line : List.of(
+                "get film",
+                "get shop/a --rev 2",
+                "get shop/a shop/lock shop/no -o json",
+                "get --prefix shop/ --rev 3",
+                "getprefix shop/ --long -o table",
+                "getprefix shop/ --reverse --limit 1 -o json",
+                "keys --count",
+                "range g t -o csv",
+                "history shop/gone -o table",
+                "history shop/a --limit 1 -o json",
+                "export shop/")) {
+            it.run(0, line);
+            printed.put(line, it.served.out());
+        }
+        it.backUp();
+        Map<Path, FileTime> before = files();
+        it.run(0, "purge --all");
+        printed.forEach((line, out) -> {
+            it.run(0, line + " --backup BACKUP --context unknown");
+            assertThat(it.served.out()).as(line).isNotEmpty().isEqualTo(out);
+        });
+        assertThat(files()).isEqualTo(before);
+    }
+
+    private Map<Path, FileTime> files() throws IOException {
+        Map<Path, FileTime> times = new HashMap<>();
+        try (Stream<Path> files = Files.walk(it.place)) {
+            for (Path file : files.toList()) {
+                times.put(file, Files.getLastModifiedTime(file));
+            }
+        }
+        return times;
+    }
+
+    @Test
+    void momentBeforeAPurge_comesFromTheEarlierEncryptedBackup() {
+        String key = " --backup-key-file BACKUP.key";
+        it.run(0, "backup-key BACKUP.key");
+        it.run(0, "backup --incremental --to BACKUP" + key);
+        Instant moment = Instant.now().plusSeconds(1).truncatedTo(ChronoUnit.SECONDS);
+        await().until(() -> Instant.now().isAfter(moment.plusMillis(10)));
+        it.run(0, "purge shop/a");
+        it.store.delete("shop/lock");
+        it.run(0, "backup --incremental --to BACKUP" + key);
+
+        it.run(3, "get shop/a --backup BACKUP" + key);
+        assertThat(it.run(0, "get shop/a --backup BACKUP --as-of " + moment + key))
+                .contains("compressed", "backups/0000000001");
+        assertThat(it.run(0, "get shop/lock --backup BACKUP --as-of " + moment + key))
+                .contains("held")
+                .doesNotContain("backups/0000000001");
+        assertThat(it.run(10, "revert --prefix shop/ --yes --backup BACKUP --rev 4" + key))
+                .contains("purged");
+        assertThat(it.run(10, "get shop/a --backup BACKUP --as-of 2999-01-01" + key))
+                .contains("knows nothing of", "in place of --as-of");
+        assertThat(it.run(10, "get shop/a --backup BACKUP")).contains("--backup-key-file");
+    }
+
+    @Test
+    void wrongInput_isNamed() throws IOException {
+        assertThat(it.run(10, "get shop/a --backup BACKUP")).contains("does not exist");
+        it.backUp();
+        assertThat(it.run(4, "get shop/a --backup BACKUP --rev 99")).contains("in the future");
+        assertThat(it.run(2, "get shop/a --backup=")).contains("PLACE");
+        assertThat(it.run(2, "get shop/a --backup-key-file BACKUP.key")).contains("--backup only");
+        assertThat(it.served.lbclient(Map.of("TMPDIR", it.scratch + "/none"), "keys", "--backup", it.place.toString()))
+                .isEqualTo(10);
+        assertThat(it.served.err()).contains("TMPDIR");
+
+        Path segment = files().keySet().stream()
+                .filter(file -> file.toString().contains(".seg"))
+                .findAny()
+                .orElseThrow();
+        Files.write(segment, new byte[4], StandardOpenOption.WRITE);
+        assertThat(it.run(11, "get shop/a --backup BACKUP")).contains("damaged");
+    }
+}

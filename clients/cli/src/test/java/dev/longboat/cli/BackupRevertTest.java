@@ -1,0 +1,124 @@
+package dev.longboat.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longboat.api.Key;
+import dev.longboat.api.NewValue;
+import dev.longboat.api.Operation;
+import dev.longboat.proto.v1.LongboatGrpc;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// `lbclient revert --backup` against a real store.
+@Tag("ci")
+final class BackupRevertTest {
+    private static final String REVERT = "revert --prefix shop/ --backup BACKUP";
+    private static final List<String> STATES = List.of("absent", "one", "two", "one leased", "two leased");
+
+    @AutoClose
+    private final BackedUpStore it;
+
+    BackupRevertTest(@TempDir Path directory) throws IOException {
+        it = new BackedUpStore(directory);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", " --keep-newer"})
+    void everyPairOfStates_endsAsByTheServersOwnRevert(String option) {
+        long lease = it.store.grant(Duration.ofHours(1)).id();
+        STATES.forEach(then -> STATES.forEach(now -> set(then + ">" + now, then, lease)));
+        long revision = it.backUp();
+        STATES.forEach(then -> STATES.forEach(now -> set(then + ">" + now, now, lease)));
+        Map<String, String> before = it.values("shop/");
+
+        it.run(0, REVERT + " --yes -o table" + option);
+        List<String> counts = counts();
+        assertThat(it.values("twin/")).isEqualTo(before);
+        it.run(0, "revert --prefix twin/ -o table --rev " + revision + option);
+        assertThat(counts).hasSize(4).isEqualTo(counts());
+        assertThat(it.values("shop/")).isEqualTo(it.values("twin/")).isNotEqualTo(before);
+    }
+
+    private List<String> counts() {
+        return it.served.out().lines().filter(line -> line.startsWith("keys ")).toList();
+    }
+
+    private void set(String name, String state, long lease) {
+        for (String key : List.of("shop/" + name, "twin/" + name)) {
+            if (state.equals("absent")) {
+                it.store.delete(key);
+            } else {
+                it.store.put(put(key, state.substring(0, 3), state.endsWith("leased") ? lease : 0));
+            }
+        }
+    }
+
+    private static Operation.Put put(String key, String value, long lease) {
+        return new Operation.Put(Key.of(key), NewValue.of(value.getBytes(StandardCharsets.UTF_8)), lease);
+    }
+
+    @Test
+    void nothingIsWritten_withoutConsent_orForAPrefixThatTheBackupLacks() {
+        it.store.put("shop/a", "old");
+        it.backUp();
+        it.store.put("shop/a", "new");
+        long revision = it.store.put("later/a", "new").revision();
+        assertThat(it.run(4, "revert --prefix later/ --backup BACKUP --yes")).contains("no such keys");
+        assertThat(it.run(0, REVERT + " --dry-run --yes")).contains("changed\tshop/a\tnew\told");
+        assertThat(it.run(2, REVERT)).contains("shop/a", "--yes");
+        it.served.typing("no\n");
+        it.run(2, REVERT);
+        assertThat(it.store.revision()).isEqualTo(revision);
+
+        it.served.typing("yes\n");
+        assertThat(it.run(0, REVERT)).contains("undo " + (revision + 1)).doesNotContain("several");
+        assertThat(it.values("")).isEqualTo(Map.of("shop/a", "old", "later/a", "new"));
+    }
+
+    @Test
+    void keysThatAreWrittenAfterThePlan_stay() {
+        List.of("a", "b", "c").forEach(key -> it.store.put("shop/" + key, "old"));
+        it.backUp();
+        List.of("a", "b", "c", "d", "e").forEach(key -> it.store.put("shop/" + key, "bad"));
+        it.served.beforeTransaction(() -> {
+            List.of("b", "e", "f").forEach(key -> it.store.put("shop/" + key, "theirs"));
+            it.store.delete("shop/d");
+        });
+        assertThat(it.run(5, REVERT + " --yes")).contains("after the plan: 2 (shop/b, shop/e)");
+        assertThat(it.values("shop/"))
+                .isEqualTo(Map.of("a", "old", "b", "theirs", "c", "old", "e", "theirs", "f", "theirs"));
+    }
+
+    @Test
+    void manyKeysAndLongValues_takeSeveralRevisions_andGoOnAfterAFailure() {
+        IntStream.range(0, 10_500)
+                .mapToObj(i -> put("shop/" + i, "v" + i, 0))
+                .gather(Gatherers.windowFixed(5000))
+                .forEach(it.store::putAll);
+        it.store.put("shop/film", "a".repeat(9 << 20));
+        Map<String, String> wanted = it.values("shop/");
+        it.backUp();
+        it.run(0, "purge --prefix shop/");
+        it.store.put("shop/film", "b".repeat(9 << 20));
+
+        it.served.fullAfter(LongboatGrpc.getTransactMethod(), 1);
+        assertThat(it.run(5, REVERT + " --yes"))
+                .contains("several revisions", "keys changed: 10000", "undo " + it.store.revision());
+        it.served.fullAfter(LongboatGrpc.getTransactMethod(), 1);
+        assertThat(it.run(0, REVERT + " --yes -o table")).containsPattern("created +500\nkeys changed +1\n");
+        assertThat(wanted.equals(it.values("shop/"))).isTrue();
+        assertThat(it.run(0, REVERT + " --yes")).contains("nothing to do");
+    }
+}
