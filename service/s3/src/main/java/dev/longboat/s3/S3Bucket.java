@@ -29,6 +29,7 @@ import software.amazon.awssdk.utils.Md5Utils;
 /// PutObject with `If-None-Match`, and DeleteObject. Confined to one thread at a time. Lifetime:
 /// owns its clients until closed.
 final class S3Bucket implements ObjectStore {
+    private static final int NOT_FOUND = 404;
     private static final int PRECONDITION_FAILED = 412;
 
     private final KnownBucket known;
@@ -157,15 +158,20 @@ final class S3Bucket implements ObjectStore {
     /// The name may be taken by this very call, if a response was lost and the request repeated.
     @Override
     public boolean create(String name, byte[] bytes) throws IOException {
-        return retries.send(
+        boolean isCreated = retries.send(
                 "write " + name,
                 () -> known.has(KnownBucket.Conditions.HONOURED)
                         ? putIfAbsent(name, bytes) == Put.WRITTEN || isTakenBy(name, bytes)
                         : createAfterLooking(name, bytes));
+        if (isCreated && known.has(KnownBucket.Conditions.UNTESTED)) {
+            // The first object tests them by being written twice, which leaves nothing behind. Some
+            // services allow one write a second to a name, so this one is retried by itself.
+            noteConditions(retries.send("write " + name, () -> putIfAbsent(name, bytes)) == Put.TAKEN);
+        }
+        return isCreated;
     }
 
-    /// Creates an object at a service that is not known to honour `If-None-Match`. The first object
-    /// tests that by being written twice, which leaves nothing behind.
+    /// Creates an object at a service that is not known to honour `If-None-Match`.
     private boolean createAfterLooking(String name, byte[] bytes) {
         Optional<byte[]> existing = get(name);
         if (existing.isPresent()) {
@@ -174,7 +180,7 @@ final class S3Bucket implements ObjectStore {
         Put first = known.has(KnownBucket.Conditions.MISSING) ? Put.UNSUPPORTED : putIfAbsent(name, bytes);
         switch (first) {
             case TAKEN -> noteConditions(true);
-            case WRITTEN -> noteConditions(putIfAbsent(name, bytes) == Put.TAKEN);
+            case WRITTEN -> {}
             case UNSUPPORTED -> {
                 put(name, bytes, false);
                 noteConditions(false);
@@ -226,9 +232,21 @@ final class S3Bucket implements ObjectStore {
 
     @Override
     public void delete(String name) throws IOException {
-        retries.send(
-                "delete " + name,
-                () -> client.deleteObject(request -> request.bucket(bucket).key(prefix + name)));
+        retries.send("delete " + name, () -> deleteIfPresent(name));
+    }
+
+    /// Google responds with 404 for a missing object, where AWS reports success.
+    private boolean deleteIfPresent(String name) {
+        try {
+            client.deleteObject(request -> request.bucket(bucket).key(prefix + name));
+            return true;
+        } catch (S3Exception e) {
+            if (e.statusCode() != NOT_FOUND
+                    || "NoSuchBucket".equals(e.awsErrorDetails().errorCode())) {
+                throw e;
+            }
+            return false;
+        }
     }
 
     private static String name(String bucket, String prefix) {

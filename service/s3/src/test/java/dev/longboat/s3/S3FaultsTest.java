@@ -134,6 +134,39 @@ final class S3FaultsTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"HONOURED,0", "IGNORED,1"})
+    void secondWriteOfAName_thatIsThrottled_isRepeatedAlone(MockS3.Conditions conditions, int warnings)
+            throws IOException {
+        service.conditions = conditions;
+        service.faults.add(MockS3.error(404, "NoSuchKey"));
+        service.faults.add(exchange -> {
+            service.store(exchange);
+            MockS3.respond(exchange, 200, "");
+        });
+        service.faults.add(MockS3.error(429, "SlowDown"));
+        try (S3Bucket bucket = service.open()) {
+            assertThat(bucket.create("f/first", BYTES)).isTrue();
+            assertThat(service.methods).containsExactly("GET", "PUT", "PUT", "PUT");
+            service.methods.clear();
+
+            assertThat(bucket.create("f/second", BYTES)).isTrue();
+
+            assertThat(service.methods).containsOnlyOnce("PUT");
+            assertThat(service.log.lines).hasSize(warnings);
+        }
+    }
+
+    @Test
+    void delete_ofAMissingObject_isDone_butNotInAMissingBucket() throws IOException {
+        service.faults.add(MockS3.error(404, "NoSuchKey"));
+        service.faults.add(MockS3.error(404, "NoSuchBucket"));
+
+        service.request();
+
+        assertThatThrownBy(service::request).hasMessageContaining("NoSuchBucket");
+    }
+
     @Test
     void webPageInPlaceOfAListing_isNoEmptyBucket() throws IOException {
         service.faults.add(exchange -> MockS3.respond(exchange, 200, "<html><body>Welcome</body></html>"));
