@@ -33,7 +33,7 @@ import java.util.zip.CRC32C;
 ///
 /// @param store the id of the store that was backed up
 /// @param revision the revision of the newest change in the backup
-/// @param takenMillis when the backup was finished, in milliseconds since the epoch
+/// @param takenMillis when the backup began, in milliseconds since the epoch
 /// @param files the files of the backup, in the order of the image
 /// @param damaged the names of those that were damaged in the store already
 public record BackupCatalogue(UUID store, long revision, long takenMillis, List<HeldFile> files, List<String> damaged) {

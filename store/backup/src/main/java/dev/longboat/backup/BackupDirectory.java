@@ -57,7 +57,6 @@ public final class BackupDirectory implements Closeable {
     private static final Set<String> NAMES = Set.of(FILES, LOCK, BackupCatalogue.NAME, CATALOGUE_BEING_MADE);
 
     private final Disk disk;
-    private final Clock clock;
     private final Closeable lock;
     private final Optional<BackupCatalogue> before;
 
@@ -75,9 +74,11 @@ public final class BackupDirectory implements Closeable {
     private @Nullable IncomingFile incoming;
     private Optional<BackupCatalogue> finished = Optional.empty();
 
-    private BackupDirectory(Disk disk, Clock clock, Closeable lock, Optional<BackupCatalogue> before) {
+    /// When the directory was ready. The image is taken afterwards, and so has all earlier changes.
+    private long takenMillis;
+
+    private BackupDirectory(Disk disk, Closeable lock, Optional<BackupCatalogue> before) {
         this.disk = disk;
-        this.clock = clock;
         this.lock = lock;
         this.before = before;
     }
@@ -110,10 +111,11 @@ public final class BackupDirectory implements Closeable {
         Closeable lock = disk.lock(LOCK);
         boolean opened = false;
         try {
-            BackupDirectory directory = new BackupDirectory(disk, clock, lock, catalogueOn(disk));
+            BackupDirectory directory = new BackupDirectory(disk, lock, catalogueOn(disk));
             disk.createDirectory(FILES);
             disk.syncDirectory("");
             directory.takeStock();
+            directory.takenMillis = clock.wallMillis();
             opened = true;
             return directory;
         } finally {
@@ -279,8 +281,8 @@ public final class BackupDirectory implements Closeable {
                 || received.size() != started.files().size()) {
             throw new BackupException("the backup ended before it was whole");
         }
-        BackupCatalogue catalogue = new BackupCatalogue(
-                started.store(), started.revision(), clock.wallMillis(), received, List.copyOf(damaged));
+        BackupCatalogue catalogue =
+                new BackupCatalogue(started.store(), started.revision(), takenMillis, received, List.copyOf(damaged));
         disk.syncDirectory(FILES);
         if (disk.exists(CATALOGUE_BEING_MADE)) {
             disk.delete(CATALOGUE_BEING_MADE);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.longboat.api.BackupException;
 import dev.longboat.api.CorruptionException;
 import dev.longboat.api.Key;
+import dev.longboat.backup.BackupDirectory;
 import dev.longboat.backup.BackupPart;
 import dev.longboat.backup.BackupRepository;
 import dev.longboat.backup.BackupSource;
@@ -17,17 +18,20 @@ import dev.longboat.testkit.SimDisk;
 import dev.longboat.testkit.SimRandomness;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// The backups of a repository stay whole, whoever writes, prunes or is cut off (BK2).
 final class BackupRepositoryTest {
@@ -258,6 +262,22 @@ final class BackupRepositoryTest {
         }
 
         assertThat(repository.openFirstSince(between).toString()).endsWith("backups/0000000002");
+    }
+
+    @Test
+    void momentDuringABackupToADirectory_isRefused(@TempDir Path target) throws IOException {
+        SimDisk disk = new SimDisk();
+        write(1);
+        Instant began = Instant.ofEpochMilli(clock.wallMillis());
+        try (BackupDirectory directory = BackupDirectory.open(disk, clock);
+                BackupSource source = new BackupSource(store.image(), directory.held())) {
+            write(1);
+            directory.acceptAll(source);
+        }
+
+        assertThatThrownBy(() -> StoreRestore.restoreAsOf(
+                        FinishedBackup.on(disk), target, began.plusSeconds(30), OptionalLong.empty(), _ -> {}))
+                .hasMessageContaining("was taken at " + began);
     }
 
     @Test
