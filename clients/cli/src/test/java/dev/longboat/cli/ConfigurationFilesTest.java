@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -95,6 +96,22 @@ final class ConfigurationFilesTest {
                 .containsExactly("a,");
         assertThat(read("shop: {a: 1}", "--prefix shop/")).containsExactly("shop/shop/a,1");
         assertThat(served.err()).contains("get it twice");
+    }
+
+    @Test
+    void replace_thatWouldDoubleThePrefix_asksFirst(@TempDir Path folder) throws IOException {
+        long revision = served.store().put("shop/a", "1").revision();
+        assertThat(served.lbclient("export", "shop/")).isZero();
+        Path file = Files.writeString(folder.resolve("shop.ndjson"), served.out());
+        String[] command = {"import", file.toString(), "--prefix", "shop/", "--replace"};
+
+        assertThat(served.lbclient(command)).isEqualTo(2);
+        assertThat(served.err()).contains("--strip-prefix", "--yes");
+        assertThat(served.typing("no\n").lbclient(command)).isEqualTo(2);
+        assertThat(served.store().revision()).isEqualTo(revision);
+
+        assertThat(served.typing("yes\n").lbclient(command)).isZero();
+        assertThat(served.store().get("shop/shop/a")).isPresent();
     }
 
     @Test

@@ -138,13 +138,15 @@ final class ImportCalls {
     }
 
     private static Imported replace(Question question, ImportFile file) {
-        Optional<ImportPlan.Danger> danger =
-                ImportPlan.Danger.of(question.prefix(), file.pairs().size());
+        Optional<ImportPlan.Danger> danger = ImportPlan.Danger.of(
+                question.prefix(), file.pairs().stream().map(pair -> pair.key()).toList());
         if (!question.flag("yes") && danger.isPresent()) {
-            throw Json.malformed((danger.get() == ImportPlan.Danger.NO_KEYS
-                            ? "the file has no keys, so replace deletes the whole folder"
-                            : "the prefix does not end with /, so replace also deletes in other folders")
-                    + "; give yes=true if that is meant");
+            String why = switch (danger.get()) {
+                case NO_KEYS -> "the file has no keys, so replace deletes the whole folder";
+                case NO_PREFIX, NO_FOLDER -> "the prefix does not end with /, so replace also deletes in other folders";
+                case PREFIX_TWICE -> "the keys of the file begin with the prefix already, and would get it twice";
+            };
+            throw Json.malformed(why + "; give yes=true if that is meant");
         }
         ImportPlan<KeyValue> difference;
         long seen;

@@ -33,8 +33,21 @@ public final class ImportPlan<S> {
     public enum Danger {
         NO_PREFIX,
         NO_FOLDER,
-        NO_KEYS;
+        NO_KEYS,
 
+        /// The file is an export of this folder, so all its keys would move one level down.
+        PREFIX_TWICE;
+
+        /// Judges the keys of a file, each with the prefix before it.
+        public static Optional<Danger> of(byte[] prefix, List<byte[]> keys) {
+            int length = prefix.length;
+            boolean isTwice = keys.stream()
+                    .allMatch(key ->
+                            key.length >= 2 * length && Arrays.equals(key, length, 2 * length, prefix, 0, length));
+            return isTwice && length > 0 && !keys.isEmpty() ? Optional.of(PREFIX_TWICE) : of(prefix, keys.size());
+        }
+
+        /// Judges a source whose keys get no prefix added.
         public static Optional<Danger> of(byte[] prefix, long keys) {
             if (prefix.length == 0) {
                 return Optional.of(NO_PREFIX);

@@ -61,8 +61,12 @@ final class FileImport {
         if (dryRun) {
             replacement.preview(facts);
         } else {
+            Optional<Phrase> danger = replacement.danger();
+            if (danger.isPresent() && !isConfirmed) {
+                Replacement.confirm(call, danger.get());
+            }
             try (ShutdownGuard _ = new ShutdownGuard()) {
-                replacement.store(facts, isConfirmed);
+                replacement.store(facts);
             }
         }
         return ExitCode.OK;

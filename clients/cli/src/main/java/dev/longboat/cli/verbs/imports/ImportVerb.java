@@ -58,7 +58,10 @@ public final class ImportVerb implements Verb {
                     + " From etcd: overwrite or delete the server's keys that differ, instead of refusing.")
     private boolean replace;
 
-    @Option(names = "--yes", description = "Allow --replace with an empty file, or a prefix without a final /.")
+    @Option(
+            names = "--yes",
+            description =
+                    "Allow --replace with an empty file, a prefix without a final /, or one that the keys would get twice.")
     private boolean isConfirmed;
 
     @Option(names = "--dry-run", description = "Change nothing; say what would be copied.")

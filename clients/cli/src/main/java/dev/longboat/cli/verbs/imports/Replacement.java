@@ -5,6 +5,7 @@ import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
+import dev.longboat.cli.run.Confirmation;
 import dev.longboat.client.Key;
 import dev.longboat.client.KeyRange;
 import dev.longboat.client.KeyValue;
@@ -45,12 +46,7 @@ final class Replacement {
         difference.list(call, facts);
     }
 
-    void store(Facts facts, boolean isConfirmed) throws IOException {
-        Optional<Phrase> danger = danger();
-        if (danger.isPresent() && !isConfirmed) {
-            throw new ImportException(
-                    ExitCode.USAGE, Phrase.of("%s; give --yes if that is meant. Nothing was changed", danger.get()));
-        }
+    void store(Facts facts) throws IOException {
         isCancelled = Thread.currentThread().isInterrupted();
         Transacted<Difference> done = BatchWriter.uninterruptibly(
                 () -> call.client().transactAndReport(this::apply), () -> isCancelled = true);
@@ -62,8 +58,26 @@ final class Replacement {
         }
     }
 
-    private Optional<Phrase> danger() {
-        return ImportPlan.Danger.of(prefix.bytes(), file.size()).map(danger -> switch (danger) {
+    Optional<Phrase> danger() {
+        return ImportPlan.Danger.of(
+                        prefix.bytes(), file.keySet().stream().map(Key::bytes).toList())
+                .map(danger -> warning(danger, prefix));
+    }
+
+    /// Asks at a terminal, and elsewhere refuses.
+    static void confirm(Call call, Phrase danger) throws IOException {
+        if (Confirmation.canBeAsked(call)) {
+            call.here().say(danger);
+            if (Confirmation.isConfirmed(call, danger, Phrase.of("Replace the keys? Type yes: "))) {
+                return;
+            }
+        }
+        throw new ImportException(
+                ExitCode.USAGE, Phrase.of("%s; give --yes if that is meant. Nothing was changed", danger));
+    }
+
+    static Phrase warning(ImportPlan.Danger danger, Key prefix) {
+        return switch (danger) {
             case NO_PREFIX ->
                 Phrase.of("without a prefix, --replace deletes every key of the server that the source lacks");
             case NO_FOLDER ->
@@ -71,7 +85,11 @@ final class Replacement {
                         "'%s' does not end with /, so --replace also deletes in other folders that begin with it",
                         ShownText.of(prefix));
             case NO_KEYS -> Phrase.of("the source has no keys, so --replace deletes all of '%s'", ShownText.of(prefix));
-        });
+            case PREFIX_TWICE ->
+                Phrase.of(
+                        "the keys of the file begin with '%s' already, so --replace deletes the folder's keys and stores them with the prefix twice (export --strip-prefix avoids that)",
+                        ShownText.of(prefix));
+        };
     }
 
     private Difference compare(TransactionContext tx) {
