@@ -28,6 +28,7 @@ import dev.longboat.s3.BackupKey;
 import dev.longboat.s3.BackupLocation;
 import dev.longboat.s3.S3Options;
 import dev.longboat.s3.schedule.BackupOrigin;
+import dev.longboat.s3.schedule.BackupPolicy;
 import dev.longboat.s3.schedule.BackupSchedule;
 import dev.longboat.server.backup.Founding;
 import dev.longboat.server.config.ConfigException;
@@ -72,8 +73,7 @@ final class BackupHistoriesTest {
         return new BackupSchedule(
                 new BackupOrigin.OfServer(store, folder.resolve(name)),
                 () -> place().openToWrite(NO_BUCKET),
-                Duration.ZERO,
-                new KeepPolicy(1, Duration.ZERO),
+                new BackupPolicy(Duration.ZERO, new KeepPolicy(1, Duration.ZERO), Duration.ofDays(7)),
                 Clock.system(),
                 next -> status = next);
     }

@@ -19,6 +19,7 @@ import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.engine.StorePorts;
 import dev.longboat.s3.schedule.BackupOrigin;
+import dev.longboat.s3.schedule.BackupPolicy;
 import dev.longboat.s3.schedule.BackupSchedule;
 import dev.longboat.server.config.BackupConfig;
 import dev.longboat.server.config.ConfigException;
@@ -45,6 +46,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// When a server takes backups, and when it gives one up. What the store does while the bucket is
 /// slow happens here inside a request to the bucket.
@@ -67,6 +70,8 @@ final class BackupScheduleTest {
     private boolean allKnowLines = true;
     private KeepPolicy keep = new KeepPolicy(2, Duration.ZERO);
     private final Random random = new Random(1);
+    private final List<String> reads = new ArrayList<>();
+    private Duration verifyEvery = Duration.ofMinutes(1);
     private long sentBytes;
     private int requests;
     private Runnable duringNextUpload = () -> {};
@@ -115,6 +120,7 @@ final class BackupScheduleTest {
         @Override
         public byte[] read(String name) throws IOException {
             requests++;
+            reads.add(name);
             return objects.read(name);
         }
 
@@ -139,7 +145,8 @@ final class BackupScheduleTest {
     }
 
     private BackupSchedule start(Duration every) {
-        return new BackupSchedule(new Server(), Bucket::new, every, keep, clock, next -> status = next);
+        return new BackupSchedule(
+                new Server(), Bucket::new, new BackupPolicy(every, keep, verifyEvery), clock, next -> status = next);
     }
 
     @AfterEach
@@ -321,10 +328,34 @@ final class BackupScheduleTest {
         damage("backups/0000000001");
 
         stepAfter(Duration.ofMinutes(1));
+        stepAfter(Duration.ofMinutes(1));
 
         assertThat(status.failures()).isEqualTo(pieces.size() + 1);
         assertThat(backups()).hasSize(1);
         verifyAll();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 7})
+    void idleServer_readsEachObjectOnceInAPeriod(int days) throws IOException {
+        verifyEvery = Duration.ofDays(days);
+        schedule = start();
+        for (int backup = 0; backup < 4; backup++) {
+            change();
+            stepAfter(EVERY);
+        }
+        stepAfter(EVERY);
+        stepAfter(EVERY);
+        List<String> expected = new ArrayList<>();
+        objects.list("pieces").keySet().forEach(piece -> expected.add("pieces/" + piece));
+        backups().forEach(index -> expected.add("backups/" + index));
+        expected.add(expected.getLast()); // The newest index is also read in order to mend it.
+
+        for (int period = 0; period < 3; period++) {
+            reads.clear();
+            IntStream.range(0, days * 24).forEach(_ -> stepAfter(Duration.ofHours(1)));
+            assertThat(reads).containsExactlyInAnyOrderElementsOf(expected);
+        }
     }
 
     @Test
@@ -516,6 +547,7 @@ final class BackupScheduleTest {
                             Setting.BACKUP_TO, "gs://bucket",
                             Setting.BACKUP_EVERY, "often",
                             Setting.BACKUP_KEEP, "0",
+                            Setting.BACKUP_VERIFY_EVERY, "0s",
                             Setting.S3_ENDPOINT, "localhost")))
                     .hasMessageContainingAll("s3://bucket/prefix", "1s to 365d", "1 to 1000", "not a URL");
             assertThatThrownBy(() -> servers.config(Map.of(Setting.BACKUP_KEEP, "3")))

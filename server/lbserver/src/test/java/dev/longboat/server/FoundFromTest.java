@@ -7,6 +7,7 @@ import dev.longboat.backup.internal.KeepPolicy;
 import dev.longboat.peers.SeedSource;
 import dev.longboat.s3.BackupLocation;
 import dev.longboat.s3.S3Options;
+import dev.longboat.s3.schedule.BackupPolicy;
 import dev.longboat.server.backup.Founding;
 import dev.longboat.server.config.BackupConfig;
 import java.io.IOException;
@@ -39,8 +40,7 @@ final class FoundFromTest {
         S3Options options = new S3Options(variables, Optional.of(endpoint), false);
         try (SeedSource source = new Founding(new BackupConfig(
                 Optional.empty(),
-                Duration.ZERO,
-                KeepPolicy.DEFAULT,
+                new BackupPolicy(Duration.ZERO, KeepPolicy.DEFAULT, Duration.ofDays(7)),
                 options,
                 Optional.empty(),
                 BackupLocation.parse("s3://bucket/prefix")))) {

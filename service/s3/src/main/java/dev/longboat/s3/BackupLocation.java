@@ -20,7 +20,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Where backups are, as a user names it: a path, or `s3://bucket/prefix`. An ending such as
-/// `/backups/0000000012` names one backup of a [BackupRepository]. Immutable.
+/// `/backups/0000000012` names one backup of a [BackupRepository]. Safe for concurrent use.
 public final class BackupLocation {
     static final String SCHEME = "s3://";
 
@@ -32,10 +32,12 @@ public final class BackupLocation {
 
     private final String text;
     private final Optional<Path> keyFile;
+    private final Optional<BackupVolume> volume;
 
     private BackupLocation(String text, Optional<Path> keyFile) {
         this.text = text;
         this.keyFile = keyFile;
+        this.volume = path().map(path -> new BackupVolume(path, Path.of("/")));
     }
 
     /// Returns this location with the file of its [BackupKey], which is read at each opening.
@@ -98,14 +100,27 @@ public final class BackupLocation {
                 && BackupRepository.isOn(LinuxDisk.at(root));
     }
 
+    /// Refuses a directory whose volume is known not to be mounted, by a [BackupException].
+    public void requireMounted() throws IOException {
+        if (volume.isPresent()) {
+            volume.get().requireMounted();
+        }
+    }
+
+    /// Whether this is a directory on the same file system as a path.
+    public boolean sharesVolumeWith(Path other) {
+        return volume.filter(own -> own.isShared(other)).isPresent();
+    }
+
     /// Opens the repository for new backups. A directory is made if it does not exist.
     ///
-    /// @throws BackupException when the location holds something else
+    /// @throws BackupException when the location holds something else, or its volume is not mounted
     public ObjectStore openToWrite(S3Options options) throws IOException {
         if (ONE_BACKUP.matcher(text).matches()) {
             throw new BackupException(text + " names one backup; leave out its last two parts");
         }
         if (!isUrl(text)) {
+            requireMounted();
             LinuxDisk disk = LinuxDisk.at(Path.of(text));
             disk.createRoot();
             for (String name : isInUse(disk) ? List.<String>of() : disk.list("")) {
@@ -163,9 +178,9 @@ public final class BackupLocation {
         }
     }
 
-    private static ObjectStore openStored(String repository, S3Options options) throws IOException {
+    private ObjectStore openStored(String repository, S3Options options) throws IOException {
         if (!isUrl(repository)) {
-            return new SharedDirectory(ObjectStore.on(LinuxDisk.at(Path.of(repository))));
+            return new SharedDirectory(ObjectStore.on(LinuxDisk.at(Path.of(repository))), volume.orElseThrow());
         }
         Matcher url = BUCKET.matcher(repository);
         if (!url.matches()) {

@@ -8,7 +8,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /// The objects of a directory in which others write too: a write waits for their lock. Confined to
 /// one thread at a time.
-record SharedDirectory(ObjectStore objects) implements ObjectStore {
+record SharedDirectory(ObjectStore objects, BackupVolume volume) implements ObjectStore {
     private static final int ATTEMPTS_MAX = 2000;
     private static final long PAUSE_NANOS = 5_000_000;
 
@@ -29,6 +29,7 @@ record SharedDirectory(ObjectStore objects) implements ObjectStore {
 
     @Override
     public boolean create(String name, byte[] bytes) throws IOException {
+        volume.requireMounted();
         for (int attempt = 1; attempt < ATTEMPTS_MAX; attempt++) {
             try {
                 return objects.create(name, bytes);

@@ -7,7 +7,7 @@
 /// The package `schedule` takes the backups of a server.
 ///
 /// **Files.** It reads `~/.aws/config` and `~/.aws/credentials`, a CA bundle, and the token of
-/// [AwsKeys].
+/// [AwsKeys]. [BackupVolume] reads the system's tables of mounts.
 ///
 /// **Threads.** The caller's thread waits for a request, and repeats it ([S3Retries]). While a
 /// bucket is open, the threads of its [HttpTransport] move the bytes.

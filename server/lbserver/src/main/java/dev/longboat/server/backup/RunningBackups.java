@@ -11,6 +11,7 @@ import dev.longboat.server.config.BackupConfig;
 import dev.longboat.server.config.ServerConfig;
 import dev.longboat.server.listen.Backing;
 import java.lang.System.Logger.Level;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
@@ -61,6 +62,8 @@ public final class RunningBackups implements AutoCloseable {
         }
         backups.warning().ifPresent(warning -> BackupLog.LOGGER.log(Level.WARNING, warning));
         BackupLocation location = backups.to().get();
+        // A hung mount must not hold up the start.
+        Thread.startVirtualThread(() -> warnIfLocal(location, config.data()));
         BackupOrigin origin = backing.member().isPresent()
                 ? new NodeOrigin(
                         backing.store(),
@@ -73,10 +76,20 @@ public final class RunningBackups implements AutoCloseable {
                 Optional.of(new BackupSchedule(
                         origin,
                         () -> location.openToWrite(backups.s3()),
-                        backups.every(),
-                        backups.keep(),
+                        backups.policy(),
                         Clock.system(),
                         statistics::noteBackups)));
+    }
+
+    /// Nothing else shows that a volume is missing if it is mounted by hand.
+    private static void warnIfLocal(BackupLocation location, Path data) {
+        boolean isWithData = location.sharesVolumeWith(data);
+        if (isWithData || location.sharesVolumeWith(Path.of("/"))) {
+            BackupLog.LOGGER.log(
+                    Level.WARNING,
+                    "the backups in " + location + " are on the file system of " + (isWithData ? "the data" : "/")
+                            + ", and would be lost with it. If a volume belongs there, mount it and list it in /etc/fstab");
+        }
     }
 
     /// Lets go of the store. A request to the bucket is not waited for.

@@ -4,6 +4,7 @@ import dev.longboat.backup.internal.KeepPolicy;
 import dev.longboat.disk.DataDirectory;
 import dev.longboat.s3.BackupLocation;
 import dev.longboat.s3.S3Options;
+import dev.longboat.s3.schedule.BackupPolicy;
 import dev.longboat.text.Durations;
 import java.net.URI;
 import java.nio.file.Files;
@@ -21,8 +22,7 @@ import java.util.function.Function;
 /// @param foundFrom what an empty server or cluster takes its data from
 public record BackupConfig(
         Optional<BackupLocation> to,
-        Duration every,
-        KeepPolicy keep,
+        BackupPolicy policy,
         S3Options s3,
         Optional<Path> keyFile,
         Optional<BackupLocation> foundFrom) {
@@ -47,7 +47,7 @@ public record BackupConfig(
         String to = text.apply(Setting.BACKUP_TO);
         Optional<BackupLocation> location = Optional.empty();
         if (to.equals(Setting.BACKUP_TO.fallback())) {
-            List.of(Setting.BACKUP_EVERY, Setting.BACKUP_KEEP).stream()
+            List.of(Setting.BACKUP_EVERY, Setting.BACKUP_KEEP, Setting.BACKUP_VERIFY_EVERY).stream()
                     .filter(setting -> !text.apply(setting).equals(setting.fallback()))
                     .filter(setting -> !text.apply(setting).equals(String.valueOf(KeepPolicy.DEFAULT.count())))
                     .filter(_ -> !given.containsKey(Setting.BACKUP_TO))
@@ -71,8 +71,10 @@ public record BackupConfig(
         }
         return new BackupConfig(
                 location.map(it -> it.withKeyFile(keyFile)),
-                every(text.apply(Setting.BACKUP_EVERY), fault),
-                keep(text.apply(Setting.BACKUP_KEEP), fault),
+                new BackupPolicy(
+                        period(Setting.BACKUP_EVERY, text, fault),
+                        keep(text.apply(Setting.BACKUP_KEEP), fault),
+                        period(Setting.BACKUP_VERIFY_EVERY, text, fault)),
                 s3,
                 keyFile,
                 source.map(it -> it.withKeyFile(keyFile)));
@@ -80,7 +82,8 @@ public record BackupConfig(
 
     /// Returns a warning if a count of backups covers less than an hour.
     public Optional<String> warning() {
-        Duration covered = every.multipliedBy(keep.count());
+        KeepPolicy keep = policy.keep();
+        Duration covered = policy.every().multipliedBy(keep.count());
         return Optional.of("--backup-keep " + keep.count() + " covers only " + covered.toSeconds()
                         + " s, so a mistake is soon in all backups; give it an age such as 7d")
                 .filter(_ -> keep.age().isZero() && covered.toHours() < 1);
@@ -145,10 +148,12 @@ public record BackupConfig(
                 .startsWith(outer.toAbsolutePath().normalize());
     }
 
-    private static Duration every(String text, BiConsumer<Setting, String> fault) {
+    private static Duration period(
+            Setting setting, Function<Setting, String> texts, BiConsumer<Setting, String> fault) {
+        String text = texts.apply(setting);
         Duration every = Durations.parse(text).orElse(Duration.ZERO);
         if (every.compareTo(EVERY_MIN) < 0 || every.compareTo(EVERY_MAX) > 0) {
-            fault.accept(Setting.BACKUP_EVERY, "is \"" + text + "\", not a time from 1s to 365d, such as 15m");
+            fault.accept(setting, "is \"" + text + "\", not a time from 1s to 365d, such as 15m");
         }
         return every;
     }

@@ -186,6 +186,8 @@ public enum Setting {
             "N",
             "auto",
             "which backups stay: a count from 1 to 1000, or an age such as 30d, within which older ones are thinned out; auto is a day, and at least 24"),
+    BACKUP_VERIFY_EVERY(
+            "backup-verify-every", "TIME", "7d", "the time in which all backups are read back once, 1s to 365d"),
     BACKUP_KEY_FILE(
             "backup-key-file",
             "FILE",

@@ -8,7 +8,6 @@ import dev.longboat.backup.internal.BackupListing;
 import dev.longboat.backup.internal.ImageUpload;
 import dev.longboat.backup.internal.IndexCodec;
 import dev.longboat.backup.internal.IndexHeader;
-import dev.longboat.backup.internal.KeepPolicy;
 import dev.longboat.backup.internal.Lines;
 import dev.longboat.backup.internal.Piece;
 import dev.longboat.calls.BackupStatus;
@@ -18,7 +17,6 @@ import dev.longboat.disk.FileErrors;
 import dev.longboat.engine.StoreImages;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -83,12 +81,11 @@ public final class BackupSchedule {
     public BackupSchedule(
             BackupOrigin origin,
             BackupConnection.Opener opener,
-            Duration every,
-            KeepPolicy keep,
+            BackupPolicy policy,
             Clock clock,
             Consumer<BackupStatus> listener) {
         this.origin = origin;
-        this.everyMillis = every.toMillis();
+        this.everyMillis = policy.every().toMillis();
         this.clock = clock;
         this.log = new BackupLog(clock, listener);
         this.place = new BackupConnection(opener, clock);
@@ -96,7 +93,7 @@ public final class BackupSchedule {
         this.source = new RevocableImage(images);
         this.lineage = new Lineage(origin, images, place, log);
         this.choice = new SenderChoice(origin, place, clock);
-        this.upkeep = new BackupUpkeep(origin.store(), new BackupConnection(opener, clock), keep, clock, log);
+        this.upkeep = new BackupUpkeep(origin.store(), new BackupConnection(opener, clock), policy, clock, log);
         this.nextLookMillis = nowMillis();
         this.ledMillis = nextLookMillis;
     }

@@ -6,6 +6,7 @@ import dev.longboat.backup.internal.BackupIndex;
 import dev.longboat.backup.internal.ImageUpload;
 import dev.longboat.backup.internal.IndexCodec;
 import dev.longboat.backup.internal.Piece;
+import dev.longboat.disk.Clock;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.FileErrors;
 import dev.longboat.engine.Store;
@@ -14,11 +15,9 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,32 +29,33 @@ import java.util.concurrent.ConcurrentHashMap;
 /// files. It keeps its name, so all backups that have it are whole again. Confined to one thread,
 /// but for [#isLost] and [#stop].
 final class BackupScrub {
-    /// All pieces are read within a week, because a bucket charges for each byte that leaves it.
-    private static final long SHARES = Duration.ofDays(7).toMinutes();
-
-    private static final long SHARE_BYTES_MIN = 1 << 20;
+    /// So much is read right after a start.
     private static final long FIRST_SHARE_BYTES = 64 << 20;
+
+    /// Reading then pauses, so that a slow link does not hold up pruning.
+    private static final long SHARE_NANOS_MAX = Duration.ofMinutes(1).toNanos();
 
     /// What a request counts as at least.
     private static final int REQUEST_BYTES = 128 << 10;
 
     private final RevocableImage source;
     private final ObjectStore place;
-    private final Random random;
+    private final Clock clock;
     private final BackupLog log;
-    private final Deque<Piece> unread = new ArrayDeque<>();
+    private final ReadSchedule<Piece> reads;
     private final Set<Piece> lost = ConcurrentHashMap.newKeySet();
 
     /// The damaged pieces whose mending has failed, and is tried again.
     private final Set<Piece> unmended = ConcurrentHashMap.newKeySet();
 
-    private long budgetBytes = FIRST_SHARE_BYTES;
+    private boolean hasBegun;
 
-    /// @param random orders the pieces, so that a server which often restarts reaches all of them
-    BackupScrub(Store store, ObjectStore place, Random random, BackupLog log) {
+    /// @param period within this time each piece is read once
+    BackupScrub(Store store, ObjectStore place, Duration period, Clock clock, BackupLog log) {
         this.source = new RevocableImage(new StoreImages(store));
         this.place = place;
-        this.random = random;
+        this.clock = clock;
+        this.reads = new ReadSchedule<>(period, clock);
         this.log = log;
     }
 
@@ -79,7 +79,7 @@ final class BackupScrub {
         }
     }
 
-    /// Checks the pieces that a listing lacks, and the next share of the others.
+    /// Checks the pieces that a listing lacks, and those that are due.
     ///
     /// @param pieces each with the newest backup that has it
     void checkPieces(Map<Piece, Long> pieces, Map<String, Long> present, BackupIndex newest) throws IOException {
@@ -90,26 +90,30 @@ final class BackupScrub {
                 check(piece.getKey(), piece.getValue(), newest);
             }
         }
-        unread.removeIf(piece -> !pieces.containsKey(piece));
-        if (unread.isEmpty()) {
-            List<Piece> order = new ArrayList<>(pieces.keySet());
-            Collections.shuffle(order, random);
-            order.sort(Comparator.comparing(piece -> pieces.getOrDefault(piece, 0L) < newest.number()));
-            unread.addAll(order);
+        if (!hasBegun) {
+            hasBegun = true;
+            expediteFirstShare(pieces, newest.number());
         }
-        long shareBytes = Math.max(
-                SHARE_BYTES_MIN,
-                pieces.keySet().stream().mapToLong(BackupScrub::costBytes).sum() / SHARES);
-        budgetBytes = Math.min(budgetBytes, FIRST_SHARE_BYTES) + shareBytes;
-        while (budgetBytes > 0 && !unread.isEmpty()) {
-            Piece piece = unread.remove();
-            budgetBytes -= costBytes(piece);
+        long beganNanos = clock.monotonicNanos();
+        for (Piece piece : reads.due(pieces.keySet())) {
+            if (clock.monotonicNanos() - beganNanos >= SHARE_NANOS_MAX) {
+                return;
+            }
+            reads.noteRead(piece); // One that keeps failing must not hold up the others.
             check(piece, pieces.getOrDefault(piece, 0L), newest);
         }
     }
 
-    private static long costBytes(Piece piece) {
-        return Math.max(REQUEST_BYTES, piece.bytes());
+    /// Chooses at random, and prefers the pieces of the newest backup.
+    private void expediteFirstShare(Map<Piece, Long> pieces, long newest) {
+        List<Piece> order = new ArrayList<>(pieces.keySet());
+        Collections.shuffle(order, new Random(clock.wallMillis()));
+        order.sort(Comparator.comparing(piece -> pieces.getOrDefault(piece, 0L) < newest));
+        long bytes = 0;
+        for (int i = 0; i < order.size() && bytes < FIRST_SHARE_BYTES; i++) {
+            reads.expedite(order.get(i));
+            bytes += Math.max(REQUEST_BYTES, order.get(i).bytes());
+        }
     }
 
     private void check(Piece piece, long number, BackupIndex newest) throws IOException {

@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -33,6 +32,7 @@ public final class BackupUpkeep {
     private final Clock clock;
     private final BackupLog log;
     private final BackupScrub scrub;
+    private final ReadSchedule<Long> indexReads;
     private final PieceSweep sweep = new PieceSweep();
 
     /// The backups that have been deleted, and that the schedule still lists.
@@ -48,12 +48,13 @@ public final class BackupUpkeep {
 
     private record Tended(List<IndexHeader> line, BackupIndex newest) {}
 
-    public BackupUpkeep(Store store, BackupConnection place, KeepPolicy keep, Clock clock, BackupLog log) {
+    BackupUpkeep(Store store, BackupConnection place, BackupPolicy policy, Clock clock, BackupLog log) {
         this.place = place;
-        this.keep = keep;
+        this.keep = policy.keep();
+        this.indexReads = new ReadSchedule<>(policy.verifyEvery(), clock);
         this.clock = clock;
         this.log = log;
-        this.scrub = new BackupScrub(store, place, new Random(clock.wallMillis()), log);
+        this.scrub = new BackupScrub(store, place, policy.verifyEvery(), clock, log);
         this.nextSweepNanos = clock.monotonicNanos();
     }
 
@@ -104,8 +105,18 @@ public final class BackupUpkeep {
     }
 
     private void sweep(BackupIndex newest) throws IOException {
-        scrub.checkIndex(newest);
+        for (long number : indexReads.due(sweep.numbers())) {
+            sweep.forget(number);
+            indexReads.noteRead(number);
+        }
+        if (!sweep.numbers().contains(newest.number())) {
+            scrub.checkIndex(newest);
+        }
         PieceSweep.Result found = sweep.run(place, newest.number(), clock.wallMillis());
+        if (!reportedIndexes.containsAll(found.damaged().keySet())) {
+            scrub.checkIndex(newest); // The damage may be in a base that they share.
+            found = sweep.run(place, newest.number(), clock.wallMillis());
+        }
         found.damaged().forEach((number, damage) -> {
             if (reportedIndexes.add(number)) {
                 log.failure(

@@ -4,29 +4,23 @@ import dev.longboat.backup.ObjectStore;
 import dev.longboat.disk.DamagedFileException;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
-import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /// Compares the pieces of a place with those that its backups list. It remembers the lists, so a
-/// later sweep reads only new indexes, and one old one in turn, to find damage. Confined to one
-/// thread at a time.
+/// later sweep reads only new indexes. Confined to one thread at a time.
 public final class PieceSweep {
     private final NavigableMap<Long, Listed> lists = new TreeMap<>();
 
     /// Makes all lists share their pieces in memory.
     private final Map<Piece, Piece> interned = new HashMap<>();
-
-    /// The indexes that wait to be read again.
-    private final Queue<Long> unchecked = new ArrayDeque<>();
 
     private record Listed(String series, List<Piece> pieces) {}
 
@@ -48,12 +42,6 @@ public final class PieceSweep {
     public Result run(ObjectStore objects, long published, long nowMillis) throws IOException {
         List<Long> numbers = BackupListing.numbersAfter(objects, 0);
         lists.keySet().retainAll(new HashSet<>(numbers));
-        if (unchecked.isEmpty()) {
-            unchecked.addAll(lists.keySet());
-        }
-        if (!unchecked.isEmpty()) {
-            lists.remove(unchecked.remove());
-        }
         IndexCodec codec = new IndexCodec(objects);
         Map<Long, DamagedFileException> damaged = new TreeMap<>();
         long unknownUpTo = 0;
@@ -92,6 +80,16 @@ public final class PieceSweep {
                 .map(name -> Piece.FOLDER + "/" + name)
                 .collect(Collectors.toCollection(TreeSet::new));
         return new Result(garbage, present, damaged, keptUpTo == 0);
+    }
+
+    /// Returns the numbers of the indexes that it remembers.
+    public Set<Long> numbers() {
+        return Set.copyOf(lists.keySet());
+    }
+
+    /// Makes the next sweep read an index again, and so find its damage.
+    public void forget(long number) {
+        lists.remove(number);
     }
 
     /// Returns the pieces of a line at the last sweep, each with the newest backup that lists it.

@@ -68,6 +68,7 @@ public final class BackupVerb implements Verb {
     @Override
     public ExitCode run(Call call) throws IOException {
         BackupLocation location = bucket.location(call, to);
+        location.requireMounted();
         return location.isRepository() || location.isEncrypted()
                 ? toRepository(call, location)
                 : toDirectory(call, location.path().orElseThrow());
