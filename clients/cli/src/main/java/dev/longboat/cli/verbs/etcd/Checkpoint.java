@@ -91,7 +91,7 @@ record Checkpoint(Stage stage, long revision, long events, long cluster, long ch
     /// Returns etcd's newest revision, after making sure that this is a checkpoint of that etcd.
     long requireSource(Sides sides) {
         long newest = sides.etcdRevision();
-        if (sides.etcd().cluster() != cluster) {
+        if (sides.running().cluster() != cluster) {
             throw EtcdException.refused(Phrase.of(
                     "the server has a copy of another etcd; check the address, or give --replace to copy this one"));
         } else if (newest < revision) {

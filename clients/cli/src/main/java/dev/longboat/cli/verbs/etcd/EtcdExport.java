@@ -203,7 +203,7 @@ final class EtcdExport {
     /// Whether etcd makes a client that resumes from the server's revision list again.
     private boolean isCompactedInEtcd() {
         try {
-            sides.etcd().requireReadable(Sides.wire(sides.prefix()), revision);
+            sides.running().requireReadable(Sides.wire(sides.prefix()), revision);
             return false;
         } catch (EtcdException.Compacted _) {
             return true;

@@ -42,7 +42,7 @@ final class EtcdImport {
 
     private final Sides sides;
     private final Call call;
-    private final EtcdSource source;
+    private final EtcdKeys source;
     private final LongboatClient target;
     private final Key prefix;
     private final long revision;
@@ -176,8 +176,8 @@ final class EtcdImport {
         try (Session session = target.session();
                 StatusLine status = new StatusLine(call.here())) {
             Queue<CompletableFuture<?>> unanswered = new ArrayDeque<>();
-            for (int from = 0; from < keys.size(); from += EtcdSource.VALUES_MAX) {
-                int to = Math.min(keys.size(), from + EtcdSource.VALUES_MAX);
+            for (int from = 0; from < keys.size(); from += EtcdKeys.VALUES_MAX) {
+                int to = Math.min(keys.size(), from + EtcdKeys.VALUES_MAX);
                 for (dev.longboat.etcdproto.KeyValue original : source.read(keys.subList(from, to), revision)) {
                     leases.keepAlive();
                     put(original).ifPresent(put -> send(put, session, unanswered));

@@ -3,6 +3,7 @@ package dev.longboat.cli.verbs.etcd;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
+import dev.longboat.cli.source.etcd.EtcdSnapshot;
 import dev.longboat.cli.verbs.access.PasswordOption;
 import dev.longboat.cli.verbs.etcd.connection.EtcdConnection;
 import dev.longboat.cli.verbs.etcd.connection.EtcdDialer;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// The part of `lbclient import` that copies a running etcd. Confined to the main thread.
+/// The part of `lbclient import` that copies an etcd or its snapshot. Confined to the main thread.
 public final class EtcdImportOptions {
     @Option(
             names = "--follow",
@@ -52,6 +53,19 @@ public final class EtcdImportOptions {
 
     private EtcdDialer dialer() {
         return new EtcdDialer("--source", authority, certificate, key, password);
+    }
+
+    /// Imports the keys with a prefix from a snapshot.
+    public static ExitCode run(Call call, EtcdSnapshot snapshot, Key prefix, boolean replace, boolean dryRun)
+            throws IOException {
+        try {
+            Sides sides = new Sides(call, new SnapshotKeys(snapshot), prefix);
+            call.report().facts(new EtcdImport(sides).run(replace, dryRun));
+            return ExitCode.OK;
+        } catch (EtcdException e) {
+            call.here().say(e.phrase());
+            return e.code();
+        }
     }
 
     /// Imports the keys with a prefix from the etcd at a URL.

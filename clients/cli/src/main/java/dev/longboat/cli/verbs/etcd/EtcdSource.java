@@ -20,20 +20,14 @@ import dev.longboat.etcdproto.TxnResponse;
 import dev.longboat.etcdproto.WatchCreateRequest;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /// Reads a running etcd. An import has nothing else of it, and so cannot write to it. Safe for
 /// concurrent use.
-final class EtcdSource implements CopiedLeases.Origin {
-    /// How many values of unknown length are read at once. Each may have 1.5 MiB.
-    static final int VALUES_MAX = 32;
-
+final class EtcdSource implements EtcdKeys {
     /// How many keys are listed at once. For each page, etcd counts all the keys that remain.
     private static final int PAGE_KEYS = 5000;
 
@@ -51,10 +45,8 @@ final class EtcdSource implements CopiedLeases.Origin {
         return cluster.get();
     }
 
-    /// Returns the newest revision.
-    ///
-    /// @param prefix one that the user may read
-    long revision(ByteString prefix) {
+    @Override
+    public long revision(ByteString prefix) {
         RangeRequest request = range(prefix).clearRangeEnd().setCountOnly(true).build();
         ResponseHeader header = connection
                 .call(KVGrpc.getRangeMethod(), request, EtcdConnection.PROBE_DEADLINE)
@@ -68,9 +60,8 @@ final class EtcdSource implements CopiedLeases.Origin {
         call(range(prefix).setRevision(revision).setCountOnly(true));
     }
 
-    /// Lists the keys that had a prefix at a revision, in their order and without their values.
-    /// From 3.7 on, etcd leaves out their leases too.
-    void list(ByteString prefix, long revision, Consumer<KeyValue> each) {
+    @Override
+    public void list(ByteString prefix, long revision, Consumer<KeyValue> each) {
         RangeRequest.Builder request =
                 range(prefix).setRevision(revision).setKeysOnly(true).setLimit(PAGE_KEYS);
         while (true) {
@@ -101,8 +92,8 @@ final class EtcdSource implements CopiedLeases.Origin {
         return ZERO_BYTE;
     }
 
-    /// Returns those of at most [#VALUES_MAX] keys that existed at a revision, in the same order.
-    List<KeyValue> read(List<ByteString> keys, long revision) {
+    @Override
+    public List<KeyValue> read(List<ByteString> keys, long revision) {
         TxnRequest.Builder request = TxnRequest.newBuilder();
         keys.forEach(key -> request.addSuccess(RequestOp.newBuilder()
                 .setRequestRange(RangeRequest.newBuilder().setKey(key).setRevision(revision))));
@@ -111,14 +102,6 @@ final class EtcdSource implements CopiedLeases.Origin {
         return response.getResponsesList().stream()
                 .flatMap(each -> each.getResponseRange().getKvsList().stream())
                 .toList();
-    }
-
-    /// Returns the leases that keys had at a revision, which are 0 for none.
-    Map<ByteString, Long> leasesOf(List<ByteString> keys, long revision) {
-        return keys.stream()
-                .gather(Gatherers.windowFixed(VALUES_MAX))
-                .flatMap(some -> read(some, revision).stream())
-                .collect(Collectors.toMap(KeyValue::getKey, KeyValue::getLease));
     }
 
     /// Returns the newest keys with a prefix, with their values. They are read page by page.
@@ -132,8 +115,8 @@ final class EtcdSource implements CopiedLeases.Origin {
                 .flatMap(List::stream);
     }
 
-    /// Returns two keys and all between them, with their values at a revision.
-    List<KeyValue> readSpan(ByteString first, ByteString last, long revision) {
+    @Override
+    public List<KeyValue> readSpan(ByteString first, ByteString last, long revision) {
         return call(RangeRequest.newBuilder()
                         .setKey(first)
                         .setRangeEnd(last.concat(ZERO_BYTE))
@@ -154,8 +137,8 @@ final class EtcdSource implements CopiedLeases.Origin {
                 this::requireSameCluster);
     }
 
-    /// Returns the ids of all leases.
-    List<Long> leases() {
+    @Override
+    public List<Long> leases() {
         return connection
                 .call(LeaseGrpc.getLeaseLeasesMethod(), LeaseLeasesRequest.getDefaultInstance())
                 .getLeasesList()

@@ -60,7 +60,7 @@ final class LiveCopy implements AutoCloseable {
     /// @param replace whether to begin anew, whatever the server has
     static LiveCopy open(Sides sides, ImportLock lock, boolean replace) {
         long revision = sides.etcdRevision();
-        sides.etcd().requireReadable(Sides.wire(sides.prefix()), 0);
+        sides.running().requireReadable(Sides.wire(sides.prefix()), 0);
         // A wrong command is refused before it takes the lock from a running import.
         Optional<Checkpoint> before = resumable(sides, sides.server().get(Checkpoint.key(sides)), replace);
         sides.advanceServerPast(revision);
@@ -69,7 +69,7 @@ final class LiveCopy implements AutoCloseable {
         long locked = lock.take();
         Optional<KeyValue> stored = sides.server().get(Checkpoint.key(sides));
         long version = stored.map(pair -> pair.version().version()).orElse(0L);
-        Checkpoint anew = new Checkpoint(Stage.COPYING, 0, 0, sides.etcd().cluster(), locked, version);
+        Checkpoint anew = new Checkpoint(Stage.COPYING, 0, 0, sides.running().cluster(), locked, version);
         Checkpoint start = resumable(sides, stored, replace).orElse(anew);
         try {
             return openAt(sides, lock, start, locked);

@@ -37,7 +37,7 @@ final class Replay implements AutoCloseable {
         this.sides = sides;
         this.copy = copy;
         this.start = copy.checkpoint();
-        this.watch = sides.etcd().watch(Sides.wire(sides.prefix()), start.revision());
+        this.watch = sides.running().watch(Sides.wire(sides.prefix()), start.revision());
     }
 
     /// Returns the revision up to which etcd says that it has sent everything.

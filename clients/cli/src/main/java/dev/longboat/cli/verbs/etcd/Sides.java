@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /// The two sides of a copy, an etcd and the server, and the prefix of the keys that are copied.
 /// Confined to the main thread.
-record Sides(Call call, EtcdSource etcd, Key prefix) {
+record Sides(Call call, EtcdKeys etcd, Key prefix) {
     /// How far the revision of a copy is ahead at least, in case the original is still written to.
     static final long REVISIONS_AHEAD_MIN = 1_000_000_000;
 
@@ -50,6 +50,11 @@ record Sides(Call call, EtcdSource etcd, Key prefix) {
         } catch (CompletionException e) {
             throw e.getCause() instanceof RuntimeException failure ? failure : e;
         }
+    }
+
+    /// Returns the etcd of a live copy or an export, which is never a snapshot.
+    EtcdSource running() {
+        return (EtcdSource) etcd;
     }
 
     LongboatClient server() {

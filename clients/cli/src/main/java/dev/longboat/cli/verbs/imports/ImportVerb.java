@@ -1,11 +1,22 @@
 package dev.longboat.cli.verbs.imports;
 
+import dev.longboat.cli.language.Phrase;
+import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
+import dev.longboat.cli.process.PathConverter;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
+import dev.longboat.cli.source.etcd.EtcdSnapshot;
 import dev.longboat.cli.verbs.etcd.EtcdImportOptions;
+import dev.longboat.cli.verbs.options.SnapshotOpening;
+import dev.longboat.client.Key;
+import dev.longboat.client.KeyRange;
+import dev.longboat.client.RangeQuery;
+import dev.longboat.formats.ImportPlan;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -21,7 +32,8 @@ import picocli.CommandLine.Parameters;
             "After a bad line nothing is stored. Up to 10,000 keys and 4 MiB are one revision.",
             "Limits: 16 MiB for a value, and 100 levels of nesting.",
             "From etcd, leases are copied too, but no users or history. Stop etcd's writers first.",
-            "The server's revision then moves past etcd's, and earlier revisions count as compacted."
+            "The server's revision then moves past etcd's, and earlier revisions count as compacted.",
+            "A file of etcdctl snapshot save counts as an etcd. For a store in use, see revert --backup."
         },
         footer = {
             "",
@@ -88,11 +100,35 @@ public final class ImportVerb implements Verb {
         return etcd.run(call, source, call.key(prefix), replace, dryRun);
     }
 
+    private ExitCode fromSnapshot(Call call, Path path) throws IOException {
+        file.requireNone();
+        Key start = call.key(prefix);
+        try (EtcdSnapshot snapshot = SnapshotOpening.open(call, path)) {
+            long keys = snapshot.count(RangeQuery.of(new KeyRange.Prefix(start)));
+            if (keys == 0 && start.size() > 0) {
+                throw new ImportException(
+                        ExitCode.NOT_FOUND,
+                        Phrase.of(
+                                "the snapshot has no key that begins with '%s'; nothing was changed",
+                                ShownText.of(start)));
+            }
+            Optional<ImportPlan.Danger> danger = ImportPlan.Danger.of(start.bytes(), keys);
+            if (replace && !dryRun && !isConfirmed && danger.isPresent()) {
+                Replacement.confirm(call, Replacement.warning(danger.get(), start));
+            }
+            return EtcdImportOptions.run(call, snapshot, start, replace, dryRun);
+        }
+    }
+
     private ExitCode fromFile(Call call) throws IOException {
         if (source.isEmpty() || source.matches("(?s)\\w+://.*")) {
             throw new UsageException("the source must be a file, a directory, - or etcd://[USER@]HOST[:PORT]");
         } else if (etcd.isGiven()) {
             throw new UsageException("--follow, --finish, --password-file and --source-... are for etcd:// only");
+        }
+        Path path = new PathConverter(call.here().env()).convert(source);
+        if (!source.equals("-") && EtcdSnapshot.isAt(path)) {
+            return fromSnapshot(call, path);
         }
         try (PairSpool spool = new PairSpool()) {
             FileImport pairs = new FileImport(call, call.key(prefix), spool);

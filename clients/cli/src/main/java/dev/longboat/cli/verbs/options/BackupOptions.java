@@ -17,10 +17,12 @@ import dev.longboat.cli.run.GlobalOptions;
 import dev.longboat.cli.source.Backup;
 import dev.longboat.cli.source.ScratchDisk;
 import dev.longboat.cli.source.StoreBackup;
+import dev.longboat.cli.source.etcd.EtcdSnapshot;
 import dev.longboat.client.KeyRange;
 import dev.longboat.s3.BackupLocation;
 import dev.longboat.s3.BackupReader;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -136,6 +138,10 @@ public final class BackupOptions {
 
     /// Opens the one backup of a directory or a file.
     private static Backup openPlain(Call call, BackupLocation location, Moment moment) throws IOException {
+        Path path = location.path().orElseThrow();
+        if (!location.isEncrypted() && EtcdSnapshot.isAt(path)) {
+            return SnapshotOpening.open(call, path);
+        }
         return copy(call, BucketOptions.plain(location), location.toString(), moment);
     }
 

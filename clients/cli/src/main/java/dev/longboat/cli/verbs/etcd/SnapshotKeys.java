@@ -1,0 +1,79 @@
+package dev.longboat.cli.verbs.etcd;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import dev.longboat.cli.source.etcd.EtcdSnapshot;
+import dev.longboat.client.Key;
+import dev.longboat.client.KeyRange;
+import dev.longboat.client.RangeQuery;
+import dev.longboat.client.View;
+import dev.longboat.etcdproto.KeyValue;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/// Lets an import read a snapshot file like a running etcd. Safe for concurrent use.
+final class SnapshotKeys implements EtcdKeys {
+    private final EtcdSnapshot snapshot;
+    private final Map<Long, Duration> leases;
+
+    SnapshotKeys(EtcdSnapshot snapshot) {
+        this.snapshot = snapshot;
+        this.leases = snapshot.leases();
+    }
+
+    @Override
+    public long revision(ByteString prefix) {
+        return snapshot.revision();
+    }
+
+    @Override
+    public void list(ByteString prefix, long revision, Consumer<KeyValue> each) {
+        range(RangeQuery.of(new KeyRange.Prefix(Sides.key(prefix))).withoutValues(), revision)
+                .forEach(each);
+    }
+
+    @Override
+    public List<KeyValue> read(List<ByteString> keys, long revision) {
+        return keys.stream()
+                .flatMap(key -> readSpan(key, key, revision).stream())
+                .toList();
+    }
+
+    @Override
+    public List<KeyValue> readSpan(ByteString first, ByteString last, long revision) {
+        Key end = Key.of(Arrays.copyOf(last.toByteArray(), last.size() + 1));
+        return range(RangeQuery.of(new KeyRange.Between(Sides.key(first), end)), revision)
+                .toList();
+    }
+
+    private Stream<KeyValue> range(RangeQuery query, long revision) {
+        return snapshot.range(query.in(View.at(revision)))
+                .map(pair -> KeyValue.newBuilder()
+                        .setKey(Sides.wire(pair.key()))
+                        .setCreateRevision(pair.version().createRevision())
+                        .setModRevision(pair.version().revision())
+                        .setVersion(pair.version().version())
+                        .setLease(pair.version().lease())
+                        .setValue(
+                                pair.valueOmitted()
+                                        ? ByteString.EMPTY
+                                        : UnsafeByteOperations.unsafeWrap(
+                                                pair.value().buffer()))
+                        .build());
+    }
+
+    @Override
+    public List<Long> leases() {
+        return List.copyOf(leases.keySet());
+    }
+
+    @Override
+    public Optional<Duration> timeToLive(long lease) {
+        return Optional.ofNullable(leases.get(lease));
+    }
+}
