@@ -75,7 +75,7 @@ final class BackupReadTest {
     }
 
     @Test
-    void momentBeforeAPurge_comesFromTheEarlierEncryptedBackup() {
+    void momentBeforeAPurge_comesFromTheEarlierEncryptedBackup() throws IOException {
         String key = " --backup-key-file BACKUP.key";
         it.run(0, "backup-key BACKUP.key");
         it.run(0, "backup --incremental --to BACKUP" + key);
@@ -83,7 +83,15 @@ final class BackupReadTest {
         await().until(() -> Instant.now().isAfter(moment.plusMillis(10)));
         it.run(0, "purge shop/a");
         it.store.delete("shop/lock");
+        Map<Path, byte[]> first = new HashMap<>();
+        for (Path file : files().keySet().stream().filter(Files::isRegularFile).toList()) {
+            first.put(file, Files.readAllBytes(file));
+        }
         it.run(0, "backup --incremental --to BACKUP" + key);
+        // Unlike a schedule, a manual backup has pruned the one before it.
+        for (Map.Entry<Path, byte[]> file : first.entrySet()) {
+            Files.write(file.getKey(), file.getValue());
+        }
 
         it.run(3, "get shop/a --backup BACKUP" + key);
         assertThat(it.run(0, "get shop/a --backup BACKUP --as-of " + moment + key))

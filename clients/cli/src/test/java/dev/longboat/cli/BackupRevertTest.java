@@ -2,7 +2,14 @@ package dev.longboat.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longboat.access.Access;
+import dev.longboat.access.CertifiedUser;
+import dev.longboat.access.Grant;
+import dev.longboat.access.Principal;
+import dev.longboat.access.Right;
+import dev.longboat.access.Role;
 import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.proto.v1.LongboatGrpc;
@@ -12,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
@@ -85,6 +93,30 @@ final class BackupRevertTest {
         it.served.typing("yes\n");
         assertThat(it.run(0, REVERT)).contains("undo " + (revision + 1)).doesNotContain("several");
         assertThat(it.values("")).isEqualTo(Map.of("shop/a", "old", "later/a", "new"));
+    }
+
+    @Test
+    void userWhoMayWriteOnlyAPart_isRefusedBeforeTheBackupIsRead() {
+        it.store.put("shop/a/1", "old");
+        it.backUp();
+        it.store.delete("shop/a/1");
+        Access access = it.served.access();
+        access.putUser(Principal.EVERYBODY, "root", Optional.of("correct horse"), Optional.of(List.of("root")));
+        Principal root = access.by(new CertifiedUser("root", 0, Long.MAX_VALUE)).principal();
+        access.putRole(
+                root,
+                new Role(
+                        "part",
+                        List.of(
+                                new Grant(Right.READ, KeyRange.prefix("shop/")),
+                                new Grant(Right.WRITE, KeyRange.prefix("shop/a/")))));
+        access.putUser(root, "guest", Optional.empty(), Optional.of(List.of("part")));
+
+        assertThat(it.run(9, REVERT + " --yes")).doesNotContain("reading the backup");
+        assertThat(it.run(0, REVERT + " --dry-run")).contains("shop/a/1");
+        assertThat(it.values("shop/")).isEmpty();
+        it.run(0, "revert --prefix shop/a/ --backup BACKUP --yes");
+        assertThat(it.values("shop/")).containsOnlyKeys("a/1");
     }
 
     @Test
