@@ -105,6 +105,44 @@ final class KubeRestoreSuiteTest {
         }
     }
 
+    /// No server of Longboat runs here, and etcd has forgotten the namespace.
+    @Test
+    void namespace_comesBackIntoEtcd_fromItsSnapshot() throws Exception {
+        try (Servers etcd = Servers.start(Product.ETCD, directory, 1);
+                ControlPlane plane = new ControlPlane(directory.resolve("kubernetes"))) {
+            Cluster cluster = start(etcd, plane, false);
+            createCustom(cluster, "Widget", "shop", "one");
+            Map<String, String> shop = uids(cluster, "shop");
+            Program contents =
+                    cluster.kubectl().with("get", "cm/texts", "secret/login", "-n", "shop", "-o=jsonpath={..data}");
+            String before = contents.run();
+            Program etcdctl = etcd.first().etcdctl();
+            String file = directory.resolve("nightly.db").toString();
+            etcdctl.run("snapshot", "save", file);
+            cluster.kubectl().run("delete", "namespace", "shop", "--wait=false");
+            awaitGone(cluster, "/api/v1/namespaces/shop");
+            cluster.kubectl().run("create", "namespace", "later");
+            etcdctl.run("compact", ConfigMapLoad.version(cluster.api().get("/api/v1/namespaces/later")));
+            Program restore = cluster.lbclient()
+                    .with("restore", "namespace", "shop", "--backup=" + file, "--yes")
+                    .with("--into=etcd://127.0.0.1:" + etcd.first().port());
+
+            System.out.println(restore.run());
+            awaitPods(cluster, "shop", 2);
+            Thread.sleep(OBSERVED.dividedBy(4));
+
+            Map<String, String> restored = uids(cluster, "shop");
+            assertThat(shop.keySet().removeIf(name -> name.startsWith("Job/")))
+                    .as("has a Job, whose outcome is unknown")
+                    .isTrue();
+            assertThat(restored).containsExactlyInAnyOrderEntriesOf(shop);
+            assertThat(contents.run()).isEqualTo(before).isNotEmpty();
+            assertThat(cluster.kubectl().run("get", "ns/shop", "ns/later", "pv/disk", "-o", "jsonpath={..phase}"))
+                    .isEqualTo("Active Active Bound");
+            assertThat(restore.run()).contains("writes no object");
+        }
+    }
+
     @Test
     void get_ofEveryStoredKind_agreesWithKubectl() throws Exception {
         try (Servers servers = Servers.start(Product.LONGBOAT, directory, 1);
