@@ -58,6 +58,10 @@ public final class Committer {
     /// behind them need not wait long.
     private static final int AHEAD_BYTES_PER_STEP = 8 << 20;
 
+    /// The first extents of a new value enter the cache, as shorter values do. All of a huge one
+    /// would displace everything else.
+    private static final int CACHED_EXTENTS_MAX = 8;
+
     private final EntryLog log;
     private final Replicator replicator;
     private final AppliedState state;
@@ -427,7 +431,12 @@ public final class Committer {
         } else {
             pointer = log.append(extent.upload(), extent.number(), content);
         }
-        return () -> extent.done().complete(pointer);
+        return () -> {
+            if (!extent.moves() && extent.number() < CACHED_EXTENTS_MAX) {
+                values.remember(pointer, content); // Not earlier: the place of a failed write is used again.
+            }
+            extent.done().complete(pointer);
+        };
     }
 
     /// Commits an entry that adopts a draft, unless something has changed since the draft was made.

@@ -322,7 +322,7 @@ public final class ValueReader {
     }
 
     /// Adds bytes that were just written or read to the cache.
-    void remember(Pointer pointer, ByteBuffer bytes) {
+    public void remember(Pointer pointer, ByteBuffer bytes) {
         if (pointer.length() <= cachedBytesMax) {
             cache.put(owner(pointer), pointer.offset(), bytes);
         }
