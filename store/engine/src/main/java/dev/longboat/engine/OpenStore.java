@@ -14,6 +14,7 @@ import dev.longboat.disk.DataDirectory;
 import dev.longboat.disk.DiskFullException;
 import dev.longboat.engine.internal.base.StoreHealth;
 import dev.longboat.engine.internal.base.Threads;
+import dev.longboat.engine.internal.base.WorkerDriver;
 import dev.longboat.engine.internal.base.WriteBudget;
 import dev.longboat.engine.internal.check.StoreFiles;
 import dev.longboat.engine.internal.commit.Background;
@@ -83,6 +84,7 @@ record OpenStore(
         Optional<LessorDriver> lessorDriver,
         Prefetcher prefetcher,
         TablePreload preload,
+        Optional<WorkerDriver> indexPreload,
         Optional<ExecutorService> readers,
         int extentBytes,
         int leasesHeldMax) {
@@ -240,6 +242,7 @@ record OpenStore(
         lessorDriver.ifPresent(LessorDriver::close);
         lessor.close();
         preload.stop();
+        indexPreload.ifPresent(WorkerDriver::close);
         readers.ifPresent(ExecutorService::close);
         background.stopCompacting();
         reclaimer.end(new StoreClosedException("the store is closed"));

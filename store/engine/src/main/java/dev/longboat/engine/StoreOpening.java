@@ -16,6 +16,7 @@ import dev.longboat.engine.internal.base.Failures;
 import dev.longboat.engine.internal.base.MemoryBudget;
 import dev.longboat.engine.internal.base.StoreHealth;
 import dev.longboat.engine.internal.base.Uptime;
+import dev.longboat.engine.internal.base.WorkerDriver;
 import dev.longboat.engine.internal.base.WriteBudget;
 import dev.longboat.engine.internal.check.OlderFormat;
 import dev.longboat.engine.internal.check.StoreFiles;
@@ -57,6 +58,7 @@ import dev.longboat.engine.internal.lsm.TableFiles;
 import dev.longboat.engine.internal.lsm.TablePreload;
 import dev.longboat.engine.internal.lsm.ValueReader;
 import dev.longboat.engine.internal.read.ClockCheck;
+import dev.longboat.engine.internal.read.IndexPreload;
 import dev.longboat.engine.internal.read.ReadPath;
 import dev.longboat.engine.internal.repair.ReplicaDamage;
 import dev.longboat.engine.internal.repair.WantedPieces;
@@ -425,12 +427,13 @@ final class StoreOpening implements FrameVisitor {
         Prefetcher prefetcher =
                 new Prefetcher(state, readers.<Executor>map(each -> each).orElse(_ -> {}));
         readers.ifPresent(preload::runSoon);
+        ReadPath reads = new ReadPath(state, values, space, replicator, damaged, new ClockCheck(state, commits));
         return new OpenStore(
                 directory,
                 manifest,
                 journal,
                 state,
-                new ReadPath(state, values, space, replicator, damaged, new ClockCheck(state, commits)),
+                reads,
                 values,
                 pins,
                 compactions,
@@ -451,9 +454,23 @@ final class StoreOpening implements FrameVisitor {
                 lessorDriver,
                 prefetcher,
                 preload,
+                ports.threads() ? Optional.of(startIndexPreload(reads, health)) : Optional.empty(),
                 readers,
                 options.extentBytes(),
                 options.leasesHeldMax());
+    }
+
+    private WorkerDriver startIndexPreload(ReadPath reads, StoreHealth health) {
+        WorkerDriver driver = new WorkerDriver(
+                "store-index",
+                new IndexPreload(reads),
+                ports.clock(),
+                health,
+                () -> {},
+                IndexPreload.EVERY_MILLIS,
+                Long.MAX_VALUE);
+        driver.start();
+        return driver;
     }
 
     /// Lets reads report damage, and a replica repair it.

@@ -7,18 +7,21 @@ import java.nio.ByteBuffer;
 /// Reads a file from front to back through a window. A read that is not inside the window moves it
 /// there, and also reads what follows. Confined to one thread at a time.
 final class ReadAhead {
-    private static final int WINDOW_BYTES = 256 << 10;
+    static final int WINDOW_BYTES = 256 << 10;
 
     private final DiskFile file;
     private final long end;
+    private final int windowBytes;
     private byte[] window = new byte[0];
     private long start;
     private int filled;
 
     /// @param end the offset at which reading ahead stops
-    ReadAhead(DiskFile file, long end) {
+    /// @param windowBytes 0 to read only what is asked for
+    ReadAhead(DiskFile file, long end, int windowBytes) {
         this.file = file;
         this.end = end;
+        this.windowBytes = windowBytes;
     }
 
     /// Copies `length` bytes from `offset` to the start of `target`.
@@ -30,7 +33,7 @@ final class ReadAhead {
     }
 
     private void fill(long offset, int length) throws IOException {
-        int wanted = (int) Math.max(length, Math.min(WINDOW_BYTES, end - offset));
+        int wanted = (int) Math.max(length, Math.min(windowBytes, end - offset));
         if (window.length < wanted) {
             window = new byte[wanted];
         }

@@ -264,6 +264,12 @@ public final class Table implements Closeable {
         return new TableCursor(this, file.borrow(), interest, null);
     }
 
+    /// Returns a cursor like [#cursor(Interest)] that does not use the cache for blocks of rows.
+    public RowCursor uncachedCursor(Interest interest) {
+        pin();
+        return new TableCursor(this, file.borrow(), interest, file.readAhead(0));
+    }
+
     /// Returns a cursor like [#cursor(Interest)] that passes by damaged blocks of rows while it
     /// ascends, and tells a listener of them.
     public RowCursor salvage(Interest interest, Consumer<DamagedFileException> passed) {

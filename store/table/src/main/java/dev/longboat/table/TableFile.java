@@ -178,7 +178,11 @@ final class TableFile {
     }
 
     ReadAhead readAhead() {
-        return new ReadAhead(file, footer.fileBytes());
+        return readAhead(ReadAhead.WINDOW_BYTES);
+    }
+
+    ReadAhead readAhead(int windowBytes) {
+        return new ReadAhead(file, footer.fileBytes(), windowBytes);
     }
 
     /// The level of the index that consists of the rows inside partitions, counted from the root.

@@ -21,6 +21,9 @@ import java.util.function.Function;
 ///
 /// Safe for concurrent use. [#apply] belongs to the thread that applies entries.
 public final class LiveIndex {
+    /// One in so many deletes outside the known ranges is kept as a sample.
+    public static final int DELETES_PER_SAMPLE = 1021;
+
     /// The most heap that the keys of one stretch take, unless it has a single key.
     static final int STRETCH_BYTES_MAX = 128 << 10;
 
@@ -32,6 +35,9 @@ public final class LiveIndex {
 
     @GuardedBy("this")
     private final KeyLog log;
+
+    @GuardedBy("this")
+    private final DeleteSamples samples = new DeleteSamples();
 
     /// What a read sees. Immutable.
     ///
@@ -71,9 +77,17 @@ public final class LiveIndex {
         KeyLog.Entry change = new KeyLog.Entry(key, effect.change().at().revision(), effect.keysDelta(), isRemoval);
         synchronized (this) {
             log.add(change);
+            if (change.delta() < 0 && spans.containing(key).isEmpty()) {
+                samples.note(key);
+            }
             spans.apply(change);
             spans.evictIfFull();
         }
+    }
+
+    /// Returns some of the keys that were deleted outside the known ranges since the last call.
+    public synchronized List<byte[]> takeDeleteSamples() {
+        return samples.take();
     }
 
     /// Returns the live keys of the first part of a range, or says that it must be scanned.
