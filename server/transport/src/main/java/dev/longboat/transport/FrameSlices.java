@@ -4,6 +4,9 @@ import io.netty.buffer.ByteBuf;
 
 /// Cuts what a client of HTTP/2 sends into slices of a few frames. It must see every byte of the
 /// connection, from the first on. Confined to the event loop of the connection.
+///
+/// The rest of a frame that began earlier is a slice of its own. The decoder copies a slice to what
+/// it has kept, and would otherwise copy all of a long request.
 final class FrameSlices implements ReadThrottle.Slices {
     /// The most frames that end in one slice.
     static final int FRAMES_MAX = 8;
@@ -25,7 +28,8 @@ final class FrameSlices implements ReadThrottle.Slices {
         int at = came.readerIndex();
         int end = at + bytesMax;
         int frames = 0;
-        while (at < end && frames < FRAMES_MAX) {
+        int framesMax = bytesLeft > 0 ? 1 : FRAMES_MAX;
+        while (at < end && frames < framesMax) {
             if (bytesLeft > 0) {
                 int bytes = Math.min(bytesLeft, end - at);
                 at += bytes;

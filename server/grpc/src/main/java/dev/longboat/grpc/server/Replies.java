@@ -64,10 +64,16 @@ final class Replies {
         Value value = found.get().value();
         boolean omitted = keysOnly || value.size() > inlineBytesMax;
         head.setVersion(version(found.get().version())).setValueOmitted(omitted);
-        return omitted
-                ? Reply.of(head.build())
-                : Reply.of(
-                        new Reply.Fields(head.build()), new Reply.Bytes(GetResponse.VALUE_FIELD_NUMBER, value.bytes()));
+        return Reply.of((omitted ? head : head.setValue(bytes(value))).build());
+    }
+
+    /// Returns the bytes of a value without copying its pieces into one array.
+    private static ByteString bytes(Value value) {
+        ByteString all = ByteString.EMPTY;
+        for (byte[] piece : value.pieces()) {
+            all = all.concat(UnsafeByteOperations.unsafeWrap(piece));
+        }
+        return all;
     }
 
     /// Makes a message from these fields and from other messages, which go into the field with this
