@@ -5,6 +5,7 @@ module dev.longboat.client {
     requires longboat.proto;
     requires io.grpc.internal;
     requires io.grpc.netty;
+    requires io.netty.buffer;
     requires io.netty.common;
     requires io.netty.handler;
     requires io.netty.transport;

@@ -7,6 +7,8 @@ import io.grpc.Metadata;
 import io.grpc.NameResolverRegistry;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.MetadataUtils;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.nio.NioSocketChannel;
@@ -33,6 +35,9 @@ final class Channels {
         GrpcProviders.complete(NameResolverRegistry.getDefaultRegistry(), LoadBalancerRegistry.getDefaultRegistry());
         NettyChannelBuilder channel = NettyChannelBuilder.forAddress(where.host(), where.port())
                 .directExecutor()
+                .intercept(new GetMarshaller.Interceptor())
+                // gRPC's own pool frees its chunks after each long message, and zeroes new ones for the next.
+                .withOption(ChannelOption.ALLOCATOR, ByteBufAllocator.DEFAULT)
                 .disableServiceConfigLookUp()
                 .initialFlowControlWindow(options.windowBytes())
                 .maxInboundMessageSize(ANSWER_BYTES_MAX)
