@@ -33,6 +33,7 @@ import picocli.CommandLine.Spec;
             BackupLossExperiment.class,
             EtcdApiExperiment.class,
             AgedExperiment.class,
+            FirstCallsExperiment.class,
             QuietExperiment.class,
             AllExperiments.class,
             ReportCommand.class,
