@@ -1,8 +1,6 @@
 package dev.longboat.peers;
 
 import com.google.protobuf.ByteString;
-import dev.longboat.certs.Authority;
-import dev.longboat.certs.KeyedCertificate;
 import dev.longboat.proto.peers.Answer;
 import dev.longboat.proto.peers.Claim;
 import dev.longboat.proto.peers.Question;
@@ -11,12 +9,6 @@ import dev.longboat.raft.Cluster;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
-import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
-import java.security.PrivateKey;
-import java.security.cert.CertificateFactory;
-import java.security.cert.X509Certificate;
-import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -51,7 +43,7 @@ record ClusterJoin(
             Optional<Welcome> welcome =
                     claimBySecret(peer).filter(it -> !it.getAuthority().isEmpty());
             if (welcome.isPresent() && peer.peerHello().committed().isPresent()) {
-                adopt(authority(welcome.get()));
+                adopt(CaCodec.decode(welcome.get()));
                 return Optional.empty();
             }
         }
@@ -131,10 +123,7 @@ record ClusterJoin(
                 seeding.cofounders(answering.stream().map(PeerHello::contact).toList());
         Cluster cluster = ClusterBootstrap.newCluster(book.knownPeers().self(), others, memberDirectory.randomness());
         if (book.knownPeers().isSecure()) {
-            adopt(transport
-                    .tls()
-                    .flatMap(PeerTls::authority)
-                    .orElseGet(() -> PeerTls.newAuthority(memberDirectory.clock())));
+            adopt(transport.ca().orElseGet(() -> ClusterCa.of(PeerTls.newAuthority(memberDirectory.clock()))));
         }
         book.update(known -> known.counting(CommittedMembers.founding(cluster), others));
         return Optional.empty();
@@ -157,6 +146,7 @@ record ClusterJoin(
     private Question.Builder claimWith(String ticketSecret) {
         return Question.newBuilder()
                 .setClaim(Claim.newBuilder()
+                        .setKnowsRotation(true)
                         .setSecret(ByteString.copyFromUtf8(ticketSecret))
                         .setNode(memberDirectory.id().number()));
     }
@@ -211,28 +201,15 @@ record ClusterJoin(
                     "the cluster has a node named " + self.name() + ": give the front another name");
         }
         if (book.knownPeers().isSecure()) {
-            adopt(authority(welcome));
+            adopt(CaCodec.decode(welcome));
         }
         book.update(known -> known.with(known.self().stayingLearner(welcome.getStaysLearner()), known.plan())
                 .hearing(issuer));
     }
 
     /// The authority is kept before the cluster, so a node that has one can also speak to it.
-    private void adopt(Authority authority) throws IOException {
-        memberDirectory.keep(authority);
-        transport.use(PeerTls.of(authority, book.knownPeers().self().name(), memberDirectory.clock()));
-    }
-
-    private static Authority authority(Welcome welcome) throws IOException {
-        try {
-            X509Certificate certificate = (X509Certificate) CertificateFactory.getInstance("X.509")
-                    .generateCertificate(welcome.getAuthority().newInput());
-            PrivateKey key = KeyFactory.getInstance(certificate.getPublicKey().getAlgorithm())
-                    .generatePrivate(
-                            new PKCS8EncodedKeySpec(welcome.getAuthorityKey().toByteArray()));
-            return new Authority(new KeyedCertificate(key, List.of(certificate)));
-        } catch (GeneralSecurityException e) {
-            throw new IOException("the certificate authority of the cluster cannot be read: " + e.getMessage(), e);
-        }
+    private void adopt(ClusterCa ca) throws IOException {
+        new CaFiles(memberDirectory).keep(ca);
+        transport.use(PeerTls.of(ca, book.knownPeers().self().name(), memberDirectory.clock()));
     }
 }

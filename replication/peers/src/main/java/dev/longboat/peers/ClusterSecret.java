@@ -2,6 +2,7 @@ package dev.longboat.peers;
 
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.util.HexFormat;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -52,6 +53,11 @@ public final class ClusterSecret {
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this Java has no " + ALGORITHM, e);
         }
+    }
+
+    /// Returns what recognises this secret again, and proves nothing.
+    String digest() {
+        return HexFormat.of().formatHex(proof("longboat digest", new byte[0]));
     }
 
     /// Never says what the secret is.

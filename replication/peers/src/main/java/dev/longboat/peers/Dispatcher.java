@@ -20,7 +20,8 @@ record Dispatcher(
         MembershipAdmin membershipAdmin,
         ReplicaCheck replicaCheck,
         ExitDetector exitDetector,
-        Optional<ClusterSecret> secret)
+        CaKeeper caKeeper,
+        PeerTransport transport)
         implements InboundConnection.Handler {
     /// The refusal by which every release answers a question of a later one.
     static final String UNKNOWN_QUESTION = "this node does not know the question";
@@ -41,7 +42,8 @@ record Dispatcher(
                     exitDetector.noteInbound(from);
                     yield answer;
                 }
-                case PROOF -> answer.setProof(SecretHandshake.respond(question.getProof(), from.connection(), secret));
+                case PROOF ->
+                    answer.setProof(SecretHandshake.respond(question.getProof(), from.connection(), secret()));
                 case CLAIM -> answer.setWelcome(welcome(question.getClaim(), from));
                 case CHANGE ->
                     from.sender().isPresent()
@@ -55,6 +57,11 @@ record Dispatcher(
                     from.sender().isPresent()
                             ? replicaCheck.answer(question)
                             : answer.setRefusal("only a member may compare replicas");
+                case ROTATION ->
+                    from.sender().isPresent()
+                            ? answer.setRotation(caKeeper.answer(
+                                    question.getRotation(), from.connection().isSecretProved()))
+                            : answer.setRefusal("only a member may replace the CA");
                 case KIND_NOT_SET -> answer.setRefusal(UNKNOWN_QUESTION);
             };
         } catch (NotLeadingException e) {
@@ -66,11 +73,15 @@ record Dispatcher(
         }
     }
 
+    private Optional<ClusterSecret> secret() {
+        return transport.secret().filter(_ -> !transport.hasRetiredSecret());
+    }
+
     /// The hello is made first: if it names a cluster, this node has its authority by then.
     private Welcome.Builder welcome(Claim claim, InboundConnection from) throws IOException {
         if (from.connection().isSecretProved()) {
             Hello.Builder hello = handshaker.hello();
-            return ticketIssuer.welcome().setHello(hello);
+            return ticketIssuer.welcome(claim).setHello(hello);
         }
         return ticketIssuer.honour(claim).setHello(handshaker.hello());
     }

@@ -9,12 +9,15 @@ import dev.longboat.disk.LinuxDisk;
 import dev.longboat.disk.Randomness;
 import dev.longboat.grpc.Membership;
 import dev.longboat.grpc.RefusedException;
+import dev.longboat.peers.internal.CaSource;
 import dev.longboat.proto.v1.ClusterChange;
 import dev.longboat.proto.v1.ClusterChanged;
 import dev.longboat.proto.v1.ClusterStatus;
 import dev.longboat.proto.v1.CompareReplicasResponse;
 import dev.longboat.proto.v1.NodeState;
 import dev.longboat.proto.v1.NodeVacuum;
+import dev.longboat.proto.v1.RotateCaRequest;
+import dev.longboat.proto.v1.RotateCaResponse;
 import dev.longboat.raft.Members;
 import dev.longboat.raft.Node;
 import dev.longboat.raft.NodeId;
@@ -60,6 +63,7 @@ public final class Member implements Membership, Closeable {
     private final TicketIssuer ticketIssuer;
     private final MembershipAdmin membershipAdmin;
     private final ReplicaCheck replicaCheck;
+    private final CaKeeper caKeeper;
     private final CompletableFuture<Node> node = new CompletableFuture<>();
     private final CompletableFuture<Void> stewarding;
     private volatile Optional<Throwable> failure = Optional.empty();
@@ -108,6 +112,8 @@ public final class Member implements Membership, Closeable {
                 driver);
         this.membershipAdmin = new MembershipAdmin(book, nodeHealth, connectedPeers, driver);
         this.replicaCheck = new ReplicaCheck(memberDirectory, book, nodeHealth, connectedPeers, driver);
+        this.caKeeper = new CaKeeper(memberDirectory, book, transport, nodeHealth);
+        nodeHealth.warnsOfCa(caKeeper::warnings);
         transport.onDistrust(handshaker::noteDistrust);
         transport.serve(new Dispatcher(
                 nodeHealth,
@@ -117,7 +123,8 @@ public final class Member implements Membership, Closeable {
                 membershipAdmin,
                 replicaCheck,
                 exitDetector,
-                transport.secret()));
+                caKeeper,
+                transport));
         MemberTasks memberTasks = new MemberTasks(memberDirectory, book, transport, handshaker, nodeHealth, dialers);
         ClusterJoin clusterJoin = new ClusterJoin(
                 memberDirectory,
@@ -238,7 +245,7 @@ public final class Member implements Membership, Closeable {
                 memberTasks.step(options.entrance());
                 leaderTasks.step(opened);
                 if (scrubFollowUp.step(opened)) {
-                    memberTasks.repairFiles(opened);
+                    memberTasks.repairFiles(opened, caKeeper);
                 }
                 statusLog.note(nodeHealth.state());
             } catch (IOException e) {
@@ -302,7 +309,11 @@ public final class Member implements Membership, Closeable {
     /// commands that start them. With a secret they need none.
     public List<String> invitePlanned() throws IOException {
         List<String> commands = new ArrayList<>();
-        if (options.entrance() instanceof Entrance.Listed listed && listed.isSecure() && !hasSecret && isOnlyMember()) {
+        if (options.entrance() instanceof Entrance.Listed listed
+                && listed.isSecure()
+                && !hasSecret
+                && isOnlyMember()
+                && !ticketIssuer.isSuspended()) {
             for (Plan.Place place : listed.plan().beside(listed.name())) {
                 commands.add(options.joinCommand()
                         .apply(ticketIssuer.issue(place.name(), Optional.of(place.address()), false)));
@@ -372,6 +383,18 @@ public final class Member implements Membership, Closeable {
         return replicaCheck.poll(id);
     }
 
+    @Override
+    public CompletableFuture<RotateCaResponse> rotateCa(RotateCaRequest request) {
+        return node.thenApplyAsync(
+                open -> new RotationRound(open, book.knownPeers(), caKeeper, connectedPeers, driver).run(request),
+                driver);
+    }
+
+    /// Returns the CA for the ports of `lbserver`; empty without TLS. It is internal.
+    public Optional<CaSource> caSource() {
+        return book.knownPeers().isSecure() ? Optional.of(caKeeper) : Optional.empty();
+    }
+
     /// A removal also withdraws the tickets that this node has issued for the name, even if it
     /// is refused.
     private ClusterChanged reform(ClusterChange change) {
@@ -385,7 +408,7 @@ public final class Member implements Membership, Closeable {
         }
         ClusterChanged changed;
         try {
-            changed = membershipAdmin.ask(change);
+            changed = withKeyWarning(change, membershipAdmin.ask(change));
         } catch (RefusedException e) {
             throw withdrawDespite(e, name);
         } catch (NotLeadingException e) {
@@ -396,6 +419,16 @@ public final class Member implements Membership, Closeable {
                         .setMessage(changed.getMessage() + " " + told)
                         .build())
                 .orElse(changed);
+    }
+
+    private ClusterChanged withKeyWarning(ClusterChange change, ClusterChanged changed) {
+        if (!change.hasRemove() || !book.knownPeers().isSecure()) {
+            return changed;
+        }
+        String warning = caKeeper.ca().next().isPresent()
+                ? " Its directory may have the key of the new CA too: wipe it, or finish lbclient cluster rotate-ca and begin again."
+                : " Its directory has the key of the cluster's CA: wipe it, or replace the CA with lbclient cluster rotate-ca.";
+        return changed.toBuilder().setMessage(changed.getMessage() + warning).build();
     }
 
     /// Withdraws the tickets of a member that stays, and returns what the caller is told.
@@ -457,6 +490,7 @@ public final class Member implements Membership, Closeable {
         driver.close();
         stewarding.join();
         nodeHealth.node().ifPresent(Node::close); // It may have been opened meanwhile.
+        caKeeper.close();
         book.close();
         memberDirectory.close();
     }

@@ -1,8 +1,6 @@
 package dev.longboat.peers;
 
-import dev.longboat.certs.Authority;
 import dev.longboat.disk.Clock;
-import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.DataDirectory;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.ForeignFormatException;
@@ -14,12 +12,9 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.cert.X509Certificate;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /// The directory of a member, with the clock and the randomness of its machine. Safe for concurrent
 /// use.
@@ -84,53 +79,6 @@ record MemberDirectory(
     /// Returns where the directory is now. It may have been moved since it was opened.
     Path root() {
         return real.location();
-    }
-
-    /// Returns the authority of the cluster.
-    ///
-    /// @throws DamagedFileException when its files are missing, or cannot be used
-    Authority authority() throws DamagedFileException {
-        String fault;
-        try {
-            Optional<Authority> found = Authority.find(root().resolve(DataDirectory.TLS));
-            if (found.isPresent()) {
-                return checked(found.get());
-            }
-            fault = "is missing";
-        } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
-            fault = "cannot be used (" + e.getMessage() + ")";
-        }
-        throw new DamagedFileException(
-                DataDirectory.TLS,
-                0,
-                "the cluster's certificate authority " + fault
-                        + ": copy tls/authority.crt and tls/authority.key from another node");
-    }
-
-    /// A changed byte may leave a certificate readable. One that a founder has made signs itself.
-    private static Authority checked(Authority authority) throws GeneralSecurityException {
-        X509Certificate own = authority.own().certificate();
-        if (Stream.of(own.getSubjectX500Principal(), own.getIssuerX500Principal())
-                .anyMatch(name -> name.getName().contains(PeerTls.AUTHORITY))) {
-            own.verify(own.getPublicKey());
-        }
-        return authority;
-    }
-
-    /// Writes the authority anew if its files are damaged or missing, and tells if they were.
-    boolean repair(Authority inUse) throws IOException {
-        try {
-            var _ = authority();
-            return false;
-        } catch (DamagedFileException _) {
-            keep(inUse);
-            return true;
-        }
-    }
-
-    void keep(Authority authority) throws IOException {
-        real.syncDirectory(""); // This is refused if the directory is lost.
-        authority.keep(root().resolve(DataDirectory.TLS));
     }
 
     @Override

@@ -92,7 +92,7 @@ final class MemberStartup {
                     when invited.isSecure() ->
                         PeerTls.trusting(invited.ticket().fingerprint().orElseThrow(), clock);
                     case Entrance.Listed listed
-                    when !hasSecret() -> PeerTls.of(newAuthority(listed), entrance.name(), clock);
+                    when !hasSecret() -> PeerTls.of(ClusterCa.of(newAuthority(listed)), entrance.name(), clock);
                     case Entrance.Invited _, Entrance.Listed _ -> PeerTls.newcomer(entrance.name(), clock);
                 });
     }
@@ -100,7 +100,7 @@ final class MemberStartup {
     /// With the secret, a node can fetch a lost authority as it did at first.
     private PeerTls keptTls() throws IOException {
         try {
-            return PeerTls.of(keptAuthority(), entrance.name(), memberDirectory.clock());
+            return PeerTls.of(keptCa(), entrance.name(), memberDirectory.clock());
         } catch (DamagedFileException e) {
             if (!hasSecret()
                     || settled.filter(known -> known.others().isEmpty()).isPresent()) {
@@ -114,15 +114,21 @@ final class MemberStartup {
         }
     }
 
-    private Authority keptAuthority() throws IOException {
-        Authority authority = memberDirectory.authority();
+    /// The ticket in a node's command names the CA of the day on which it joined.
+    private ClusterCa keptCa() throws IOException {
+        CaFiles files = new CaFiles(memberDirectory);
+        ClusterCa ca = files.read();
         if (entrance instanceof Entrance.Invited invited
                 && invited.isSecure()
-                && !invited.ticket().fingerprint().equals(Optional.of(authority.fingerprint()))) {
+                && ca.dropped().isEmpty()
+                && !invited.ticket()
+                        .fingerprint()
+                        .equals(Optional.of(ca.current().fingerprint()))) {
             throw new EntranceException(
                     "the directory " + memberDirectory.root() + " belongs to another cluster than the ticket");
         }
-        return authority;
+        files.publish(ca);
+        return ca;
     }
 
     private Authority newAuthority(Entrance.Listed listed) throws EntranceException {

@@ -1,6 +1,5 @@
 package dev.longboat.peers;
 
-import dev.longboat.certs.Authority;
 import dev.longboat.proto.v1.NodeState;
 import dev.longboat.raft.Node;
 import dev.longboat.raft.NodeStatus;
@@ -44,10 +43,7 @@ final class MemberTasks {
     /// What needs no writing comes first, because it must go on while the file of peers cannot be
     /// written.
     void step(Entrance entrance) throws IOException {
-        Optional<PeerTls> tls = transport.tls();
-        if (tls.isPresent()) {
-            transport.use(tls.get().renewed(book.knownPeers().self().name(), memberDirectory.clock()));
-        }
+        transport.renew(book.knownPeers().self().name(), memberDirectory.clock());
         nodeHealth
                 .node()
                 .ifPresent(node -> node.noteDiffers(nodeHealth.differenceFile().isOutvoted()));
@@ -66,12 +62,11 @@ final class MemberTasks {
     }
 
     /// Writes `PEERS` and the authority anew from memory, if they are damaged or missing.
-    void repairFiles(Node node) throws IOException {
+    void repairFiles(Node node, CaKeeper caKeeper) throws IOException {
         if (book.repair()) {
             noteRepair(node, PeersFile.NAME);
         }
-        Optional<Authority> authority = transport.tls().flatMap(PeerTls::authority);
-        if (authority.isPresent() && memberDirectory.repair(authority.get())) {
+        if (caKeeper.repair()) {
             noteRepair(node, "the cluster's certificate authority");
         }
     }

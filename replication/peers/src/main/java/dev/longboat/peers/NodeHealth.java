@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /// The health of this node, and why it is not ready. Safe for concurrent use; nothing here waits.
 final class NodeHealth {
@@ -30,6 +31,7 @@ final class NodeHealth {
     private volatile long freeBytes = -1;
     private volatile boolean isStopping;
     private volatile BooleanSupplier isAdmitting = () -> true;
+    private volatile Supplier<List<String>> caWarnings = List::of;
 
     NodeHealth(
             AddressBook book,
@@ -62,6 +64,10 @@ final class NodeHealth {
 
     void opened(Node opened) {
         node = Optional.of(opened);
+    }
+
+    void warnsOfCa(Supplier<List<String>> warnings) {
+        caWarnings = warnings;
     }
 
     void serves(Address address) {
@@ -114,6 +120,7 @@ final class NodeHealth {
                 .setServerVersion(version)
                 .setFeatures(Features.SUPPORTED.bits())
                 .addAllWarnings(duplicateGuard.warnings())
+                .addAllWarnings(caWarnings.get())
                 .addAllInvited(ticketIssuer.invited());
         differenceFile.difference().ifPresent(state::setDifference);
         Optional<Node> open = node;

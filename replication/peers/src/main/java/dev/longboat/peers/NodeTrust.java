@@ -3,24 +3,24 @@ package dev.longboat.peers;
 import dev.longboat.certs.Certificates;
 import dev.longboat.disk.Clock;
 import java.net.Socket;
-import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/// Accepts the certificates that one authority has made for nodes, and no others: not those of its
-/// users and servers. The authority is known by its fingerprint, and comes with the chain.
+/// Accepts the certificates that certain authorities have made for nodes, and no others: not those
+/// of their users and servers. An authority is known by its fingerprint, and comes with the chain.
 /// Immutable.
 final class NodeTrust extends X509ExtendedTrustManager {
-    private final String fingerprint;
+    private final List<String> fingerprints;
     private final Clock clock;
 
-    NodeTrust(String fingerprint, Clock clock) {
-        this.fingerprint = fingerprint;
+    NodeTrust(List<String> fingerprints, Clock clock) {
+        this.fingerprints = fingerprints;
         this.clock = clock;
     }
 
@@ -41,15 +41,7 @@ final class NodeTrust extends X509ExtendedTrustManager {
     }
 
     private boolean hasSigned(X509Certificate signer, X509Certificate shown) {
-        if (!Certificates.fingerprint(signer).equals(fingerprint)) {
-            return false;
-        }
-        try {
-            shown.verify(signer.getPublicKey());
-            return true;
-        } catch (GeneralSecurityException _) {
-            return false;
-        }
+        return fingerprints.contains(Certificates.fingerprint(signer)) && Certificates.isSignedBy(shown, signer);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.longboat.peers;
 
 import dev.longboat.certs.Authority;
+import dev.longboat.certs.Certificates;
 import dev.longboat.certs.KeyedCertificate;
 import dev.longboat.disk.Clock;
 import io.netty.handler.ssl.ClientAuth;
@@ -10,16 +11,17 @@ import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
 
 /// The TLS 1.3 between nodes, with one certificate. That is made at each start and is never written
 /// to a disk. Immutable.
 ///
-/// @param authority empty until a node has founded or joined its cluster
+/// @param ca empty until a node has founded or joined its cluster
 /// @param server empty until a node has used its ticket
 /// @param madeMillis when the certificate was made
-record PeerTls(Optional<Authority> authority, SslContext client, Optional<SslContext> server, long madeMillis) {
+record PeerTls(Optional<ClusterCa> ca, SslContext client, Optional<SslContext> server, long madeMillis) {
     /// The name of the authority that signs the certificate of a [#newcomer], and nothing else.
     static final String NEWCOMER = "Longboat newcomer";
 
@@ -41,7 +43,7 @@ record PeerTls(Optional<Authority> authority, SslContext client, Optional<SslCon
     /// Returns the TLS of a node that has only a ticket: it knows whom to trust, and has nothing to
     /// show.
     static PeerTls trusting(String fingerprint, Clock clock) throws SSLException {
-        SslContext client = built(SslContextBuilder.forClient(), fingerprint, clock);
+        SslContext client = built(SslContextBuilder.forClient(), List.of(fingerprint), clock);
         return new PeerTls(Optional.empty(), client, Optional.empty(), clock.wallMillis());
     }
 
@@ -51,24 +53,27 @@ record PeerTls(Optional<Authority> authority, SslContext client, Optional<SslCon
     }
 
     /// Makes a certificate for a node, and returns the TLS that shows it.
-    static PeerTls of(Authority authority, String name, Clock clock) throws SSLException {
-        return showing(authority.node(name, Instant.ofEpochMilli(clock.wallMillis())), authority, clock);
+    static PeerTls of(ClusterCa ca, String name, Clock clock) throws SSLException {
+        return showing(ca.issuer().node(name, Instant.ofEpochMilli(clock.wallMillis())), ca, clock);
     }
 
     /// A caller may come without a certificate, but can then only show a ticket or a proof.
-    static PeerTls showing(KeyedCertificate own, Authority authority, Clock clock) throws SSLException {
+    static PeerTls showing(KeyedCertificate own, ClusterCa ca, Clock clock) throws SSLException {
         SslContextBuilder client = SslContextBuilder.forClient().keyManager(own.key(), own.chain());
         SslContextBuilder server =
                 SslContextBuilder.forServer(own.key(), own.chain()).clientAuth(ClientAuth.OPTIONAL);
+        List<String> trusted =
+                ca.trusted().stream().map(Certificates::fingerprint).toList();
         return new PeerTls(
-                Optional.of(authority),
-                built(client, authority.fingerprint(), clock),
-                Optional.of(built(server, authority.fingerprint(), clock)),
+                Optional.of(ca),
+                built(client, trusted, clock),
+                Optional.of(built(server, trusted, clock)),
                 clock.wallMillis());
     }
 
-    private static SslContext built(SslContextBuilder builder, String fingerprint, Clock clock) throws SSLException {
-        return built(builder.trustManager(new NodeTrust(fingerprint, clock)));
+    private static SslContext built(SslContextBuilder builder, List<String> fingerprints, Clock clock)
+            throws SSLException {
+        return built(builder.trustManager(new NodeTrust(fingerprints, clock)));
     }
 
     private static SslContext built(SslContextBuilder builder) throws SSLException {
@@ -80,7 +85,7 @@ record PeerTls(Optional<Authority> authority, SslContext client, Optional<SslCon
 
     /// Whether this is the TLS of a [#newcomer].
     boolean isOfNewcomer() {
-        return authority.isEmpty() && server.isPresent();
+        return ca.isEmpty() && server.isPresent();
     }
 
     /// Returns this, or a TLS with a new certificate if the present one is a month old, or the
@@ -88,6 +93,6 @@ record PeerTls(Optional<Authority> authority, SslContext client, Optional<SslCon
     PeerTls renewed(String name, Clock clock) throws SSLException {
         long ageMillis = clock.wallMillis() - madeMillis;
         boolean isGood = ageMillis >= 0 && ageMillis < RENEWAL.toMillis();
-        return isGood || authority.isEmpty() ? this : of(authority.get(), name, clock);
+        return isGood || ca.isEmpty() ? this : of(ca.get(), name, clock);
     }
 }

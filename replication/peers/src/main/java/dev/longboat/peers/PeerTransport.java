@@ -1,6 +1,7 @@
 package dev.longboat.peers;
 
 import dev.longboat.access.Origin;
+import dev.longboat.disk.Clock;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -19,7 +20,9 @@ import java.net.BindException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLException;
@@ -37,6 +40,7 @@ final class PeerTransport {
     private final boolean insecure;
     private final PreAuthConnections preAuth = new PreAuthConnections();
     private final CompletableFuture<String> firstCaller = new CompletableFuture<>();
+    private final Set<PeerConnection> connections = ConcurrentHashMap.newKeySet();
     private volatile Optional<PeerTls> tls;
     private volatile Consumer<String> distrusted = _ -> {};
     private volatile InboundConnection.@Nullable Handler handler;
@@ -62,6 +66,16 @@ final class PeerTransport {
         return secret;
     }
 
+    /// The CA of the cluster; empty without TLS, and until the node has a cluster.
+    Optional<ClusterCa> ca() {
+        return tls.flatMap(PeerTls::ca);
+    }
+
+    /// Whether this node was started with a secret that a rotation of the CA has replaced.
+    boolean hasRetiredSecret() {
+        return ca().flatMap(ca -> secret.filter(ca::hasRetired)).isPresent();
+    }
+
     /// Whether this node has only the secret, and not yet the authority of a cluster.
     boolean isNewcomer() {
         return tls.filter(PeerTls::isOfNewcomer).isPresent();
@@ -74,8 +88,21 @@ final class PeerTransport {
     }
 
     /// Gives another certificate to the connections that begin from now on.
-    void use(PeerTls next) {
+    synchronized void use(PeerTls next) {
         tls = Optional.of(next);
+    }
+
+    /// Makes a new certificate if that is due.
+    synchronized void renew(String name, Clock clock) throws SSLException {
+        if (tls.isPresent()) {
+            use(tls.get().renewed(name, clock));
+        }
+    }
+
+    /// Ends the connections that rest on a certificate alone, whose CA may have been dropped. Nodes
+    /// dial again at once.
+    void closeUnproved() {
+        connections.stream().filter(each -> !each.isSecretProved()).forEach(PeerConnection::close);
     }
 
     /// Looks an address up.
@@ -145,7 +172,7 @@ final class PeerTransport {
             });
             channel.pipeline().addLast(encryption);
         });
-        attach(channel, connection);
+        attach(channel, connection, secured);
         preAuth.add(connection, Origin.of(channel.remoteAddress()));
     }
 
@@ -155,9 +182,14 @@ final class PeerTransport {
                 && !(failure instanceof NotSslRecordException || failure instanceof SslHandshakeTimeoutException);
     }
 
-    private static void attach(Channel channel, PeerConnection connection) {
+    private void attach(Channel channel, PeerConnection connection, Optional<PeerTls> secured) {
         channel.config().setWriteBufferWaterMark(IN_FLIGHT).setOption(ChannelOption.TCP_NODELAY, true);
         channel.pipeline().addLast(connection);
+        connections.add(connection);
+        var _ = connection.ended().thenRun(() -> connections.remove(connection));
+        if (!secured.equals(tls)) { // It may have come too late for closeUnproved.
+            connection.close();
+        }
     }
 
     /// Connects to an address, and waits for that. A newcomer gets the connection only when both
@@ -188,7 +220,7 @@ final class PeerTransport {
                         secured.ifPresent(
                                 it -> channel.pipeline().addLast(it.client().newHandler(channel.alloc())));
                         OutboundConnection outbound = new OutboundConnection(channel);
-                        attach(channel, outbound.connection());
+                        attach(channel, outbound.connection(), secured);
                         made.complete(outbound);
                     }
                 })

@@ -1,14 +1,11 @@
 package dev.longboat.peers;
 
-import com.google.protobuf.ByteString;
-import dev.longboat.certs.Authority;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.Randomness;
 import dev.longboat.proto.peers.Claim;
 import dev.longboat.proto.peers.Welcome;
 import dev.longboat.raft.NodeId;
 import java.io.IOException;
-import java.security.cert.CertificateEncodingException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -42,7 +39,8 @@ final class TicketIssuer {
     Entrance.Invited issue(String name, Optional<Address> address, boolean staysLearner) throws IOException {
         String secret = HexFormat.of().toHexDigits(randomness.nextLong())
                 + HexFormat.of().toHexDigits(randomness.nextLong());
-        Ticket ticket = new Ticket(name, address, authority().map(Authority::fingerprint), secret);
+        Ticket ticket =
+                new Ticket(name, address, settledCa().map(ca -> ca.current().fingerprint()), secret);
         IssuedTicket issuedTicket = new IssuedTicket(
                 IssuedTicket.hashOf(secret),
                 name,
@@ -97,6 +95,7 @@ final class TicketIssuer {
         if (claim.getSecret().isEmpty() && node.isFront() && transport.tls().isEmpty()) {
             return Welcome.newBuilder();
         }
+        Optional<ClusterCa> ca = settledCa();
         String hash = IssuedTicket.hashOf(claim.getSecret().toStringUtf8());
         List<IssuedTicket> issuedTickets = book.update(known -> known.withIssuedTickets(
                         valid(known).map(each -> each.claimed(hash, node)).toList()))
@@ -106,30 +105,38 @@ final class TicketIssuer {
                 .findFirst()
                 .orElseThrow(() ->
                         new IOException("the ticket has been used or withdrawn, has expired, or is from another node"));
-        return welcome().setStaysLearner(issuedTicket.staysLearner());
+        return welcome(ca).setStaysLearner(issuedTicket.staysLearner());
     }
 
-    /// Returns what a node needs that has been admitted, but for the hello.
-    Welcome.Builder welcome() {
-        Welcome.Builder welcome = Welcome.newBuilder();
-        Optional<Authority> authority = authority();
-        try {
-            return authority.isEmpty()
-                    ? welcome
-                    : welcome.setAuthority(ByteString.copyFrom(
-                                    authority.get().own().certificate().getEncoded()))
-                            .setAuthorityKey(ByteString.copyFrom(
-                                    authority.get().own().key().getEncoded()));
-        } catch (CertificateEncodingException e) {
-            throw new IllegalStateException("the certificate has no encoding", e);
+    /// Returns what a node needs that has proved the secret, but for the hello.
+    Welcome.Builder welcome(Claim claim) throws IOException {
+        Optional<ClusterCa> ca = transport.ca();
+
+        if (!claim.getKnowsRotation() && ca.filter(ClusterCa::isRotating).isPresent()) {
+            throw new IOException("the CA is being replaced, so no node of an earlier release can join");
         }
+        return welcome(ca);
+    }
+
+    private static Welcome.Builder welcome(Optional<ClusterCa> ca) {
+        return ca.map(CaCodec::welcome).orElseGet(Welcome::newBuilder);
+    }
+
+    /// Whether tickets are refused. The holder of an old key could get one as `root` (PE10).
+    boolean isSuspended() {
+        return transport.ca().filter(ClusterCa::isRotating).isPresent();
     }
 
     private Stream<IssuedTicket> valid(KnownPeers knownPeers) {
         return knownPeers.issuedTickets().stream().filter(each -> clock.wallMillis() < each.endMillis());
     }
 
-    private Optional<Authority> authority() {
-        return transport.tls().flatMap(PeerTls::authority);
+    private Optional<ClusterCa> settledCa() throws IOException {
+        Optional<ClusterCa> ca = transport.ca();
+        if (ca.filter(ClusterCa::isRotating).isPresent()) {
+            throw new IOException(
+                    "tickets are withdrawn while the CA is being replaced: a node joins with --cluster-secret-file");
+        }
+        return ca;
     }
 }

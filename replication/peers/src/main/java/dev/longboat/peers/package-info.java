@@ -20,6 +20,7 @@
 /// - *Damage.* [DamageRules] say what a damaged node may do. A [ReplicaCheck] compares the stores:
 ///   each [ReplicaHasher] hashes one, the [HashTally] judges, and a [DifferenceFile] remembers.
 ///   [StartupRepair] makes up for a lost `NODE` or `PEERS`.
+/// - *Rotation.* A [RotationRound] has the [CaKeeper] of each member replace its [ClusterCa].
 ///
 /// **Files.** `PEERS`, `PEERS.lock`, `DUPLICATE`, `DIFFERS` and the certificate authority (CA) in
 /// `tls`, in the node's directory. They are described in `docs/formats/node.md`, with the frames.
@@ -45,6 +46,8 @@
 /// - PE8. The secret is never sent, and a proof of it is good for one side of one connection. A
 ///   node tells nothing to, and takes nothing from, a side that has not proved it.
 /// - PE9. Replicas with the same entries are never said to differ. A difference outlives restarts.
+/// - PE10. During a rotation the new key goes only to a side that has proved a new secret.
+/// - PE11. Members are at most one stage of a rotation apart, wherever one is killed.
 @NullMarked
 package dev.longboat.peers;
 

@@ -99,7 +99,7 @@ final class PeerTransportTest {
     }
 
     private Optional<PeerTls> showing(KeyedCertificate own) throws IOException {
-        return Optional.of(PeerTls.showing(own, authority, Clock.system()));
+        return Optional.of(PeerTls.showing(own, ClusterCa.of(authority), Clock.system()));
     }
 
     private Socket connect() throws IOException {
@@ -281,7 +281,7 @@ final class PeerTransportTest {
     @Test
     void certificate_isRenewedLongBeforeItEnds() throws IOException {
         SimClock clock = new SimClock(Instant.now().toEpochMilli());
-        PeerTls tls = PeerTls.of(authority, "n1", clock);
+        PeerTls tls = PeerTls.of(ClusterCa.of(authority), "n1", clock);
         assertThat(tls.renewed("n1", clock)).isSameAs(tls);
         clock.advance(Duration.ofDays(31));
         assertThat(tls.renewed("n1", clock).madeMillis()).isEqualTo(clock.wallMillis());

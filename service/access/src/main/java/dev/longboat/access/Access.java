@@ -96,6 +96,11 @@ public final class Access implements Authenticator, AutoCloseable {
         return accounts;
     }
 
+    /// Returns what tells who may have got in while a key was in the wrong hands.
+    public CredentialReview review() {
+        return new CredentialReview(this, store, register, clock);
+    }
+
     /// Returns the alarms that administrators raise.
     public Alarms alarms() {
         return new Alarms(this, store, register);

@@ -76,6 +76,12 @@ final class LastKnown implements Authenticator {
             throw refused(
                     shown, "the certificate of the user " + shown.name() + " has expired: connect with a new one");
         }
+        if (shown.isIssuerDropped().getAsBoolean()) {
+            throw refused(
+                    shown,
+                    "the certificate of the user " + shown.name()
+                            + " is from a CA that has been replaced: connect with a new one");
+        }
         if (!known.people().accepts(shown)) {
             throw refused(
                     shown,

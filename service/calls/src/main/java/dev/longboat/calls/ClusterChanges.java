@@ -1,13 +1,20 @@
 package dev.longboat.calls;
 
+import dev.longboat.access.Access;
+import dev.longboat.access.CredentialReview;
 import dev.longboat.access.Principal;
 import dev.longboat.grpc.Failure;
 import dev.longboat.grpc.RefusedException;
+import dev.longboat.proto.v1.ChangedCredential;
 import dev.longboat.proto.v1.ClusterChange;
 import dev.longboat.proto.v1.ClusterChanged;
 import dev.longboat.proto.v1.ErrorReason;
+import dev.longboat.proto.v1.RotateCaRequest;
+import dev.longboat.proto.v1.RotateCaResponse;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 
 /// Changes a cluster for a caller of any protocol. Immutable; holds no state.
 public final class ClusterChanges {
@@ -26,6 +33,50 @@ public final class ClusterChanges {
                 resources.access().noteClusterChange(by, asked + ": the outcome is unknown");
             }
         });
+    }
+
+    /// Takes a step in the replacement of the CA for an administrator, notes it in the audit trail,
+    /// and adds the credentials that have changed meanwhile. The caller is checked only before the
+    /// step, which may end their own certificate.
+    ///
+    /// @param readers runs what waits for the disk
+    public static CompletableFuture<RotateCaResponse> rotateCa(
+            CallResources resources, Principal by, RotateCaRequest request, Executor readers) {
+        Access access = resources.access();
+        access.requireAdmin(by, "replace the CA");
+        return resources
+                .membership()
+                .rotateCa(request)
+                .thenApplyAsync(
+                        response -> {
+                            if (response.getChanged()) {
+                                access.noteClusterChange(
+                                        by,
+                                        "rotate-ca: " + (response.getDone() ? "all" : "some") + " nodes are at "
+                                                + request.getStage() + ", with the CA " + response.getFingerprint());
+                            }
+                            List<CredentialReview.Change> changes = access.review()
+                                    .changes(
+                                            by,
+                                            response.hasBegunRevision() ? response.getBegunRevision() : Long.MAX_VALUE,
+                                            request.hasSinceMillis() ? request.getSinceMillis() : Long.MAX_VALUE);
+                            return response.toBuilder()
+                                    .addAllCredentials(changes.stream()
+                                            .map(ClusterChanges::encode)
+                                            .toList())
+                                    .build();
+                        },
+                        readers);
+    }
+
+    private static ChangedCredential encode(CredentialReview.Change change) {
+        return ChangedCredential.newBuilder()
+                .setKind(change.kind())
+                .setName(change.name())
+                .setOwner(change.owner())
+                .setAuthor(change.version().author())
+                .setTimeMillis(change.version().stampMs())
+                .build();
     }
 
     private static String inWords(ClusterChange change) {

@@ -8,6 +8,8 @@ import dev.longboat.proto.v1.CompareReplicasResponse;
 import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.proto.v1.NodeState;
 import dev.longboat.proto.v1.NodeVacuum;
+import dev.longboat.proto.v1.RotateCaRequest;
+import dev.longboat.proto.v1.RotateCaResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -38,6 +40,16 @@ public interface Membership {
         throw new RefusedException(Failure.of(
                 ErrorReason.CLUSTER_REFUSED,
                 "this is a single server, so there is no replica to compare; lbclient scrub checks its files"));
+    }
+
+    /// Takes a step in the replacement of the cluster's CA. The response lacks the credentials. The
+    /// future fails with a [RefusedException] if there is no such CA, or the step is out of order.
+    default CompletableFuture<RotateCaResponse> rotateCa(RotateCaRequest request) {
+        return CompletableFuture.failedFuture(
+                new RefusedException(
+                        Failure.of(
+                                ErrorReason.CLUSTER_REFUSED,
+                                "this is a single server: for a new CA, stop it, move tls out of its data directory, and start it with --secure")));
     }
 
     /// Returns the traffic with each other node by its id, for the metrics of a server.

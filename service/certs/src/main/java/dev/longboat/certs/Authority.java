@@ -140,6 +140,13 @@ public record Authority(KeyedCertificate own) {
         return Certificates.fingerprint(own.certificate());
     }
 
+    /// Whether its certificate names no other issuer.
+    public boolean isRoot() {
+        return own.certificate()
+                .getIssuerX500Principal()
+                .equals(own.certificate().getSubjectX500Principal());
+    }
+
     /// Whether a certificate for a server can have this name or address.
     public static boolean isHost(String name) {
         return Certificates.address(name).isPresent() || HOST.matcher(name).matches();
@@ -184,7 +191,9 @@ public record Authority(KeyedCertificate own) {
                 end.isAfter(last) ? last : end,
                 parts);
         List<X509Certificate> chain = new ArrayList<>(List.of(certificate));
-        chain.addAll(own.chain()); // A client that logs in for the first time learns the authority from it.
+        // A client that logs in for the first time learns the authority from the chain. What
+        // follows a root in its file is no issuer, but another authority that is trusted.
+        chain.addAll(isRoot() ? List.of(signer) : own.chain());
         return new KeyedCertificate(pair.getPrivate(), chain);
     }
 

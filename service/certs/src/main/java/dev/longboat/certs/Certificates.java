@@ -4,6 +4,7 @@ import dev.longboat.text.TextReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -11,6 +12,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
+import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
@@ -88,11 +90,7 @@ public final class Certificates {
 
     /// Returns a certificate in the PEM form.
     public static String pem(X509Certificate certificate) {
-        try {
-            return PemKey.text("CERTIFICATE", certificate.getEncoded());
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("the certificate has no encoding", e);
-        }
+        return PemKey.text("CERTIFICATE", encode(certificate));
     }
 
     /// Returns the SHA-256 of a certificate as it is shown and compared, such as `sha256:3f…`.
@@ -102,6 +100,34 @@ public final class Certificates {
             return "sha256:" + HexFormat.of().formatHex(digest);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("the certificate has no fingerprint", e);
+        }
+    }
+
+    /// Reads a certificate in DER.
+    public static X509Certificate decode(byte[] der) throws CertificateException {
+        return (X509Certificate)
+                CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(der));
+    }
+
+    /// Returns a certificate in DER.
+    public static byte[] encode(X509Certificate certificate) {
+        try {
+            return certificate.getEncoded();
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("the certificate has no encoding", e);
+        }
+    }
+
+    /// Whether a certificate names this issuer, and has its signature.
+    public static boolean isSignedBy(X509Certificate certificate, X509Certificate issuer) {
+        if (!certificate.getIssuerX500Principal().equals(issuer.getSubjectX500Principal())) {
+            return false;
+        }
+        try {
+            certificate.verify(issuer.getPublicKey());
+            return true;
+        } catch (GeneralSecurityException _) {
+            return false;
         }
     }
 

@@ -1,25 +1,16 @@
 package dev.longboat.certs;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.List;
-import java.util.Set;
 
 /// A certificate with its private key. Immutable.
 ///
 /// @param key the private key, which belongs to the first certificate
 /// @param chain the certificate, followed by those of its issuers, if any
 public record KeyedCertificate(PrivateKey key, List<X509Certificate> chain) {
-    private static final Set<PosixFilePermission> OWNER_ALONE = PosixFilePermissions.fromString("rw-------");
-
     public KeyedCertificate {
         chain = List.copyOf(chain);
         if (chain.isEmpty()) {
@@ -43,38 +34,11 @@ public record KeyedCertificate(PrivateKey key, List<X509Certificate> chain) {
     /// Writes both files, which are durable when it returns. Each is replaced atomically, the key
     /// first, so a power cut never leaves the new certificate without its key.
     public void write(Path certificate, Path key) throws IOException {
-        replace(key, PemKey.text("PRIVATE KEY", this.key.getEncoded()), true);
-        replace(
+        TlsFile.replace(key, PemKey.text("PRIVATE KEY", this.key.getEncoded()), true);
+        TlsFile.replace(
                 certificate,
                 String.join("", chain.stream().map(Certificates::pem).toList()),
                 false);
-    }
-
-    private static void replace(Path file, String text, boolean secret) throws IOException {
-        Path whole = file.toAbsolutePath();
-        Path directory = whole.getParent();
-        if (directory == null) {
-            throw new CertificateFileException(file + " is not a file name");
-        }
-        Path made = Files.createTempFile( // With the mode 0600.
-                directory, "." + whole.getFileName(), ".new", PosixFilePermissions.asFileAttribute(OWNER_ALONE));
-        try {
-            Files.write(made, text.getBytes(StandardCharsets.US_ASCII));
-            if (!secret) {
-                Files.setPosixFilePermissions(made, PosixFilePermissions.fromString("rw-r--r--"));
-            }
-            sync(made);
-            Files.move(made, whole, StandardCopyOption.ATOMIC_MOVE);
-            sync(directory);
-        } finally {
-            Files.deleteIfExists(made);
-        }
-    }
-
-    private static void sync(Path path) throws IOException {
-        try (FileChannel channel = FileChannel.open(path)) {
-            channel.force(true);
-        }
     }
 
     /// Returns the certificate that the key belongs to.

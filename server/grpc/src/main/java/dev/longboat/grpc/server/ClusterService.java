@@ -25,10 +25,12 @@ import dev.longboat.proto.v1.CompareReplicasRequest;
 import dev.longboat.proto.v1.DescribeNodeRequest;
 import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.proto.v1.NodeState;
+import dev.longboat.proto.v1.RotateCaRequest;
 import dev.longboat.proto.v1.VacuumRequest;
 import dev.longboat.proto.v1.VacuumResponse;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
+import java.util.concurrent.Executor;
 
 /// Implements the service `longboat.v1.Cluster`: it checks rights, and asks the [Membership]. Its
 /// handlers never block. Safe for concurrent use.
@@ -69,6 +71,10 @@ public final class ClusterService implements BindableService {
                         ClusterGrpc.getCompareReplicasMethod(),
                         received(CompareReplicasRequest.parser()),
                         new UnaryMethod<>(resources, this::compare))
+                .method(
+                        ClusterGrpc.getRotateCaMethod(),
+                        received(RotateCaRequest.parser()),
+                        new UnaryMethod<>(resources, this::rotateCa))
                 .build();
     }
 
@@ -89,6 +95,14 @@ public final class ClusterService implements BindableService {
         resources.access().requireAdmin(responder.store().principal(), "compare the replicas");
         requireId(request.getId(), "a comparison");
         responder.answer(Reply.of(resources.membership().compareReplicas(request.getId())));
+    }
+
+    private void rotateCa(RotateCaRequest request, Responder responder) {
+        Executor readers = resources.readers().steps(responder.connectionBudget());
+        Reading.when(
+                ClusterChanges.rotateCa(resources, responder.store().principal(), request, readers),
+                responder,
+                response -> responder.answer(Reply.of(response)));
     }
 
     private static void requireId(long id, String work) {

@@ -1,6 +1,5 @@
 package dev.longboat.server.listen;
 
-import dev.longboat.access.CertifiedUser;
 import dev.longboat.access.GuardedStore;
 import dev.longboat.calls.CallResources;
 import dev.longboat.calls.Limits;
@@ -27,6 +26,7 @@ import dev.longboat.proto.v1.LongboatGrpc;
 import dev.longboat.proto.v1.NodeState;
 import dev.longboat.proto.v1.SitesGrpc;
 import dev.longboat.server.config.ServerConfig;
+import dev.longboat.server.tls.ClientCertificates;
 import dev.longboat.server.tls.Tls;
 import dev.longboat.transport.ConnectionGate;
 import dev.longboat.transport.ConnectionSlots;
@@ -54,6 +54,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /// The network side: one gRPC server with our own services, health, reflection and channelz, or one
 /// with those of etcd. Safe for concurrent use.
@@ -262,6 +263,8 @@ public final class GrpcServer implements Listener {
 
     /// Notes for each connection which user the certificate of the client names. Immutable.
     private static final class CertifiedUsers extends ServerTransportFilter {
+        private static final Attributes.Key<ClientCertificates.Use> USE = Attributes.Key.create("certificate");
+
         private final Tls tls;
 
         CertifiedUsers(Tls tls) {
@@ -270,12 +273,21 @@ public final class GrpcServer implements Listener {
 
         @Override
         public Attributes transportReady(Attributes transport) {
-            Optional<CertifiedUser> user = tls.user(transport.get(Grpc.TRANSPORT_ATTR_SSL_SESSION));
-            return user.isEmpty()
+            Optional<ClientCertificates.Use> use = tls.use(transport.get(Grpc.TRANSPORT_ATTR_SSL_SESSION));
+            use.ifPresent(ClientCertificates.Use::noteConnected);
+            return use.isEmpty()
                     ? transport
                     : transport.toBuilder()
-                            .set(GrpcSetup.CERTIFIED_USER, user.get())
+                            .set(GrpcSetup.CERTIFIED_USER, use.get().user())
+                            .set(USE, use.get())
                             .build();
+        }
+
+        @Override
+        public void transportTerminated(@Nullable Attributes transport) {
+            Optional.ofNullable(transport)
+                    .map(ready -> ready.get(USE))
+                    .ifPresent(ClientCertificates.Use::noteDisconnected);
         }
     }
 

@@ -3,12 +3,15 @@ package dev.longboat.server.node;
 import dev.longboat.access.Access;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.FileErrors;
+import dev.longboat.peers.Member;
+import dev.longboat.peers.internal.CaSource;
 import dev.longboat.server.config.ConfigException;
 import dev.longboat.server.config.ServerConfig;
 import dev.longboat.server.config.Setting;
 import dev.longboat.server.config.TlsFiles;
 import dev.longboat.server.listen.Backing;
 import dev.longboat.server.listen.Listening;
+import dev.longboat.server.tls.NodeTls;
 import dev.longboat.server.tls.OwnCertificates;
 import dev.longboat.server.tls.Tls;
 import java.io.IOException;
@@ -32,18 +35,21 @@ public final class Protection implements AutoCloseable {
     private final Optional<OwnCertificates> own;
     private final Optional<String> password;
     private final Optional<ScheduledExecutorService> looking;
+    private final Optional<NodeTls> nodeTls;
 
     private Protection(
             Access access,
             Optional<Tls> tls,
             Optional<OwnCertificates> own,
             Optional<String> password,
-            Optional<ScheduledExecutorService> looking) {
+            Optional<ScheduledExecutorService> looking,
+            Optional<NodeTls> nodeTls) {
         this.access = access;
         this.tls = tls;
         this.own = own;
         this.password = password;
         this.looking = looking;
+        this.nodeTls = nodeTls;
     }
 
     /// Makes sure that the operator's own files can be used, before anything is started.
@@ -83,7 +89,7 @@ public final class Protection implements AutoCloseable {
             if ((config.isEncrypted() || rootUser.isWanted()) && backing.holdsOnlyCopy()) {
                 backing.await(access.whenCurrent()); // Only then is it known whether there are users.
             }
-            Protection protection = open(config, listening, access, backing.holdsOnlyCopy(), rootUser, former);
+            Protection protection = open(config, listening, access, backing, rootUser, former);
             if (backing.member().isEmpty()) {
                 protection.noteSettings(config);
             }
@@ -104,32 +110,41 @@ public final class Protection implements AutoCloseable {
             ServerConfig config,
             Listening listening,
             Access access,
-            boolean holdsOnlyCopy,
+            Backing backing,
             RootUser rootUser,
             Optional<Protection> former)
             throws ConfigException {
-        boolean lacksUsers = holdsOnlyCopy && !access.isOn();
+        boolean lacksUsers = backing.holdsOnlyCopy() && !access.isOn();
         if (!config.isEncrypted()) {
             var _ = rootUser.protect(access, lacksUsers); // Without TLS, a password is always given.
-            return new Protection(access, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+            return new Protection(
+                    access, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
         }
+        Optional<CaSource> caSource = backing.member().flatMap(Member::caSource);
         Optional<OwnCertificates> own;
         Tls tls;
         if (former.isPresent()) {
             own = former.get().own;
             tls = former.get().tls.orElseThrow();
         } else {
-            own = config.secure() ? Optional.of(own(config, listening)) : Optional.empty();
+            own = config.secure() ? Optional.of(own(config, listening, caSource)) : Optional.empty();
             tls = given(own.map(OwnCertificates::files).or(config::tls).orElseThrow());
         }
         if (RootUser.isExposed(config, listening) && lacksUsers && !rootUser.isWanted()) {
             throw lackOfUsers(config, listening, access.isSuspended() ? "no enforced users" : "no users");
         }
+        Optional<NodeTls> nodeTls = caSource.map(_ -> new NodeTls(config.data(), tls, own, access.review()));
+        if (nodeTls.isPresent()) {
+            if (former.isEmpty()) {
+                nodeTls.get().load();
+            }
+            caSource.orElseThrow().attach(nodeTls.get());
+        }
         Optional<String> password = rootUser.protect(access, lacksUsers);
         if (RootUser.isExposed(config, listening)) {
             access.requireUsers();
         }
-        return new Protection(access, Optional.of(tls), own, password, Optional.of(follow(tls, own)));
+        return new Protection(access, Optional.of(tls), own, password, Optional.of(follow(tls, own, nodeTls)), nodeTls);
     }
 
     /// Returns the refusal to serve other machines without users.
@@ -166,20 +181,25 @@ public final class Protection implements AutoCloseable {
                 .collect(Collectors.joining(" "));
     }
 
-    private static OwnCertificates own(ServerConfig config, Listening listening) throws ConfigException {
+    private static OwnCertificates own(ServerConfig config, Listening listening, Optional<CaSource> caSource)
+            throws ConfigException {
         try {
-            return OwnCertificates.open(config.data(), OwnCertificates.hosts(config, listening.sockets()));
+            return OwnCertificates.open(
+                    config.data(), OwnCertificates.hosts(config, listening.sockets()), caSource.map(CaSource::issuer));
         } catch (IOException | IllegalArgumentException e) {
             throw fault("secure: " + FileErrors.describe(e));
         }
     }
 
-    private static ScheduledExecutorService follow(Tls tls, Optional<OwnCertificates> own) {
+    private static ScheduledExecutorService follow(Tls tls, Optional<OwnCertificates> own, Optional<NodeTls> nodeTls) {
         ScheduledExecutorService looking = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().daemon().name("lb-certs").factory());
         var _ = looking.scheduleWithFixedDelay(tls::look, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
         own.ifPresent(certificates -> {
             var _ = looking.scheduleWithFixedDelay(() -> renew(certificates), RENEW_HOURS, RENEW_HOURS, TimeUnit.HOURS);
+        });
+        nodeTls.ifPresent(it -> {
+            var _ = looking.scheduleWithFixedDelay(it::save, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
         });
         return looking;
     }
@@ -228,6 +248,7 @@ public final class Protection implements AutoCloseable {
 
     @Override
     public void close() {
+        nodeTls.ifPresent(NodeTls::save);
         looking.ifPresent(ScheduledExecutorService::shutdownNow);
         access.close();
     }

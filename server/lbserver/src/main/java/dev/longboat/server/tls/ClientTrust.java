@@ -18,11 +18,13 @@ import javax.net.ssl.X509ExtendedTrustManager;
 /// Checks the certificates of clients against the authorities that count now, and tells the log why
 /// one is refused. Safe for concurrent use.
 final class ClientTrust extends X509ExtendedTrustManager {
+    private final ClientCertificates clients;
     private final SparseLog log;
     private volatile X509ExtendedTrustManager current;
 
     /// @param authorities who certifies clients; may be empty, and then nobody is certified
-    ClientTrust(List<X509Certificate> authorities, SparseLog log) {
+    ClientTrust(List<X509Certificate> authorities, ClientCertificates clients, SparseLog log) {
+        this.clients = clients;
         this.log = log;
         this.current = trusting(authorities);
     }
@@ -60,6 +62,9 @@ final class ClientTrust extends X509ExtendedTrustManager {
     private void check(X509Certificate[] chain, Check check) throws CertificateException {
         try {
             check.run();
+            if (clients.isDropped(List.of(chain))) { // The operator's file may still have that CA.
+                throw new CertificateException("its CA has been replaced");
+            }
         } catch (CertificateException e) {
             String why = Certificates.fault(chain[0], "", Instant.now())
                     .orElseGet(() -> "no CA that this server trusts has signed it, or not for a client: "

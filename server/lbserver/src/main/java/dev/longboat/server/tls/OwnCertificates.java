@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// The authority and the certificate that a server makes for itself, in the directory `tls` beside
-/// the files of its store. Confined to one thread at a time.
+/// the files of its store. Safe for concurrent use.
 public final class OwnCertificates {
     private static final System.Logger LOGGER = System.getLogger("dev.longboat.server.OwnCertificates");
 
@@ -38,7 +38,7 @@ public final class OwnCertificates {
 
     private final Path directory;
     private final List<String> hosts;
-    private final Authority authority;
+    private volatile Authority authority;
 
     private OwnCertificates(Path directory, List<String> hosts, Authority authority) {
         this.directory = directory;
@@ -52,8 +52,13 @@ public final class OwnCertificates {
     /// @param hosts the names and addresses by which clients may call the server
     /// @throws IOException when a file cannot be read or written
     public static OwnCertificates open(Path data, List<String> hosts) throws IOException {
+        return open(data, hosts, Optional.empty());
+    }
+
+    /// Like [#open(Path, List)], with the CA that a cluster prescribes, if there is one.
+    public static OwnCertificates open(Path data, List<String> hosts, Optional<Authority> issuer) throws IOException {
         Path directory = data.resolve(DataDirectory.TLS);
-        Optional<Authority> found = Authority.find(directory);
+        Optional<Authority> found = issuer.isPresent() ? issuer : Authority.find(directory);
         Authority authority = found.orElseGet(() -> Authority.create("Longboat authority", Instant.now()));
         Optional<String> fault = Certificates.fault(authority.own().certificate(), "", Instant.now());
         if (fault.isPresent()) {
@@ -72,12 +77,20 @@ public final class OwnCertificates {
     /// soon, has not begun, lacks a host or is of another authority.
     ///
     /// @throws IOException when the files cannot be written
-    public void renew() throws IOException {
+    public synchronized void renew() throws IOException {
         Instant now = Instant.now();
         if (!isGood(now)) {
             KeyedCertificate made = authority.server(hosts, now);
             made.write(files().certificate(), files().key());
             LOGGER.log(System.Logger.Level.INFO, "made a new certificate for {0}", String.join(", ", hosts));
+        }
+    }
+
+    /// Gives the server a certificate of this CA, unless it is the present one.
+    synchronized void issueFrom(Authority issuer) throws IOException {
+        if (!issuer.fingerprint().equals(fingerprint())) {
+            issuer.server(hosts, Instant.now()).write(files().certificate(), files().key());
+            authority = issuer;
         }
     }
 

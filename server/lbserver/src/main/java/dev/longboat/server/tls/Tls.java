@@ -28,8 +28,7 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
-/// The TLS of all ports: 1.3 and 1.2, with the newest certificate. Safe for concurrent use, except
-/// that one thread alone calls [#look].
+/// The TLS of all ports: 1.3 and 1.2, with the newest certificate. Safe for concurrent use.
 public final class Tls {
     private static final System.Logger LOGGER = System.getLogger("dev.longboat.server.Tls");
     private static final String[] VERSIONS = {"TLSv1.3", "TLSv1.2"};
@@ -40,6 +39,7 @@ public final class Tls {
     private final TlsFiles files;
     private final ServerKey key;
     private final ClientTrust trust;
+    private final ClientCertificates clients;
 
     /// What the files contained when they were last looked at.
     private List<String> seen;
@@ -47,12 +47,17 @@ public final class Tls {
     /// What the files contained when the certificate was last read from them.
     private List<String> taken;
 
+    /// What they contained when that last succeeded.
+    private List<String> inUse;
+
     private Tls(TlsFiles files, List<String> contents) throws CertificateFileException {
         this.files = files;
         this.seen = contents;
         this.taken = contents;
+        this.inUse = contents;
         this.key = new ServerKey(own(files));
-        this.trust = new ClientTrust(authorities(files), new SparseLog());
+        this.clients = new ClientCertificates(files.commonNameCounts());
+        this.trust = new ClientTrust(authorities(files), clients, new SparseLog());
     }
 
     /// Reads all files.
@@ -99,7 +104,7 @@ public final class Tls {
     /// Looks whether the files have changed, and takes what is new for connections that begin from
     /// now on. It waits until two looks have seen the same, because files are replaced one after
     /// the other. What cannot be used is not taken.
-    public void look() {
+    public synchronized void look() {
         List<String> now = contents(files);
         boolean isSettled = now.equals(seen);
         seen = now;
@@ -108,20 +113,39 @@ public final class Tls {
         }
         taken = now;
         try {
-            KeyedCertificate next = own(files);
-            List<X509Certificate> authorities = authorities(files);
-            key.replace(next);
-            trust.replace(authorities);
-            LOGGER.log(
-                    System.Logger.Level.INFO,
-                    "new connections get the new certificate {0}",
-                    Certificates.fingerprint(certificate()));
+            take();
         } catch (CertificateFileException | RuntimeException e) {
             LOGGER.log(
                     System.Logger.Level.WARNING,
                     "the files for TLS have changed and cannot be used, so the server keeps what it had: {0}",
                     FileErrors.describe(e));
         }
+    }
+
+    /// Takes at once what this process has written into the files.
+    synchronized void reload() throws CertificateFileException {
+        List<String> now = contents(files);
+        if (!now.equals(inUse)) {
+            seen = now;
+            take();
+            taken = now;
+        }
+    }
+
+    private void take() throws CertificateFileException {
+        KeyedCertificate next = own(files);
+        List<X509Certificate> authorities = authorities(files);
+        key.replace(next);
+        trust.replace(authorities);
+        inUse = seen;
+        LOGGER.log(
+                System.Logger.Level.INFO,
+                "new connections get the new certificate {0}",
+                Certificates.fingerprint(certificate()));
+    }
+
+    ClientCertificates clients() {
+        return clients;
     }
 
     /// Returns the certificate that connections get which begin now.
@@ -194,18 +218,19 @@ public final class Tls {
     /// Returns the user that the certificate of a client names; empty if it shows none, or that of
     /// a node.
     public Optional<CertifiedUser> user(@Nullable SSLSession session) {
+        return use(session).map(ClientCertificates.Use::user);
+    }
+
+    /// Like [#user], for a port that also tells when its connections begin and end.
+    public Optional<ClientCertificates.Use> use(@Nullable SSLSession session) {
+        if (session == null || !asksClients()) {
+            return Optional.empty();
+        }
         try {
-            if (session == null
-                    || !asksClients()
-                    || !(session.getPeerCertificates()[0] instanceof X509Certificate shown)) {
-                return Optional.empty();
-            }
-            Optional<String> user = Certificates.user(shown);
-            return user.or(() -> files.commonNameCounts() ? Certificates.commonName(shown) : Optional.empty())
-                    .map(name -> new CertifiedUser(
-                            name,
-                            Certificates.made(shown).toEpochMilli(),
-                            shown.getNotAfter().toInstant().toEpochMilli()));
+            List<X509Certificate> chain = Stream.of(session.getPeerCertificates())
+                    .map(X509Certificate.class::cast)
+                    .toList();
+            return clients.note(chain, System.currentTimeMillis());
         } catch (SSLPeerUnverifiedException _) {
             return Optional.empty();
         }
