@@ -6,7 +6,9 @@ import dev.longboat.proto.v1.ClusterStatusRequest;
 import dev.longboat.proto.v1.CompareReplicasRequest;
 import dev.longboat.proto.v1.DescribeNodeRequest;
 import dev.longboat.proto.v1.NodeHash;
+import dev.longboat.proto.v1.RotateCaRequest;
 import dev.longboat.proto.v1.VacuumRequest;
+import java.time.Instant;
 import java.util.List;
 import java.util.OptionalLong;
 
@@ -158,6 +160,34 @@ public final class ClusterCalls {
                 wire.hasHash() ? OptionalLong.of(Integer.toUnsignedLong(wire.getHash())) : OptionalLong.empty(),
                 wire.getBytesRead(),
                 wire.getDetail());
+    }
+
+    /// Returns how far the replacement of the cluster's CA has come. It needs the right `ADMIN` on
+    /// all keys.
+    public CaRotation caRotation() {
+        return rotation(RotateCaRequest.newBuilder());
+    }
+
+    /// Like [#caRotation()], and also lists the credentials that have changed since this time.
+    public CaRotation caRotation(Instant since) {
+        return rotation(RotateCaRequest.newBuilder().setSinceMillis(since.toEpochMilli()));
+    }
+
+    /// Brings all nodes to the next stage in the replacement of the CA. If the result is not done,
+    /// remove the obstacles that it names, and repeat the call.
+    ///
+    /// @param stage `NONE` cancels, which is possible before `ISSUED`
+    /// @param force whether to drop a CA although clients still have certificates of it
+    public CaRotation rotateCa(CaRotation.CaStage stage, boolean force) {
+        return rotation(RotateCaRequest.newBuilder()
+                .setStage(RotationWire.encode(stage))
+                .setForce(force));
+    }
+
+    /// A step may be sent twice, like a read.
+    private CaRotation rotation(RotateCaRequest.Builder request) {
+        return calls.run(
+                new UnaryCall<>(ClusterGrpc.getRotateCaMethod(), Effect.READ, request.build(), RotationWire::decode));
     }
 
     private ClusterChanged change(ClusterChange.Builder change) {

@@ -188,7 +188,7 @@ final class RollingUpgradeTest {
                 .toList();
     }
 
-    private static Build release(Earlier earlier) throws IOException {
+    static Build release(Earlier earlier) throws IOException {
         String named = System.getenv(earlier.name());
         try (Stream<Path> files = Files.list(Path.of(named == null ? build(earlier) : named, "target", "lib"))) {
             return new Build(files.filter(file -> file.toString().endsWith(".jar"))

@@ -17,6 +17,14 @@ final class SecureStartRecipeTest {
             throws IOException {
         try (RecipeShell shell = new RecipeShell(directory)) {
             shell.follow("One configuration for all nodes");
+            for (int node = 2; node <= 3; node++) {
+                shell.run("kill $n%1$d; wait $n%1$d; rm -r data/n%1$d".formatted(node));
+                shell.run("bin/lbserver --config node.yaml --node n%1$d --port 5005%1$d &".formatted(node));
+                shell.run(
+                        "bin/lbclient cluster status   # repeat until it is healthy",
+                        "Healthy. One more node may fail.");
+            }
+            shell.run("bin/lbclient get greeting", "hello");
 
             for (String node : new String[] {"n1", "n2", "n3"}) {
                 assertThat(directory.resolve("data/" + node + "/tls/authority.crt"))

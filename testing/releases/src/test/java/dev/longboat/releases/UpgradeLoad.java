@@ -10,23 +10,32 @@ import dev.longboat.client.Operation;
 import dev.longboat.client.RangeCursor;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
 /// Writes new keys to a cluster, one after the other, and remembers those that were acknowledged.
 /// Some have a time to live, which releases store differently. Safe for concurrent use. Lifetime:
 /// has a thread until it is closed, and borrows the client.
 final class UpgradeLoad implements AutoCloseable {
-    private static final String PREFIX = "load/";
+
     private static final long PAUSE_MILLIS = 20;
 
+    private final String prefix;
+    private final List<LongboatException> failures = new CopyOnWriteArrayList<>();
     private final Map<String, String> acknowledged = new ConcurrentHashMap<>();
     private final CompletableFuture<Void> writing;
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
     UpgradeLoad(LongboatClient client) {
+        this(client, "load/");
+    }
+
+    UpgradeLoad(LongboatClient client, String prefix) {
+        this.prefix = prefix;
         this.writing = CompletableFuture.runAsync(
                 () -> write(client), work -> Thread.ofPlatform().daemon().start(work));
     }
@@ -36,15 +45,24 @@ final class UpgradeLoad implements AutoCloseable {
             String value = (i + " ").repeat(i % 20 == 0 ? 500 : 1);
             Lifetime lifetime = i % 10 == 0 ? Lifetime.of(Duration.ofHours(1)) : Lifetime.UNLIMITED;
             try {
-                client.put(Operation.put(PREFIX + i, value).living(lifetime));
-                acknowledged.put(PREFIX + i, value);
-            } catch (LongboatException _) {
+                client.put(Operation.put(prefix + i, value).living(lifetime));
+                acknowledged.put(prefix + i, value);
+            } catch (LongboatException e) {
                 // The write may or may not have happened, so nothing is expected of its key.
+                failures.add(e);
             }
             closed.copy()
                     .completeOnTimeout(null, PAUSE_MILLIS, TimeUnit.MILLISECONDS)
                     .join();
         }
+    }
+
+    int count() {
+        return acknowledged.size();
+    }
+
+    List<LongboatException> failures() {
+        return List.copyOf(failures);
     }
 
     /// Waits until further writes have been acknowledged.
@@ -56,7 +74,7 @@ final class UpgradeLoad implements AutoCloseable {
     /// Fails unless a client reads every write that has been acknowledged so far.
     void checkAt(LongboatClient client) {
         Map<String, String> missing = new HashMap<>(acknowledged);
-        try (RangeCursor cursor = client.prefix(PREFIX)) {
+        try (RangeCursor cursor = client.prefix(prefix)) {
             cursor.forEachRemaining(
                     pair -> missing.remove(pair.key().text(), pair.value().text()));
         }

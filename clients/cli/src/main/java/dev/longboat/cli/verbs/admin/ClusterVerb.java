@@ -11,6 +11,7 @@ import dev.longboat.client.ClusterCalls;
 import dev.longboat.client.ClusterChanged;
 import java.io.IOException;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -21,7 +22,9 @@ import picocli.CommandLine.Parameters;
             "Show how the nodes of a cluster are, add or remove one, or hand the lead over.",
             "status ends with exit code 0 if the cluster is healthy, 12 if it works though a node does not, and 13",
             "if it has no leader. A change that would lose the majority is refused.",
-            "compare checks that all nodes have the same data: exit code 12 if one differs or was not compared."
+            "compare checks that all nodes have the same data: exit code 12 if one differs or was not compared.",
+            "rotate-ca replaces the cluster's CA by the steps begin, trust, issue and drop; cancel works before issue.",
+            "Without a step it says what to do next. Exit code 12 if it waits for a node or a client certificate."
         },
         footer = {
             "",
@@ -33,7 +36,9 @@ import picocli.CommandLine.Parameters;
             "  lbclient cluster promote n5",
             "  lbclient cluster transfer n2",
             "  lbclient cluster compare",
-            "  lbclient cluster remove n1"
+            "  lbclient cluster remove n1",
+            "  lbclient cluster rotate-ca begin",
+            "  lbclient cluster rotate-ca trust --ca-out ca.crt"
         })
 public final class ClusterVerb implements Verb {
     /// The actions as they are written on the command line.
@@ -43,25 +48,35 @@ public final class ClusterVerb implements Verb {
         promote,
         remove,
         transfer,
-        compare
+        compare,
+        rotate_ca;
+
+        @Override
+        public String toString() {
+            return name().replace('_', '-');
+        }
     }
 
     @Parameters(
             index = "0",
             arity = "0..1",
             paramLabel = "ACTION",
-            description = "status, add, promote, remove, transfer or compare; default status.")
+            description = "status, add, promote, remove, transfer, compare or rotate-ca; default status.")
     private Action action = Action.status;
 
     @Parameters(
             index = "1",
             arity = "0..1",
             paramLabel = "NODE",
-            description = "The name or the id of a node. Without it, transfer lets the leader choose.")
+            description =
+                    "The name or the id of a node. Without it, transfer lets the leader choose. rotate-ca: the step.")
     private String node = "";
 
     @Option(names = "--learner", description = "add: the node gets no vote until it is promoted.")
     private boolean learner;
+
+    @Mixin
+    private RotationSteps rotation = new RotationSteps();
 
     @Override
     public boolean isRawForPipes() {
@@ -73,6 +88,9 @@ public final class ClusterVerb implements Verb {
         if (learner && action != Action.add) {
             throw new UsageException("--learner belongs to add");
         }
+        if (rotation.hasOptions() && action != Action.rotate_ca) {
+            throw new UsageException("--ca-out, --since and --force belong to rotate-ca");
+        }
         ClusterCalls cluster = call.client().cluster();
         return switch (action) {
             case status -> status(call, cluster);
@@ -81,6 +99,7 @@ public final class ClusterVerb implements Verb {
             case remove -> changed(call, cluster.remove(named()));
             case transfer -> changed(call, cluster.transfer(node));
             case compare -> compare(call);
+            case rotate_ca -> rotation.run(call, node);
         };
     }
 
