@@ -1,17 +1,26 @@
 package dev.longboat.journal;
 
 import dev.longboat.disk.AlignedBuffers;
+import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /// Gathers frames so that they are written together. Confined to the writer's thread.
 ///
-/// Lifetime: borrows its memory.
+/// Its memory grows with the batches, because most stores never write a large one.
+///
+/// Lifetime: borrows its arena.
 final class BatchBuffer {
     private static final int NONE = -1;
+    private static final int FIRST_BYTES = 128 << 10;
 
-    private final ByteBuffer memory;
+    /// The arena keeps an outgrown buffer, so the steps are few and large.
+    private static final int GROWTH = 12;
+
+    private final Arena arena;
+    private final int capacity;
+    private ByteBuffer memory;
 
     private ByteBuffer begun = ByteBuffer.allocate(0);
     private int begunAt = NONE;
@@ -21,9 +30,11 @@ final class BatchBuffer {
     private int contents;
     private long payloadBytes;
 
-    /// @param memory whole blocks, aligned for durable writes
-    BatchBuffer(ByteBuffer memory) {
-        this.memory = memory;
+    /// @param capacity the size of the largest batch, in whole blocks
+    BatchBuffer(Arena arena, int capacity) {
+        this.arena = arena;
+        this.capacity = capacity;
+        this.memory = AlignedBuffers.allocate(arena, Math.min(capacity, FIRST_BYTES));
     }
 
     boolean isEmpty() {
@@ -54,16 +65,28 @@ final class BatchBuffer {
     }
 
     int capacity() {
-        return memory.capacity();
+        return capacity;
     }
 
     /// Begins a frame.
     ///
     /// @return the buffer into which its payload is put
     ByteBuffer begin(int payloadBytesMax) {
+        growTo(bytesWith(payloadBytesMax));
         begunAt = FrameLayout.align(filled);
         begun = memory.slice(begunAt + FrameLayout.HEAD_BYTES, payloadBytesMax).order(ByteOrder.LITTLE_ENDIAN);
         return begun;
+    }
+
+    private void growTo(long bytes) {
+        long size = memory.capacity();
+        while (size < bytes) {
+            size *= GROWTH;
+        }
+        if (size > memory.capacity()) {
+            memory = AlignedBuffers.allocate(arena, (int) Math.min(size, capacity))
+                    .put(0, memory, 0, filled);
+        }
     }
 
     /// The offset in the batch at which the payload of the frame in progress begins.

@@ -145,7 +145,7 @@ public final class Journal implements Closeable {
         this.markNeeded = active.writeOffset() > SegmentHeader.BYTES;
         this.readers = new SegmentReaders(disk, store, options.readHandlesMax());
         int bytes = (int) JournalOptions.batchBytes(options.frameBytesMax());
-        this.batch = new BatchBuffer(AlignedBuffers.allocate(batchArena, bytes));
+        this.batch = new BatchBuffer(batchArena, bytes);
         int zerosBytes = Math.clamp(options.zeroAheadBytes(), Disk.BLOCK_BYTES, ZEROS_BYTES_MAX);
         this.zeroes = new ZeroAhead(options.zeroAheadBytes(), AlignedBuffers.allocate(batchArena, zerosBytes));
     }

@@ -47,7 +47,7 @@ final class NextSegment {
         ActiveSegment segment = begin((int) Math.max(segmentBytes, roomy));
         try (Arena copyArena = Arena.ofConfined()) {
             int batchBytes = (int) JournalOptions.batchBytes(tail.bytes());
-            BatchBuffer batch = new BatchBuffer(AlignedBuffers.allocate(copyArena, batchBytes));
+            BatchBuffer batch = new BatchBuffer(copyArena, batchBytes);
             new TailCopy(disk, store, order).copy(tail, segment, batch);
         } catch (IOException e) {
             throw afterwards(segment, e);
