@@ -406,7 +406,8 @@ final class StoreOpening implements FrameVisitor {
                 reclaimer,
                 ports.randomness().nextLong());
         Background background = ports.threads()
-                ? new BackgroundDriver(flush, compactor, ports.clock(), health, options.compactionBytesPerSecond())
+                ? new BackgroundDriver(
+                        flush, compactor, valueCache, ports.clock(), health, options.compactionBytesPerSecond())
                 : new InlineBackground(flush, compactor, health);
         var _ = health.failure().thenRun(() -> health.asException().ifPresent(reclaimer::end));
         limit.attach(background);

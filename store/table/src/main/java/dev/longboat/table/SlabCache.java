@@ -8,6 +8,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.SegmentAllocator;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -40,6 +41,12 @@ public final class SlabCache implements Closeable {
     private static final int SLOT_BYTES_MIN = 256;
     private static final int CLASS_COUNT = 25;
     private static final int STRIPE_BITS = 6;
+
+    /// A cache is idle if fewer than one in this many pages are used.
+    private static final int IDLE_SHARE = 8;
+
+    /// So few pages are not worth reading their entries again.
+    private static final int KEPT_PAGES = 32;
 
     private final Object slabs = new Object();
     private final AtomicBoolean isOffering = new AtomicBoolean();
@@ -321,21 +328,41 @@ public final class SlabCache implements Closeable {
         }
     }
 
+    /// Gives all memory back to the system if hardly any of it was used since the last call. The
+    /// pages share one mapping, so the few entries in use go too, and are put again after a miss.
+    public void releaseIfIdle() {
+        synchronized (slabs) {
+            int used = 0;
+            for (int index = 0; index < pageCount; index++) {
+                used += pages[index].takeUse() ? 1 : 0;
+            }
+            if (pageCount > KEPT_PAGES && used * IDLE_SHARE < pageCount) {
+                release();
+            }
+        }
+    }
+
     @Override
     public void close() {
         synchronized (slabs) {
-            if (closed) {
-                return;
-            }
             closed = true;
-            for (SlabStripe stripe : stripes) {
-                synchronized (stripe) {
-                    stripe.clear();
-                }
-            }
-            pageCount = 0;
-            cacheArena.ifPresent(Arena::close);
+            release();
         }
+    }
+
+    @GuardedBy("slabs")
+    private void release() {
+        for (SlabStripe stripe : stripes) {
+            synchronized (stripe) {
+                stripe.clear();
+            }
+        }
+        Arrays.fill(pages, 0, pageCount, null);
+        Arrays.setAll(classes, _ -> new SlabClass());
+        pageCount = 0;
+        cacheArena.ifPresent(Arena::close);
+        cacheArena = Optional.empty();
+        hugePages = Optional.empty();
     }
 
     private SlabStripe stripe(long hash) {

@@ -11,7 +11,7 @@ import java.lang.foreign.MemorySegment;
 ///
 /// When a page gets another size class, a new [SlabPage] over the same memory replaces this one.
 /// Guarded by the stripe of a slot's key while the slot is filled, and by the cache's slabs lock
-/// for every change; `chances` and `touched` are hints, which are written under either lock and are
+/// for every change; `chances` and the marks of use are hints, which are written under either lock and are
 /// harmless when stale.
 final class SlabPage {
     static final int BYTES = 1 << 20;
@@ -33,6 +33,9 @@ final class SlabPage {
 
     /// The cache's turn when a slot of this page was last asked for.
     private int touched;
+
+    /// Whether a slot was filled or asked for since [#takeUse].
+    private boolean isUsed;
 
     /// @param memory [#BYTES] long, borrowed
     SlabPage(MemorySegment memory, int sizeClass, int slotBytes, int turn) {
@@ -58,6 +61,7 @@ final class SlabPage {
         slots[at + OFFSET] = offset;
         slots[at + LENGTH_AND_NEXT] = (long) length << Integer.SIZE | Integer.toUnsignedLong(SlabStripe.NONE);
         slots[at + CHANCES] = chances;
+        isUsed = true;
     }
 
     void free(int slot) {
@@ -103,13 +107,21 @@ final class SlabPage {
         if (slots[at] < CHANCES_MAX) {
             slots[at]++;
         }
-        if (touched != turn) {
+        if (touched != turn || !isUsed) {
             touched = turn;
+            isUsed = true;
         }
     }
 
     int touched() {
         return touched;
+    }
+
+    /// Returns whether the page was used since the last call.
+    boolean takeUse() {
+        boolean wasUsed = isUsed;
+        isUsed = false;
+        return wasUsed;
     }
 
     /// Takes one chance from the slot.

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,36 @@ final class SlabCacheTest {
             }
         }
         assertThat(SlabCache.slotBytes(24)).isEqualTo(SlabCache.ENTRY_BYTES_MAX);
+    }
+
+    @Test
+    void idleCache_givesItsMemoryBack_andFillsAgain() {
+        try (SlabCache cache = new SlabCache(64 * MIB)) {
+            for (int round = 0; round < 2; round++) {
+                byte[] value = new byte[(int) MIB];
+                value[0] = (byte) round;
+                IntStream.range(0, 40).forEach(i -> cache.put(1, i, ByteBuffer.wrap(value)));
+                cache.releaseIfIdle();
+                IntStream.range(0, 5).forEach(i -> assertThat(cache.get(1, i)).contains(value));
+                cache.releaseIfIdle();
+                IntStream.range(0, 4).forEach(i -> assertThat(cache.get(1, i)).contains(value));
+                cache.releaseIfIdle();
+
+                assertThat(cache.get(1, 0)).isEmpty();
+                assertThat(cache.statistics().bytes()).isZero();
+            }
+        }
+    }
+
+    @Test
+    void smallCache_isKeptWhileIdle() {
+        try (SlabCache cache = new SlabCache(64 * MIB)) {
+            cache.put(1, 1, ByteBuffer.wrap(Rows.key("one")));
+            cache.releaseIfIdle();
+            cache.releaseIfIdle();
+
+            assertThat(cache.get(1, 1)).contains(Rows.key("one"));
+        }
     }
 
     @Test

@@ -6,10 +6,12 @@ import dev.longboat.disk.DiskFullException;
 import dev.longboat.engine.internal.base.StoreHealth;
 import dev.longboat.engine.internal.base.WorkerDriver;
 import dev.longboat.engine.internal.commit.Background;
+import dev.longboat.table.SlabCache;
 import java.util.function.BooleanSupplier;
 
 /// Flushes on the store-flush thread and compacts on the store-compaction thread, so that no merge
-/// holds up writers who wait for room in memory.
+/// holds up writers who wait for room in memory. The store-cache thread gives the memory of an
+/// idle value cache back.
 ///
 /// Safe for concurrent use.
 public final class BackgroundDriver implements Background {
@@ -19,24 +21,35 @@ public final class BackgroundDriver implements Background {
     /// flushed.
     private static final long COMPACT_EVERY_MILLIS = 1000;
 
+    /// For how long the value cache must have been idle.
+    private static final long IDLE_MILLIS = 120_000;
+
     private final StoreHealth health;
     private final WorkerDriver flush;
     private final WorkerDriver compaction;
+    private final WorkerDriver cache;
 
     @GuardedBy("this")
     private boolean closing;
 
     /// @param bytesPerSecond how many bytes of rows and values a compaction may read in a second
-    public BackgroundDriver(Flush flush, Compactor compactor, Clock clock, StoreHealth health, long bytesPerSecond) {
+    public BackgroundDriver(
+            Flush flush, Compactor compactor, SlabCache values, Clock clock, StoreHealth health, long bytesPerSecond) {
         this.health = health;
         this.compaction = new WorkerDriver(
                 "store-compaction", compactor, clock, health, this::signal, COMPACT_EVERY_MILLIS, bytesPerSecond);
         this.flush = new WorkerDriver("store-flush", flush, clock, health, this::flushed, 0, Long.MAX_VALUE);
+        WorkerDriver.Work releasing = _ -> {
+            values.releaseIfIdle();
+            return false;
+        };
+        this.cache = new WorkerDriver("store-cache", releasing, clock, health, () -> {}, IDLE_MILLIS, Long.MAX_VALUE);
     }
 
     public void start() {
         flush.start();
         compaction.start();
+        cache.start();
     }
 
     @Override
@@ -87,5 +100,6 @@ public final class BackgroundDriver implements Background {
             notifyAll();
         }
         flush.close();
+        cache.close();
     }
 }
