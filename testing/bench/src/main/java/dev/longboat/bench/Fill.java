@@ -15,8 +15,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// Stores many pairs in a running server, to try how it works with them, and may read some. The
-/// same load trains the preloaded code of a server. Confined to the main thread.
+/// Stores many pairs in a running server, to try how it works with them, and may read some.
+/// Confined to the main thread.
 @Command(
         name = "fill",
         mixinStandardHelpOptions = true,

@@ -24,6 +24,7 @@ import picocli.CommandLine.Spec;
             GrowthExperiment.class,
             SyncExperiment.class,
             MemoryExperiment.class,
+            BurstExperiment.class,
             RejoinExperiment.class,
             FailoverExperiment.class,
             FrontsExperiment.class,

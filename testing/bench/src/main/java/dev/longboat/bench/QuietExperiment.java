@@ -112,7 +112,7 @@ final class QuietExperiment implements Callable<Integer> {
             return CANNOT_RUN;
         }
         System.out.println(Peer.ETCD.settings());
-        Results results = new Results(out);
+        Results results = new Results(Files.createDirectories(out));
         if (!resume) {
             results.forget(NAME);
         }

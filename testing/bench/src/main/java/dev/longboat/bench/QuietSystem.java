@@ -2,6 +2,7 @@ package dev.longboat.bench;
 
 import dev.longboat.client.Key;
 import dev.longboat.rig.Cluster;
+import dev.longboat.rig.EtcdApi;
 import dev.longboat.rig.EtcdCluster;
 import dev.longboat.rig.Node;
 import dev.longboat.rig.Peer;
@@ -21,10 +22,11 @@ import java.util.List;
 record QuietSystem(String name, Target target, int port) {
     /// Starts a server of ours. It has a console, like that of a user.
     static QuietSystem server(String name, Path lbserver, Path directory) throws IOException {
-        int port = Ports.free();
-        ServerSettings settings =
-                ServerSettings.below(directory).launcher(lbserver).arguments("--etcd-port=" + port, "--http-port=0");
-        return new QuietSystem(name, ServerProcess.start(settings, Key.of("absent")), port);
+        return awaited(name, EtcdApi.launchLongboat(lbserver, directory, "0"));
+    }
+
+    private static QuietSystem awaited(String name, ServerProcess server) throws IOException {
+        return new QuietSystem(name, server.awaited(Key.of("absent"), ServerProcess.START_MAX), server.port());
     }
 
     static QuietSystem cluster(String name, Path lbserver, Path directory) throws IOException {
@@ -38,10 +40,7 @@ record QuietSystem(String name, Target target, int port) {
     }
 
     static QuietSystem etcdServer(Path directory) throws IOException {
-        ServerProcess etcd = Peer.ETCD
-                .launch(directory.resolve("data"), directory.resolve("log"))
-                .awaited(Key.of("absent"), ServerProcess.START_MAX);
-        return new QuietSystem(AgedReport.ETCD, etcd, etcd.port());
+        return awaited(AgedReport.ETCD, Peer.ETCD.launch(directory.resolve("data"), directory.resolve("log")));
     }
 
     static QuietSystem etcdCluster(Path directory) throws IOException {

@@ -22,9 +22,15 @@ public final class EtcdApi {
 
     /// Like [#launchLongboat(Path)], with the `lbserver` of any build.
     public static ServerProcess launchLongboat(Path program, Path directory) throws IOException {
+        return launchLongboat(program, directory, "off");
+    }
+
+    /// Like [#launchLongboat(Path, Path)], with a value for `--http-port`.
+    public static ServerProcess launchLongboat(Path program, Path directory, String httpPort) throws IOException {
         int port = Ports.free();
-        ServerSettings settings =
-                ServerSettings.below(directory).launcher(program).arguments("--etcd-port=" + port, "--http-port=off");
+        ServerSettings settings = ServerSettings.below(directory)
+                .launcher(program)
+                .arguments("--etcd-port=" + port, "--http-port=" + httpPort);
         return launch(settings.command(0), settings, port, 0);
     }
 
