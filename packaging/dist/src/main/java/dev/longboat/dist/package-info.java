@@ -4,7 +4,8 @@
 ///
 /// **Nouns.** [Documents] is the program. [Manual] copies the pages and corrects their links.
 /// [ManPage] describes a command line in roff. [Notices] lists the licenses of the jars, from what
-/// each contains, what its [Pom] declares, and `supplements.txt`.
+/// each contains, what its [Pom] declares, and `supplements.txt`. [Training] is a second program,
+/// with which `scripts/preload` keeps a server busy.
 ///
 /// **Files.** Reads the checkout and the local Maven repository, and writes into one directory.
 ///

@@ -21,7 +21,8 @@
 /// - `lb-sender-N`, 64 at most, each send one long response of the etcd API at its client's pace.
 /// - `lb-web-N` (virtual) handle one HTTP request each, and check passwords. They leave reads to
 ///   four `lb-web-read`, what may take seconds to two `lb-web-long`, and reverts and undos to
-///   `lb-web-revert`. `lb-web-rehearsal` holds the `WarmUp`.
+///   `lb-web-revert`.
+/// - `lb-heap` gives unused heap back to the system.
 /// - `lb-timer` looks for stalled callers, and checks whether a node is ready. It never waits.
 /// - `lb-certs` follows the certificates, and renews the server's own.
 /// - Of `lb-backup-N`, one takes backups, one reports stalls and gives a backup up if the store

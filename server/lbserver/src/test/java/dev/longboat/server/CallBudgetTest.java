@@ -21,6 +21,11 @@ final class CallBudgetTest {
         return config.callBudgetBytes() / MIB;
     }
 
+    @Test
+    void tinyHeap_leavesHalfForEverythingElse() throws ConfigException {
+        assertThat(List.of(budgetMib(64), budgetMib(96), budgetMib(128))).containsExactly(16L, 32L, 48L);
+    }
+
     /// A connection gets a fifth, which is enough for the longest request.
     @Test
     void smallHeap_hasRoomForTwiceTheBudget() throws ConfigException {

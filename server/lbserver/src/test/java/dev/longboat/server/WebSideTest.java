@@ -10,7 +10,6 @@ import dev.longboat.server.config.Given;
 import dev.longboat.server.config.Machine;
 import dev.longboat.server.config.Setting;
 import dev.longboat.server.config.Settings;
-import dev.longboat.server.listen.WarmUp;
 import dev.longboat.server.node.RunningServer;
 import dev.longboat.testkit.HangTimeout;
 import java.io.IOException;
@@ -19,7 +18,6 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -95,14 +93,11 @@ final class WebSideTest {
         assertThat(status("evil.example", "/health/live")).isEqualTo("200");
     }
 
-    /// A visit is repeated if it finds no place.
     @Test
     @Tag("ci")
-    void rehearsal_asksOnlyForWhatTheConsoleAnswers() {
-        WarmUp warmUp =
-                new WarmUp(server.web().orElseThrow().listening().sockets().getFirst());
-        await().ignoreExceptions().until(() -> warmUp.visit(ConsoleSites.firstPaths(1)), Set::isEmpty);
-        await().ignoreExceptions().until(() -> warmUp.visit(List.of("/", "/nowhere")), Set.of("/nowhere")::equals);
+    void training_asksOnlyForWhatTheConsoleAnswers() {
+        assertThat(ConsoleSites.firstPaths(1))
+                .allMatch(path -> status("localhost", path).equals("200"));
     }
 
     /// Asks until there is a place, because the one before may still be taken for a moment.

@@ -80,7 +80,14 @@ final class LaunchTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"256, '', true", "448, '', false", "256, 64m, false", "1024, 1G, true", "1024, 500000k, false"})
+    @CsvSource({
+        "192, '', true",
+        "256, '', false",
+        "448, '', false",
+        "256, 128m, true",
+        "1024, 1G, true",
+        "1024, 500000k, false"
+    })
     void server_warnsIfItMayTakeMoreThanItsLimit(long limitMib, String heap, boolean warns) throws Exception {
         mockSystem("0::/longboat\n");
         shell.write("sys/fs/cgroup/longboat/memory.max", (limitMib << 20) + "\n");
@@ -91,6 +98,16 @@ final class LaunchTest {
         assertThat(ended.code()).isEqualTo(42);
         assertThat(ended.output().contains("more than the " + limitMib + " MiB"))
                 .isEqualTo(warns);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"256, 64, 38", "512, 192, 115", "768, 256, 192"})
+    void server_underASmallLimit_leavesMemoryForJavaItself(long limitMib, int heapMib, int directMib) throws Exception {
+        mockSystem("0::/longboat\n");
+        shell.write("sys/fs/cgroup/longboat/memory.max", (limitMib << 20) + "\n");
+
+        assertThat(shell.run(environment, "bin/lbserver").output())
+                .contains("<-Xmx" + heapMib + "m>", "<-XX:MaxDirectMemorySize=" + directMib + "m>");
     }
 
     @Test
@@ -135,9 +152,11 @@ final class LaunchTest {
     }
 
     @Test
-    void server_compilesItsCiphersEarly() throws Exception {
+    void serverAndClient_compileTheirCiphersEarly() throws Exception {
+        shell.write("target/lib/longboat-cli-1.jar", "");
         shell.write("target/lib/longboat-server-1.jar", "");
-        assertThat(shell.run(environment, "bin/lbserver").output()).contains("Scaling,com.sun.crypto.provider.*::*,");
+        assertThat(shell.run(environment, "bin/lbserver").output()).contains("<-XX:Tier4InvocationThreshold=250>");
+        assertThat(shell.run(environment, "bin/lbclient").output()).contains("Scaling,com.sun.crypto.provider.*::*,");
     }
 
     @Test

@@ -1,6 +1,5 @@
 package dev.longboat.server.listen;
 
-import dev.longboat.api.StoreException;
 import dev.longboat.calls.CallResources;
 import dev.longboat.calls.ReaderPool;
 import dev.longboat.console.ConsoleSites;
@@ -26,7 +25,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -42,7 +40,6 @@ public final class WebSide implements Listener {
     private final Health health;
     private final Threads threads;
     private final WebServer service;
-    private final Thread warmingUp;
 
     private WebSide(Prepared parts, WebPort port, Listening listening, GrpcServer.Prepared network) throws IOException {
         this.parts = parts;
@@ -60,23 +57,6 @@ public final class WebSide implements Listener {
         } catch (IOException e) {
             threads.interrupt();
             throw e;
-        }
-        this.warmingUp = Thread.ofVirtual().name("lb-web-rehearsal").unstarted(this::warmUp);
-    }
-
-    /// Gets ready for the first visitor as soon as that takes nothing from anybody. With TLS, HTTP
-    /// is only loaded.
-    private void warmUp() {
-        try {
-            WarmUp.awaitIdleness();
-            service.load();
-            if (parts.tls().isEmpty()) {
-                long past = (parts.store().oldestRevision() + parts.store().revision()) / 2;
-                Set<String> refused = new WarmUp(listening.sockets().getFirst()).visit(ConsoleSites.firstPaths(past));
-                LOGGER.log(System.Logger.Level.DEBUG, "the console is rehearsed, except for {0}", refused);
-            }
-        } catch (InterruptedException | IOException | RejectedExecutionException | StoreException e) {
-            LOGGER.log(System.Logger.Level.DEBUG, "the rehearsal of the console has ended early", e);
         }
     }
 
@@ -168,7 +148,6 @@ public final class WebSide implements Listener {
                 web.service.load();
             }
             port.handTo(web.service, tls);
-            web.warmingUp.start();
             return Optional.of(web);
         }
 
@@ -214,7 +193,6 @@ public final class WebSide implements Listener {
     /// events.
     @Override
     public void refuseNew() {
-        warmingUp.interrupt();
         health.stopping();
         service.endEvents();
     }
@@ -232,7 +210,6 @@ public final class WebSide implements Listener {
     /// to let go of the store.
     @Override
     public void close() {
-        warmingUp.interrupt();
         if (parts.config().node().isEmpty()) {
             port.close();
         }

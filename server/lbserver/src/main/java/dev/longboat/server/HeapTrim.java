@@ -1,0 +1,79 @@
+package dev.longboat.server;
+
+import com.sun.management.HotSpotDiagnosticMXBean;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+
+/// Gives heap back to the system when a burst is over. Confined to the thread `lb-heap`.
+///
+/// G1 shrinks its heap only in a marking cycle, which a quiet server never needs. Its own periodic
+/// cycles will not do: every young collection postpones them, and an idle server would run them
+/// for ever. So this asks for cycles while the process is quiet, until they gain nothing.
+final class HeapTrim {
+    static final Duration LOOK = Duration.ofSeconds(15);
+
+    /// A quiet process has used less processor time than this since the last look.
+    private static final Duration QUIET_MAX = LOOK.dividedBy(4);
+
+    /// A cycle only finds some garbage, which later collections free. So one may gain nothing, and
+    /// the next much.
+    private static final int CYCLES_AFTER_CHANGE = 2;
+
+    private static final String FREE_MIN = "MinHeapFreeRatio";
+    private static final String FREE_MAX = "MaxHeapFreeRatio";
+
+    private long heapBytes;
+    private int cyclesLeft;
+
+    /// Starts the thread, which ends with the process.
+    static void start() {
+        Thread.ofPlatform().daemon().name("lb-heap").start(new HeapTrim()::run);
+    }
+
+    private void run() {
+        try {
+            Thread.sleep(LOOK); // The start has enough to do.
+            while (true) {
+                Duration before = processorTime();
+                Thread.sleep(LOOK);
+                if (isDue(processorTime().minus(before), Runtime.getRuntime().totalMemory())) {
+                    collect();
+                }
+            }
+        } catch (InterruptedException | IllegalArgumentException _) {
+            // A virtual machine that lacks these options keeps its heap.
+        }
+    }
+
+    /// Decides at each look whether to run a cycle.
+    ///
+    /// @param used the processor time since the last look
+    /// @param nowBytes how much heap the process has
+    boolean isDue(Duration used, long nowBytes) {
+        if (Math.abs(nowBytes - heapBytes) > heapBytes / 4) {
+            heapBytes = nowBytes;
+            cyclesLeft = CYCLES_AFTER_CHANGE;
+        }
+        if (cyclesLeft == 0 || used.compareTo(QUIET_MAX) >= 0) {
+            return false;
+        }
+        cyclesLeft--;
+        return true;
+    }
+
+    /// Runs a cycle that leaves little free heap. Those of a busy server must leave much.
+    private static void collect() {
+        HotSpotDiagnosticMXBean java = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+        String least = java.getVMOption(FREE_MIN).getValue();
+        String most = java.getVMOption(FREE_MAX).getValue();
+        java.setVMOption(FREE_MIN, "0");
+        java.setVMOption(FREE_MAX, "30");
+        System.gc();
+        java.setVMOption(FREE_MAX, most);
+        java.setVMOption(FREE_MIN, least);
+    }
+
+    private static Duration processorTime() {
+        return ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
+    }
+}
