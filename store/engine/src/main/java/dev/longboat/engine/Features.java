@@ -31,7 +31,7 @@ public record Features(long bits) {
     /// Sites that keep unsettled writes, know which keys they share, and confine others.
     public static final Features LAST_WRITES = new Features(ManifestState.LAST_WRITES);
 
-    /// Entries whose commit time is before that of the last one.
+    /// Entries whose commit time is before that of the last one, and records of wrong stamps.
     public static final Features CLOCK_CORRECTIONS = new Features(ManifestState.CLOCK_CORRECTIONS);
 
     /// Scheduled backups with indexes of format 2. It is only announced, and is in no manifest.

@@ -22,6 +22,7 @@ import dev.longboat.engine.internal.check.OlderFormat;
 import dev.longboat.engine.internal.check.StoreFiles;
 import dev.longboat.engine.internal.commit.Background;
 import dev.longboat.engine.internal.commit.CallerDriver;
+import dev.longboat.engine.internal.commit.ClockMonitor;
 import dev.longboat.engine.internal.commit.Committer;
 import dev.longboat.engine.internal.commit.Compressor;
 import dev.longboat.engine.internal.commit.DamagedFiles;
@@ -366,6 +367,7 @@ final class StoreOpening implements FrameVisitor {
         Committer committer = new Committer(
                 log, replicator, state, values, pins, commits, uptime, health, limit, space, shortage, options);
         Writer writer = writer(committer, health, writeBudget);
+        ClockMonitor monitor = new ClockMonitor(state, commits, writer, replicator, log);
         CompactionTally compactions = new CompactionTally();
         DamagedFiles damaged = new DamagedFiles(manifest, writer, ports.clock());
         TablePreload preload = new TablePreload(state, blockCache);
@@ -399,7 +401,7 @@ final class StoreOpening implements FrameVisitor {
                 space,
                 options,
                 compactions,
-                new Ageing(state, writer, commits),
+                new Ageing(state, writer, commits, monitor::step),
                 seal,
                 new EagerMerges(state, ports.clock()),
                 new LongHistories(options, ports.clock()),
@@ -412,6 +414,7 @@ final class StoreOpening implements FrameVisitor {
         var _ = health.failure().thenRun(() -> health.asException().ifPresent(reclaimer::end));
         limit.attach(background);
         space.onRoom(background::wake, reclaimer::hasWork);
+        monitor.step();
         if (background instanceof BackgroundDriver driver) {
             driver.start();
         }

@@ -25,7 +25,7 @@ final class AgeingTest {
     @Test
     void revisionThatSomebodyElseHasTrimmedFirst_isAsGood() throws IOException {
         store.configure(store.settings().withRetention(new Retention.Age(Duration.ofSeconds(30))));
-        Ageing ageing = new Ageing(store.parts.state(), new Overtaken(), new CommitClock(clock));
+        Ageing ageing = new Ageing(store.parts.state(), new Overtaken(), new CommitClock(clock), () -> {});
         for (int second = 0; second < 100; second++) {
             clock.advance(Duration.ofSeconds(1));
             store.put(Key.of("key"), new byte[1]);

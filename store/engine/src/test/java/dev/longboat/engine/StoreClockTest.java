@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A store is started once with a clock that is ahead, and then with the right one.
@@ -115,6 +116,90 @@ final class StoreClockTest implements Clock {
             real.advance(Duration.ofHours(1));
 
             assertRefused(store, unknown);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"nothing", "write", "correct late"})
+    void wrongStampsThatRealTimeHasPassed_stayRefusedAfterARestart(String meanwhile) throws IOException {
+        Instant good = spoil(Duration.ofMinutes(2));
+        Instant unknown;
+        try (Store store = open()) {
+            if (!meanwhile.equals("nothing")) {
+                store.put("good", "");
+            }
+            unknown = pass();
+        }
+        real.advance(Duration.ofSeconds(150));
+        Instant later = pass();
+        try (Store store = open()) {
+            if (meanwhile.equals("correct late")) {
+                assertThat(StoreClock.of(store).correct()).isZero();
+            }
+            long revision = store.revision();
+            for (int i = 0; i < 12; i++) { // Tables are merged.
+                assertRefused(store, unknown);
+                assertThat(store.revisionAt(good)).isEqualTo(2);
+                assertThat(store.revisionAt(later)).isEqualTo(revision);
+                store.put("new", "");
+                store.flush();
+            }
+        }
+    }
+
+    @Test
+    void clockThatIsSetRightWhileTheStoreRuns_isRememberedAfterARestart() throws IOException {
+        error = Duration.ofHours(1);
+        Instant unknown;
+        try (Store store = open()) {
+            store.put("spoilt", "");
+            error = Duration.ZERO;
+            work(store, 8);
+            unknown = pass();
+        }
+        real.advance(Duration.ofHours(2));
+        try (Store store = open()) {
+            assertRefused(store, unknown);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, true", "3650, false"})
+    void clockThatWasBehindAtAStart_costsNoGoodTimes(int days, boolean isSetMeanwhile) throws IOException {
+        Instant good = spoil(Duration.ZERO);
+        error = Duration.ofDays(-days);
+        try (Store store = open()) {
+            error = isSetMeanwhile ? Duration.ZERO : error;
+            work(store, 2);
+        }
+        error = Duration.ZERO;
+        try (Store store = open()) {
+            assertThat(store.revisionAt(good)).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void clockThatIsYearsAheadAtAStart_endsNoHistory() throws IOException {
+        spoil(Duration.ZERO);
+        error = YEARS;
+        StoreOptions ageing = StoreOptions.tiny().toBuilder()
+                .retention(new Retention.Age(Duration.ofHours(1)))
+                .build();
+        try (Store store = Store.open(new StorePorts(disk, this, new SimRandomness(1), false), ageing)) {
+            work(store, 12);
+            assertThat(store.oldestRevision()).isOne();
+            real.advance(Duration.ofHours(1));
+            work(store, 1);
+            assertThat(store.oldestRevision()).isGreaterThan(1);
+        }
+    }
+
+    /// Writes every ten seconds, and lets the background work.
+    private void work(Store store, int times) throws IOException {
+        for (int i = 0; i < times; i++) {
+            pass();
+            store.put("busy", "");
+            store.flush();
         }
     }
 

@@ -23,12 +23,15 @@ public final class Ageing {
     private final AppliedState state;
     private final Writer writer;
     private final CommitClock clock;
+    private final Runnable eachSecond;
     private final RevisionAges forRetention;
     private final RevisionAges forCompacted;
     private long next;
     private CompletableFuture<Void> trim = CompletableFuture.completedFuture(null);
 
-    public Ageing(AppliedState state, Writer writer, CommitClock clock) {
+    /// @param eachSecond other work that looks at the clock
+    public Ageing(AppliedState state, Writer writer, CommitClock clock, Runnable eachSecond) {
+        this.eachSecond = eachSecond;
         this.state = state;
         this.writer = writer;
         this.clock = clock;
@@ -47,6 +50,7 @@ public final class Ageing {
             return;
         }
         next = now + EVERY_MILLIS;
+        eachSecond.run();
         OptionalLong wall = clock.provenMillis();
         if (trim.isDone()) {
             long revision = Math.max(byRetention(set, wall), belowCompacted(set, wall));

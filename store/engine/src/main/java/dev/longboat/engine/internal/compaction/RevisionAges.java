@@ -26,6 +26,9 @@ import java.util.concurrent.TimeUnit;
 final class RevisionAges {
     private static final long MARK_MILLIS_MIN = 1000;
 
+    /// A longer pause before the opening is more probably a wrong clock, and does not count.
+    private static final Duration PAUSE_MAX = Duration.ofDays(180);
+
     /// The most marks that are kept for one age. A version that was replaced between two marks is
     /// kept until the second one is old enough.
     private static final int MARKS_MAX = 1024;
@@ -93,7 +96,7 @@ final class RevisionAges {
     private long beforeOpening(TableSet set, OptionalLong wall, long sinceOpening) throws IOException {
         long then = wall.orElse(clock.millis()) - (clock.monotonicMillis() - opened);
         if (commitTimeOpened.isEmpty() && wall.isPresent() && then > lastCommitTime) {
-            commitTimeOpened = OptionalLong.of(then);
+            commitTimeOpened = OptionalLong.of(plausible(then));
         }
         long believed = commitTimeOpened.orElse(Math.min(lastCommitTime, then));
         long moment =
@@ -106,5 +109,18 @@ final class RevisionAges {
         } catch (UnreadableException _) {
             return 0; // These revisions go when the store has been open for the whole age.
         }
+    }
+
+    private long plausible(long openedMillis) {
+        Duration pause = Duration.ofMillis(openedMillis - lastCommitTime);
+        if (lastCommitTime == 0 || pause.compareTo(PAUSE_MAX) <= 0) {
+            return openedMillis;
+        }
+        System.getLogger("dev.longboat.engine")
+                .log(
+                        System.Logger.Level.WARNING,
+                        "by the clock, the last commit before this start is " + pause.toDays()
+                                + " days old. The clock may be wrong, so these days do not count for the age of the history");
+        return lastCommitTime;
     }
 }

@@ -3,7 +3,10 @@ package dev.longboat.engine.internal.read;
 import dev.longboat.api.RevisionException;
 import dev.longboat.engine.internal.base.CommitClock;
 import dev.longboat.engine.internal.lsm.AppliedState;
+import dev.longboat.engine.internal.lsm.TableSet;
 import dev.longboat.engine.internal.lsm.TimeIndex;
+import dev.longboat.engine.internal.lsm.WrongStamps;
+import java.io.IOException;
 import java.util.Optional;
 
 /// Compares the time of the last commit with the wall clock. Commit times do not go back by
@@ -12,7 +15,7 @@ import java.util.Optional;
 /// for concurrent use.
 public final class ClockCheck {
     /// The clocks of a cluster's nodes may differ by this much without harm.
-    private static final long TOLERANCE_MILLIS = 5000;
+    public static final long TOLERANCE_MILLIS = 5000;
 
     private final AppliedState state;
     private final CommitClock clock;
@@ -42,10 +45,10 @@ public final class ClockCheck {
     ///
     /// @param next the first second with a commit from that time on
     /// @throws RevisionException when it may not
-    void checkMapped(long millis, Optional<TimeIndex.Second> next) {
+    void checkMapped(long millis, Optional<TimeIndex.Second> next, TableSet set) throws IOException {
         long revision = next.map(it -> it.mark().next()).orElse(state.revision());
         boolean isUnknown = next.isPresent()
-                ? isBeforeACorrection(millis, next.get()) || isMisdated(millis, next.get())
+                ? isBeforeACorrection(millis, next.get()) || isMisdated(millis, next.get(), set)
                 : aheadMillis() > 0 && state.revision() > openedRevision && state.commitTime() == openedCommitTime;
         if (isUnknown) {
             throw new RevisionException(
@@ -64,9 +67,12 @@ public final class ClockCheck {
 
     /// Whether a commit claims a time that had not come when it was made. A time in the future can
     /// only be meant as a stamp, and is taken as one.
-    private boolean isMisdated(long millis, TimeIndex.Second next) {
+    private boolean isMisdated(long millis, TimeIndex.Second next, TableSet set) throws IOException {
         long now = clock.wallMillis();
-        long latest = next.mark().next() <= openedRevision ? now - (clock.monotonicMillis() - openedMonotonic) : now;
+        long revision = next.mark().next();
+        long latest = Math.min(
+                revision <= openedRevision ? now - (clock.monotonicMillis() - openedMonotonic) : now,
+                WrongStamps.latestMillisOf(revision, set));
         return millis <= now + TOLERANCE_MILLIS && next.time().toEpochMilli() > latest + TOLERANCE_MILLIS;
     }
 }

@@ -135,9 +135,9 @@ public record ReadPath(
             long oldest = Math.max(1, read.reach().horizon());
             Optional<TimeIndex.Second> next = TimeIndex.from(read, read.known(millis));
             if (read.known(millis) != millis) { // A wrong clock also makes recent times seem old, and coarse.
-                clockCheck.checkMapped(millis, TimeIndex.from(read, millis));
+                clockCheck.checkMapped(millis, TimeIndex.from(read, millis), read.set());
             }
-            clockCheck.checkMapped(millis, next);
+            clockCheck.checkMapped(millis, next, read.set());
             long found = next.map(second -> second.mark().next() - 1).orElse(read.revision());
             if (found < oldest) {
                 throw RevisionException.trimmedTime(oldest);

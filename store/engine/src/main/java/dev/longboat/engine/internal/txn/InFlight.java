@@ -154,10 +154,14 @@ public final class InFlight implements AutoCloseable {
     /// Adds an effect of [LeaseUpkeep], in place of an earlier one on the same row. It is applied
     /// before all transactions.
     void addOwn(Effect effect) {
+        addOwn(effect, Features.LEASE_UPKEEP);
+    }
+
+    void addOwn(Effect effect, Features needed) {
         if (ownEffects.put(ByteBuffer.wrap(effect.storedKey()), effect) == null) {
             effectBytesMax += EntryCodec.bytesMax(effect);
         }
-        features = features.union(Features.LEASE_UPKEEP);
+        features = features.union(needed);
     }
 
     /// Notes that an effect which belongs to no transaction ends a lease.

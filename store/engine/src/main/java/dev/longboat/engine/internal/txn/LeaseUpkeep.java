@@ -2,7 +2,9 @@ package dev.longboat.engine.internal.txn;
 
 import dev.longboat.api.HeldKeys;
 import dev.longboat.api.Lease;
+import dev.longboat.engine.Features;
 import dev.longboat.engine.internal.lsm.TransactionBudget;
+import dev.longboat.engine.internal.lsm.WrongStamps;
 import dev.longboat.engine.internal.space.SpaceGuard;
 import dev.longboat.rows.DeadlineRows;
 import dev.longboat.rows.Effect;
@@ -27,6 +29,9 @@ public final class LeaseUpkeep {
 
         /// Ends a lease that was made for a key's time to live, if it holds no key.
         record EndIfEmpty(Lease lease) implements Task {}
+
+        /// Stores or withdraws a record of the `ClockMonitor`, which takes no revision either.
+        record SaveWrongStamps(WrongStamps stamps, boolean holds) implements Task {}
     }
 
     private final ProposalView view;
@@ -59,6 +64,8 @@ public final class LeaseUpkeep {
                 });
         switch (task) {
             case Task.SaveUptime _ -> saveUptime();
+            case Task.SaveWrongStamps(WrongStamps stamps, boolean holds) ->
+                inFlight.addOwn(stamps.effect(holds, inFlight.index(), at), Features.CLOCK_CORRECTIONS);
             case Task.SaveRenewal(Lease lease) -> saveRenewal(lease);
             case Task.EndIfEmpty(Lease lease) -> {
                 return endIfEmpty(lease);
