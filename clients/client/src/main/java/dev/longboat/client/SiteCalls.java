@@ -81,6 +81,12 @@ public final class SiteCalls {
                 new KeySharing(false, Optional.empty(), Duration.ZERO));
     }
 
+    /// Lets a restored hub fetch its lost writes from a site that it confines. The hub cannot check
+    /// them, so the caller vouches for that site. This does not wait for them.
+    public String recover(String name) {
+        return change(SiteChange.newBuilder().setRecover(name));
+    }
+
     /// Like [#remove], and deletes the keys that have a lease at that site, which would never end.
     public String retire(String name) {
         return change(SiteChange.newBuilder().setRetire(name));

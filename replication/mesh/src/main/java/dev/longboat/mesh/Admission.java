@@ -50,14 +50,20 @@ record Admission(SiteStore site, PeerState sender) {
 
     private boolean admits(Update update) {
         SiteGrants grants = sender.agreement().ours().grants().orElseThrow();
+        boolean isBelieved = sender.isVouchedFor() && sender.has().isEmpty() && isReadable(update);
         if (UpdateTags.isSettlement(update)) {
-            return maySettle(grants, update);
+            return isBelieved || maySettle(grants, update);
         }
-        boolean isAllowed = grants.allow(sender.name(), update);
+        boolean isAllowed =
+                grants.allow(sender.name(), update) || (isBelieved && !SiteGrants.isMadeAt(sender.name(), update));
         if (!isAllowed) {
             noteRefusal(update);
         }
         return isAllowed;
+    }
+
+    private boolean isReadable(Update update) {
+        return sender.agreement().ours().grants().orElseThrow().read().contains(update.key());
     }
 
     /// Whoever may write a key may replace its newest version. To settle a loser is to remove it.
@@ -80,6 +86,12 @@ record Admission(SiteStore site, PeerState sender) {
     }
 
     private void noteRefusal(Update update) {
+        if (!sender.agreement().holdsLostWrites()
+                && SiteGrants.isMadeAt(site.name(), update)
+                && isReadable(update)
+                && isNews(update)) {
+            sender.agree(sender.agreement().refusing(sender.agreement().refused(), true));
+        }
         Agreement agreement = sender.agreement();
         String text = update.key().toString().replaceAll("\\p{Cntrl}", "?");
         String shown = text.codePointCount(0, text.length()) > KEY_CHARS_SHOWN
@@ -98,8 +110,10 @@ record Admission(SiteStore site, PeerState sender) {
         LOGGER.log(System.Logger.Level.WARNING, "refused from {0}, as beyond its grants: {1}", sender.name(), what);
         if (agreement.refused().size() < Agreement.REFUSED_MAX
                 && !agreement.refused().contains(shown)) {
-            sender.agree(agreement.refusing(Stream.concat(agreement.refused().stream(), Stream.of(shown))
-                    .toList()));
+            sender.agree(agreement.refusing(
+                    Stream.concat(agreement.refused().stream(), Stream.of(shown))
+                            .toList(),
+                    agreement.holdsLostWrites()));
         }
     }
 
@@ -111,6 +125,9 @@ record Admission(SiteStore site, PeerState sender) {
             return !holds(
                     update.key(),
                     held -> held.kind() == update.kind() && held.rank().equals(update.rank()));
+        }
+        if (update.kind() == Update.Kind.ERASE && newest(update.key()).equals(Optional.of(update.rank()))) {
+            return true;
         }
         boolean isReprise = update.author().startsWith("version ");
         return !isReprise

@@ -5,8 +5,9 @@ import java.util.List;
 /// The terms of both ends of a link, under which a watermark was reached. Immutable.
 ///
 /// @param refused the first keys whose updates this site has refused under them, for people
-record Agreement(LinkTerms ours, LinkTerms theirs, List<String> refused) {
-    static final Agreement EARLIER = new Agreement(LinkTerms.EARLIER, LinkTerms.EARLIER, List.of());
+/// @param holdsLostWrites whether any refused update claims to be from this site itself
+record Agreement(LinkTerms ours, LinkTerms theirs, List<String> refused, boolean holdsLostWrites) {
+    static final Agreement EARLIER = new Agreement(LinkTerms.EARLIER, LinkTerms.EARLIER, List.of(), false);
 
     /// One more than a status names, so that it can say whether there are others.
     static final int REFUSED_MAX = 4;
@@ -36,7 +37,7 @@ record Agreement(LinkTerms ours, LinkTerms theirs, List<String> refused) {
                 : Math.max(ours.heartbeatMillis(), theirs.heartbeatMillis());
     }
 
-    Agreement refusing(List<String> keys) {
-        return new Agreement(ours, theirs, keys);
+    Agreement refusing(List<String> keys, boolean areLost) {
+        return new Agreement(ours, theirs, keys, areLost);
     }
 }

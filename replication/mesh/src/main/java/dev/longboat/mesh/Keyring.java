@@ -79,6 +79,11 @@ record Keyring(Store store, String site, Randomness randomness) {
         return former.isPresent() && !former.get().equals(other.toString());
     }
 
+    /// Asks for the [LostWrites] that another site holds.
+    void vouchFor(String other) {
+        var _ = store.commit(Transaction.of(new Operation.Put(LostWrites.keyOf(other), NewValue.of(new byte[0]))));
+    }
+
     /// Forgets the key of a site, and its [PeerState].
     ///
     /// @return whether there was either
@@ -86,6 +91,7 @@ record Keyring(Store store, String site, Randomness randomness) {
         return store.commit(Transaction.of(
                         new Operation.Delete(KeyRange.only(Key.of(Keyspace.SITES, PREFIX + other))),
                         Operation.delete(grantsOf(other)),
+                        Operation.delete(LostWrites.keyOf(other)),
                         new Operation.Delete(KeyRange.only(PeerStates.keyOf(other)))))
                 .changed();
     }

@@ -38,10 +38,13 @@ final class LinkCodec {
         write(out, "ours", agreement.ours());
         write(out, "theirs", agreement.theirs());
         writeRefused(out, agreement.refused());
+        if (agreement.holdsLostWrites()) {
+            out.writeBooleanProperty("lost", true);
+        }
     }
 
     static Agreement agreement(JsonNode in) {
-        return new Agreement(terms(in.path("ours")), terms(in.path("theirs")), refused(in));
+        return new Agreement(terms(in.path("ours")), terms(in.path("theirs")), refused(in), in.has("lost"));
     }
 
     private static void writeRefused(JsonGenerator out, List<String> keys) {

@@ -13,6 +13,7 @@ import java.util.Optional;
 /// @param refused the first keys whose updates this site has refused
 /// @param refusedThere the first keys whose updates the other has refused
 /// @param storeAhead how far the other site's last commit is ahead of its own clock
+/// @param holdsLostWrites whether the other site has writes of this one that this one has lost
 public record LinkStatus(
         Duration heartbeat,
         boolean awaitsUpgrade,
@@ -20,7 +21,8 @@ public record LinkStatus(
         Optional<SiteGrants> grantedHere,
         List<String> refused,
         List<String> refusedThere,
-        Duration storeAhead) {
+        Duration storeAhead,
+        boolean holdsLostWrites) {
     static LinkStatus of(PeerState peer) {
         Agreement agreement = peer.agreement();
         return new LinkStatus(
@@ -30,12 +32,20 @@ public record LinkStatus(
                 agreement.theirs().grants(),
                 agreement.refused(),
                 peer.report().refused(),
-                Duration.ofMillis(peer.report().storeAheadMillis()));
+                Duration.ofMillis(peer.report().storeAheadMillis()),
+                agreement.holdsLostWrites());
     }
 
     static LinkStatus unheard(Optional<SiteGrants> granted) {
         return new LinkStatus(
-                SiteOptions.HEARTBEAT_USUAL, false, granted, Optional.empty(), List.of(), List.of(), Duration.ZERO);
+                SiteOptions.HEARTBEAT_USUAL,
+                false,
+                granted,
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                Duration.ZERO,
+                false);
     }
 
     /// Returns what a verdict says about the link to a site, with a space before each sentence.
@@ -47,7 +57,8 @@ public record LinkStatus(
                 + (refusedThere.isEmpty()
                         ? ""
                         : " " + name + " has refused updates beyond this site's grants, which stay here: "
-                                + listed(refusedThere) + ".")
+                                + listed(refusedThere)
+                                + ". If this site may only read such a key, purge it here to undo them.")
                 + (storeAhead.isZero()
                         ? ""
                         : " " + name

@@ -347,7 +347,22 @@ final class Mesh implements AutoCloseable {
                     nextTidyMillis = now;
                 }
             }
+            if (!writesWait
+                    && peerStates.all().stream().anyMatch(it -> it.agreement().isConfined())) {
+                repairConfinedLinks();
+            }
         }
+    }
+
+    private void repairConfinedLinks() {
+        if (context.site().mustRefetch()) {
+            peerStates.disown();
+            throw new EpochEndedException("refused writes have been purged, so the site fetches their keys again");
+        }
+        new LostWrites(context).step(peerState -> {
+            endPulls(pull -> pull.peerState().equals(peerState), true);
+            peerStates.restart(peerState, peerState.checkpoint().share());
+        });
     }
 
     /// While dropped keys come back, an old version would get a reprise before the newest has come.

@@ -65,6 +65,7 @@ final class PeerState {
     private long reportEpoch = -1;
     private long reportNumber;
 
+    private boolean isVouchedFor;
     private long heldBytes;
     private long movedMillis;
     private long clockAheadMillis;
@@ -120,6 +121,15 @@ final class PeerState {
     /// What the [Admission] has logged since the link began.
     Set<String> loggedRefusals() {
         return loggedRefusals;
+    }
+
+    /// Whether this site recovers its [LostWrites] from the other one.
+    boolean isVouchedFor() {
+        return isVouchedFor;
+    }
+
+    void vouchFor(boolean vouches) {
+        isVouchedFor = vouches;
     }
 
     LinkReport report() {
@@ -285,7 +295,7 @@ final class PeerState {
         loggedRefusals.clear();
         checkpoint = PeerCheckpoint.first(common, revision)
                 .rallying(rollbackCounter())
-                .under(agreement().refusing(List.of()));
+                .under(agreement().refusing(List.of(), false));
         comparison = Optional.empty();
     }
 

@@ -52,7 +52,7 @@ final class PeerStates {
     private Trust trust = Trust.ANYBODY;
     private long heartbeatMillis = UpdatePublisher.HEARTBEAT_MILLIS;
 
-    /// The keys that the store is known to take for offered, and for shared.
+    /// The keys that the store is known to take for offered, for shared, and for writable.
     private List<RangeSet> recordedShare = List.of();
 
     /// Doubles with each write that takes longer, or a store that is only slow might never merge.
@@ -157,11 +157,13 @@ final class PeerStates {
                         it.agreement().theirs().grants().map(SiteGrants::read).orElse(RangeSet.ALL))
                 .intersection(new RangeSet(share.ranges()));
         RangeSet taken = ofAnyLink(it -> new RangeSet(it.checkpoint().share().ranges()));
-        List<RangeSet> shared = List.of(offered, offered.intersection(taken));
+        RangeSet writable = ofAnyLink(
+                it -> it.agreement().theirs().grants().map(SiteGrants::write).orElse(RangeSet.ALL));
+        List<RangeSet> shared = List.of(offered, offered.intersection(taken), writable);
         if (recordedShare.equals(shared)) {
             return;
         }
-        Optional<Operation> change = site.sharing(offered.ranges(), taken.ranges());
+        Optional<Operation> change = site.sharing(offered.ranges(), taken.ranges(), writable.ranges());
         if (change.isPresent() && site.hasDropped()) {
             all().forEach(it -> restart(it, it.checkpoint().share()));
             saveWith(Transaction.of(change.get(), site.disowning()), Map.of());
@@ -187,7 +189,8 @@ final class PeerStates {
                                 .under(new Agreement(
                                         termsFor(Optional.of(name)),
                                         envelope.link().terms(),
-                                        List.of())),
+                                        List.of(),
+                                        false)),
                         false));
         peerState.reported(envelope);
         agree(peerState, common, peerState.report().terms());
@@ -196,7 +199,8 @@ final class PeerStates {
 
     private void agree(PeerState peerState, Share common, LinkTerms theirs) {
         Agreement before = peerState.agreement();
-        peerState.agree(new Agreement(termsFor(Optional.of(peerState.name())), theirs, before.refused()));
+        peerState.agree(new Agreement(
+                termsFor(Optional.of(peerState.name())), theirs, before.refused(), before.holdsLostWrites()));
         if (!peerState.checkpoint().share().equals(common) || !before.carriesTheSame(peerState.agreement())) {
             restart(peerState, common);
         }
@@ -313,7 +317,7 @@ final class PeerStates {
         return find(name).flatMap(peerState -> peerState.checkpoint().vouchingAfter(revision));
     }
 
-    private void restart(PeerState peerState, Share common) {
+    void restart(PeerState peerState, Share common) {
         peerState.restart(common, site.store().revision());
         restarted.run();
     }

@@ -215,6 +215,18 @@ public final class SiteDriver implements AutoCloseable {
         return hasReplaced;
     }
 
+    /// Accepts once what a confined site holds in the names of others, of the keys that it may
+    /// read. A restored hub gets its lost writes back in this way. This does not wait for them.
+    ///
+    /// @throws IllegalArgumentException when this site does not confine that one
+    public void recoverFrom(String site) {
+        if (!confines(site)) {
+            throw new IllegalArgumentException(
+                    "no site " + site + " is confined here; other sites give lost writes back unasked");
+        }
+        keyring.vouchFor(site);
+    }
+
     /// Whether this site confines another one.
     public boolean confines(String site) {
         return keyring.entries().confined().containsKey(site);

@@ -66,6 +66,7 @@ public record SiteStatus(
         }
         return storeTrouble.isEmpty()
                         && damage.isEmpty()
+                        && lostWrites().isEmpty()
                         && names(PeerStatus.State.OUT_OF_REACH).isEmpty()
                 ? Health.HEALTHY
                 : Health.DEGRADED;
@@ -85,10 +86,22 @@ public record SiteStatus(
     private Optional<String> troubles() {
         Optional<String> away =
                 Optional.of(names(PeerStatus.State.OUT_OF_REACH)).filter(names -> !names.isEmpty());
-        return Stream.concat(
-                        storeTrouble.map(why -> "Updates cannot be exchanged: " + why + ".").stream(),
-                        away.map(names -> "Out of reach: " + names + ".").stream())
+        return Stream.of(
+                        storeTrouble.map(why -> "Updates cannot be exchanged: " + why + "."),
+                        away.map(names -> "Out of reach: " + names + "."),
+                        lostWrites())
+                .flatMap(Optional::stream)
                 .reduce((first, second) -> first + " " + second);
+    }
+
+    private Optional<String> lostWrites() {
+        return peers.stream()
+                .filter(peer -> peer.link().holdsLostWrites())
+                .map(PeerStatus::name)
+                .findFirst()
+                .map(name -> name
+                        + " holds writes of this site that are missing here, and may hide newer ones there. If this site has been restored, run lbclient site recover "
+                        + name + ".");
     }
 
     private String progress() {

@@ -39,7 +39,8 @@
 /// - ME5. Only messages that a trusted site has signed are read, and none twice by one
 ///   [ActiveSite].
 /// - ME6. A confined site is sent nothing of keys that it may not read, and nothing is accepted
-///   from it beyond its grants or in another site's name.
+///   from it beyond its grants or in another site's name, unless an operator asks for
+///   [LostWrites].
 @NullMarked
 package dev.longboat.mesh;
 

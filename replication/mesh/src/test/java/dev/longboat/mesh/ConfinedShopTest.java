@@ -153,33 +153,4 @@ final class ConfinedShopTest {
             assertThat(SiteViews.shown(chain.hub.store(), Key.of("common/k"))).containsExactly("second", "unseen");
         }
     }
-
-    @Test
-    void writesThatARestoredHubHasLost_areNamedAtBoth_untilTheShopDropsThem() {
-        try (Chain chain = new Chain(0, 1, 1000).confined().started()) {
-            SimulatedSite shop = chain.shops.getFirst();
-            chain.hub.store().put("prices/fig", "1");
-            chain.hub.backUp();
-            Stream.of("2", "3", "4").forEach(value -> chain.hub.store().put("prices/fig", value));
-            chain.settle();
-            chain.hub.restore();
-            chain.started();
-            assertThat(List.of(shop, chain.hub))
-                    .allSatisfy(site -> assertThat(Chain.verdict(site)).contains("prices/fig"));
-
-            shop.cutPower();
-            shop.share(new Share(List.of("shop0/")));
-            chain.started();
-            shop.store().sweep(KeyRange.prefix("prices/"), new Sweep.Purge());
-            shop.cutPower();
-            shop.share(Share.ALL);
-            chain.started();
-            assertThat(Chain.value(shop, "prices/fig")).contains("1");
-
-            chain.hub.store().put("prices/fig", "newest");
-            chain.settle();
-            assertThat(Chain.value(shop, "prices/fig")).contains("newest");
-            assertThat(Chain.verdict(shop)).isEqualTo("In step with hub.");
-        }
-    }
 }

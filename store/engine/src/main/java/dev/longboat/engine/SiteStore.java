@@ -148,11 +148,12 @@ public final class SiteStore {
     ///
     /// @param offered the keys that this site wants to share
     /// @param taken those that any other site does. Deletes of the rest are still sent later
+    /// @param writable those of which any other site accepts its writes
     /// @return the operation that makes the change; empty if there is none
-    public Optional<Operation> sharing(List<KeyRange> offered, List<KeyRange> taken) {
+    public Optional<Operation> sharing(List<KeyRange> offered, List<KeyRange> taken, List<KeyRange> writable) {
         RangeSet shared = new RangeSet(offered);
         UnsharedKeys before = read(store, history -> UnsharedKeys.of(history.newest(SiteKeys.UNSHARED)));
-        UnsharedKeys after = before.sharing(shared, new RangeSet(taken), store.revision());
+        UnsharedKeys after = before.sharing(shared, new RangeSet(taken), new RangeSet(writable), store.revision());
         if (!tracks() || before.equals(after)) {
             return Optional.empty();
         }
@@ -166,6 +167,16 @@ public final class SiteStore {
     /// Whether the site has ever removed versions of a key that it did not share.
     public boolean hasDropped() {
         return read(store, history -> history.hasRows(SiteKeys.DROPPED_ANY));
+    }
+
+    /// Whether a purge has undone refused writes since the site last disowned its epochs. It must
+    /// then do so again, so that it gets these keys back.
+    public boolean mustRefetch() {
+        return read(store, history -> revisionOf(SiteKeys.REFETCH, history) > revisionOf(SiteKeys.DISOWNED, history));
+    }
+
+    private static long revisionOf(Key own, SiteKeyHistory history) throws IOException {
+        return history.newest(own).map(it -> it.version().revision()).orElse(0L);
     }
 
     /// Makes sure that a store has never dropped a deleted key. Sites rank the changes of a key by

@@ -293,6 +293,7 @@ public final class RunningSite implements Sites, AutoCloseable {
                     add(
                             Introduction.parse(change.getConfine().getIntroduction()),
                             Optional.of(grants(change.getConfine().getGrantsList())));
+                case RECOVER -> recover(change.getRecover());
                 case RETIRE -> retire(change.getRetire(), author);
                 case REMOVE -> remove(change.getRemove());
                 case CHANGE_NOT_SET -> throw new IllegalArgumentException("the request names no change: add or remove");
@@ -334,6 +335,12 @@ public final class RunningSite implements Sites, AutoCloseable {
                 + (around.isOpen()
                         ? " But this site accepts any other name without an introduction; --site-keys ends that."
                         : "");
+    }
+
+    private String recover(String name) {
+        driver.recoverFrom(name);
+        return "This site fetches its lost writes from " + name
+                + " as soon as that is in reach. They are back when lbclient site status says that both are in step.";
     }
 
     /// A site that has been removed before may still have keys to end.

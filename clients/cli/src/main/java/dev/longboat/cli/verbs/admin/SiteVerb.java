@@ -49,6 +49,7 @@ public final class SiteVerb implements Verb {
         invite(0),
         add(1),
         remove(1),
+        recover(1),
         conflicts(1),
         bring_back(2);
 
@@ -68,13 +69,14 @@ public final class SiteVerb implements Verb {
             index = "0",
             arity = "0..1",
             paramLabel = "ACTION",
-            description = "status, list, invite, add, remove, conflicts or bring-back; default status.")
+            description = "status, list, invite, add, remove, recover, conflicts or bring-back; default status.")
     private Action action = Action.status;
 
     @Parameters(
             index = "1..*",
             paramLabel = "WHAT",
-            description = "add: NAME:KEY. remove: NAME. conflicts: a PREFIX, or none. bring-back: KEY and SITE.")
+            description =
+                    "add: NAME:KEY. remove: NAME. recover: the NAME of a confined site from which a restored one takes back its lost writes. conflicts: a PREFIX, or none. bring-back: KEY and SITE.")
     private List<String> words = new ArrayList<>();
 
     @Option(
@@ -139,6 +141,7 @@ public final class SiteVerb implements Verb {
                         call,
                         grants.isEmpty() ? sites.add(word(0, "NAME:KEY")) : sites.add(word(0, "NAME:KEY"), grants));
             case remove -> changed(call, retire ? sites.retire(word(0, "NAME")) : sites.remove(word(0, "NAME")));
+            case recover -> changed(call, sites.recover(word(0, "NAME")));
             case conflicts -> conflicts(call, sites.conflicts(call.key(words.isEmpty() ? "" : words.getFirst())));
             case bring_back -> broughtBack(call, sites.bringBack(call.key(word(0, "KEY")), word(1, "SITE"), meant));
         };

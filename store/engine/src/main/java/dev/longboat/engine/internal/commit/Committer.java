@@ -255,7 +255,8 @@ public final class Committer {
         TableSet set = state.hold();
         try (InFlight inFlight = new InFlight(state.revision(), commitTime(), log.lastIndex() + 1, uptime)) {
             TransactionBudget budget = new TransactionBudget(replicator::pulse);
-            ProposalView view = new ProposalView(set, state, values, inFlight, revocations, budget);
+            ProposalView view =
+                    new ProposalView(set, state, values, inFlight, revocations, budget, log.featuresInUse());
             int leasesMax = Math.min(state.settings().leasesMax(), replicator.leasesHeldMax(leasesHeldMax));
             Proposer proposer = new Proposer(view, pins, space, payloadBytesLimit, leasesMax);
             for (Lane lane : lanes) {

@@ -37,7 +37,8 @@ import java.util.Optional;
 /// o · key · site                  the rank and the author of a site's kept write
 /// p · key · site                  the value of that write
 /// d · key                         versions have been removed while the key was not shared
-/// U                               the keys that are not shared
+/// U                               the keys that are not shared, or read-only
+/// W                               read-only keys have been dropped, and are wanted back
 /// ```
 ///
 /// Keys that begin with other bytes belong to the room `mesh`. Immutable.
@@ -52,6 +53,7 @@ public record SiteKeys(Key key) {
     public static final KeyRange UNTIDY_ANY = KeyRange.prefix(Keyspace.SITES, "t");
 
     public static final Key UNSHARED = Key.of(Keyspace.SITES, "U");
+    public static final Key REFETCH = Key.of(Keyspace.SITES, "W");
     public static final KeyRange SETTLED_ANY = KeyRange.prefix(Keyspace.SITES, "n");
     public static final KeyRange KEPT_ANY = KeyRange.prefix(Keyspace.SITES, "o");
     public static final KeyRange DROPPED_ANY = KeyRange.prefix(Keyspace.SITES, "d");

@@ -17,7 +17,14 @@ import java.util.Optional;
 /// ```
 /// for each range: since u64 · length u32 · stored from · length u32 · stored to   (big-endian)
 /// ```
-public record UnsharedKeys(List<Span> spans) {
+///
+/// @param readOnly the shared keys of which no other site accepts this one's writes
+public record UnsharedKeys(List<Span> spans, RangeSet readOnly) {
+    public static final UnsharedKeys NONE = new UnsharedKeys(List.of(), RangeSet.NONE);
+
+    /// Stands for the revision of a stored range of read-only keys.
+    private static final long READ_ONLY = Long.MAX_VALUE - 1;
+
     /// Stands for the revision of keys that this site offers, and no other takes. It still keeps
     /// them up to date, so its deletes are no clean-up, and stale copies must not undo them.
     private static final long NOT_TAKEN = Long.MAX_VALUE;
@@ -33,7 +40,12 @@ public record UnsharedKeys(List<Span> spans) {
             long since = source.getLong();
             spans.add(new Span(KeyRange.ofStored(bound(source), bound(source)), since));
         }
-        return new UnsharedKeys(spans);
+        List<KeyRange> readOnly = spans.stream()
+                .filter(span -> span.since() == READ_ONLY)
+                .map(Span::keys)
+                .toList();
+        spans.removeIf(span -> span.since() == READ_ONLY);
+        return new UnsharedKeys(spans, new RangeSet(readOnly));
     }
 
     private static byte[] bound(ByteBuffer source) {
@@ -44,7 +56,9 @@ public record UnsharedKeys(List<Span> spans) {
 
     public byte[] encode() {
         ByteArrayOutputStream target = new ByteArrayOutputStream();
-        for (Span span : spans) {
+        List<Span> all = new ArrayList<>(spans);
+        readOnly.ranges().forEach(keys -> all.add(new Span(keys, READ_ONLY)));
+        for (Span span : all) {
             target.writeBytes(SiteKeys.u64(span.since()));
             for (byte[] bound : List.of(span.keys().storedFrom(), span.keys().storedTo())) {
                 target.writeBytes(
@@ -85,7 +99,7 @@ public record UnsharedKeys(List<Span> spans) {
     }
 
     /// Returns the unshared keys after the shares have changed at a revision.
-    public UnsharedKeys sharing(RangeSet shared, RangeSet taken, long revision) {
+    public UnsharedKeys sharing(RangeSet shared, RangeSet taken, RangeSet writable, long revision) {
         List<Span> next = new ArrayList<>();
         for (Span span : spans) {
             RangeSet.of(span.keys())
@@ -96,6 +110,6 @@ public record UnsharedKeys(List<Span> spans) {
         }
         RangeSet.ALL.minus(shared).minus(withdrawn()).ranges().forEach(added -> next.add(new Span(added, revision)));
         shared.minus(taken).ranges().forEach(keys -> next.add(new Span(keys, NOT_TAKEN)));
-        return new UnsharedKeys(next);
+        return new UnsharedKeys(next, shared.intersection(taken).minus(writable));
     }
 }

@@ -165,8 +165,10 @@ final class Evaluation {
         leases.checkUsable(put.lease());
         leases.attach(put.lease(), key);
         KeyState before = claim(key);
-        Moment at =
-                moment(before.last(), before.last().ordinal() + 1, before.last().removalRevision());
+        long ordinal = view.isReadOnly(key)
+                ? new RefusedWrites(this, view).ordinalOfPut(key, before.last())
+                : before.last().ordinal() + 1;
+        Moment at = moment(before.last(), ordinal, before.last().removalRevision());
         replace(key, before, Update.Kind.PUT);
         return new OperationResult.Put(put(key, before, ranked(key, at), put.value(), put.lease()), before.live());
     }
@@ -284,7 +286,9 @@ final class Evaluation {
     /// Returns the oldest revision of a key that a purge keeps. A key that exists loses everything.
     /// A deleted key keeps its delete, so that no watch is told of its end twice.
     private OptionalLong oldestKept(Key key) throws IOException {
-        return view.state(key).live().isPresent() ? OptionalLong.of(revision) : site().keptOfEnded(key, revision);
+        return view.state(key).live().isPresent() || new RefusedWrites(this, view).existOf(key)
+                ? OptionalLong.of(revision)
+                : site().keptOfEnded(key, revision);
     }
 
     private OperationResult.Removed trimBefore(Operation.TrimBefore trim) throws IOException {

@@ -10,6 +10,7 @@ import dev.longboat.api.Lease;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Order;
 import dev.longboat.api.View;
+import dev.longboat.engine.Features;
 import dev.longboat.engine.internal.base.UnreadableException;
 import dev.longboat.engine.internal.lsm.AppliedState;
 import dev.longboat.engine.internal.lsm.Authors;
@@ -22,11 +23,14 @@ import dev.longboat.engine.internal.lsm.TransactionBudget;
 import dev.longboat.engine.internal.lsm.ValueReader;
 import dev.longboat.engine.internal.read.RangeReader;
 import dev.longboat.engine.internal.read.SiteKeyHistory;
+import dev.longboat.engine.internal.read.SiteKeys;
+import dev.longboat.engine.internal.read.UnsharedKeys;
 import dev.longboat.manifest.Past;
 import dev.longboat.rows.Author;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.LeaseRows;
 import dev.longboat.rows.Moment;
+import dev.longboat.rows.RangeSet;
 import dev.longboat.rows.Reach;
 import dev.longboat.rows.RowSource;
 import dev.longboat.rows.VersionReader;
@@ -39,6 +43,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /// What a transaction sees before it does anything: the applied state, overlaid with what is in
 /// flight. A budget counts what the transaction looks at. Confined to the store-journal thread.
@@ -66,13 +71,18 @@ public final class ProposalView {
     /// be stepped over to find them, so this is done once for each key.
     private final Map<Key, Optional<Change.Put>> left = new HashMap<>();
 
+    /// Null until it is needed. A store that is no site never looks it up.
+    private @Nullable RangeSet readOnly;
+
     public ProposalView(
             TableSet set,
             AppliedState state,
             ValueReader values,
             InFlight inFlight,
             Revocations revocations,
-            TransactionBudget budget) {
+            TransactionBudget budget,
+            Features inUse) {
+        this.readOnly = inUse.containsAll(Features.LAST_WRITES) ? null : RangeSet.NONE;
         this.budget = budget;
         this.revocations = revocations;
         this.tables = set;
@@ -120,6 +130,19 @@ public final class ProposalView {
     /// in flight.
     SiteKeyHistory history() {
         return new SiteKeyHistory(set, reach, base, values, key -> state(key).live());
+    }
+
+    /// Whether this is a site whose writes of a key no other site accepts.
+    boolean isReadOnly(Key key) throws IOException {
+        if (readOnly == null) {
+            try {
+                readOnly = UnreadableException.unlessDamaged(
+                        () -> UnsharedKeys.of(lookUp(SiteKeys.UNSHARED).live()).readOnly());
+            } catch (UnreadableException _) { // Damage must not keep all keys from being written.
+                readOnly = RangeSet.NONE;
+            }
+        }
+        return !readOnly.isEmpty() && readOnly.contains(key);
     }
 
     /// Returns the state of a key after what is in flight.

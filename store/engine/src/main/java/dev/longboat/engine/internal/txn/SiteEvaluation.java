@@ -96,7 +96,7 @@ final class SiteEvaluation {
     boolean merge(Operation.Merge merge) throws IOException {
         Update update = merge.update();
         Key key = update.key();
-        unshared = new UnsharedKeys(List.of());
+        unshared = UnsharedKeys.NONE;
         if (UpdateTags.isSettlement(update)) {
             track(() -> lastWrites.settle(key, update.rank(), true));
         } else if (UpdateTags.isKept(update)) {
@@ -413,6 +413,8 @@ final class SiteEvaluation {
             evaluation.removeUpTo(key, keptRevision - 1, at);
         } else if (unshared().contains(key)) {
             trimLocally(key, keptRevision, at);
+        } else if (keptRevision == at.revision() && new RefusedWrites(evaluation, view).existOf(key)) {
+            new RefusedWrites(evaluation, view).undo(key);
         } else if (keptRevision == TrimReach.ONLY_KEPT_WRITES) {
             track(() -> lastWrites.settleKept(key, _ -> true));
         } else if (keptRevision == at.revision() || keepsOnlyARepriseOfADelete(key, keptRevision)) {
