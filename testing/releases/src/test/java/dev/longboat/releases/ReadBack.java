@@ -24,6 +24,9 @@ record ReadBack(Recording recording, Map<String, List<JsonNode>> answers) {
     /// The first release printed this also where it had not looked for damage.
     private static final String NO_DAMAGE = ",\"damage\":[]";
 
+    /// A site of these releases records its share at its first start, which takes one revision.
+    private static final List<String> BEFORE_SHARE_RECORDS = List.of("241a98a9", "aa32113c", "17e09a54");
+
     static ReadBack of(Recording recording) {
         Map<String, List<JsonNode>> answers = new LinkedHashMap<>();
         List<JsonNode> answer = new ArrayList<>();
@@ -38,14 +41,22 @@ record ReadBack(Recording recording, Map<String, List<JsonNode>> answers) {
         if (recording.release().equals(Recording.OLDER) && recording.name().startsWith("backup-")) {
             answers.put(lastReadByTime(answers.keySet()), List.of(error("REVISION_LOST")));
         }
-        if (List.of("secure", "site").contains(recording.name())) {
+        if (recording.name().equals("secure")) {
             // Each login, and each event of the audit trail, takes a revision.
-            // So does the record of what a site shares, which is written after an upgrade.
-            Stream.of("stat", "horizon")
-                    .flatMap(command -> answers.getOrDefault(command, List.of()).stream())
-                    .forEach(document -> ((ObjectNode) document).remove("revision"));
+            withRevision(answers).forEach(document -> document.remove("revision"));
+        }
+        if (recording.name().equals("site") && BEFORE_SHARE_RECORDS.contains(recording.release())) {
+            withRevision(answers)
+                    .forEach(document ->
+                            document.put("revision", document.path("revision").longValue() + 1));
         }
         return new ReadBack(recording, answers);
+    }
+
+    private static Stream<ObjectNode> withRevision(Map<String, List<JsonNode>> answers) {
+        return Stream.of("stat", "horizon")
+                .flatMap(command -> answers.getOrDefault(command, List.of()).stream())
+                .map(ObjectNode.class::cast);
     }
 
     /// Returns the read at a time between a backup and its restore. The first release answered it

@@ -60,10 +60,23 @@ final class ShopsRecipeTest {
             shell.run(
                     "hub site status; shop site status # repeat until both know",
                     "…stay there: stock/hub.",
-                    "…stay here: stock/hub.");
+                    "…stay here: stock/hub.…");
+            shell.run("shop purge stock/hub");
+            shell.run("shop get stock/hub # repeat until it is back", "90");
+            restoreTheHub(shell);
             shell.run("hub site remove shop1 --retire", "…now deleted: 1.…");
             shell.run("! hub get shop/1/online && hub get shop/1/till", "open");
         }
+    }
+
+    private static void restoreTheHub(RecipeShell shell) throws IOException {
+        shell.run("hub backup --to saved && hub set stock/hub 80");
+        shell.run("shop get stock/hub # repeat until it has arrived", "80");
+        shell.run("kill %1; wait %1; bin/lbclient restore --from saved --data restored");
+        shell.run("bin/lbserver --site hub --port 50051 --data restored --site-keys hub-keys &");
+        shell.run("! hub site status # repeat until it has compared", "…run lbclient site recover shop1.…");
+        shell.run("! hub site recover shop2 && hub site recover shop1", "…no site shop2 is confined here…");
+        shell.run("hub get stock/hub && hub site status # repeat until it is back", "80", "In step with shop1.");
     }
 
     @Test
