@@ -43,6 +43,7 @@ record MemberDirectory(
             throws IOException {
         LinuxDisk disk = LinuxDisk.at(root);
         disk.warnIfOfAnotherUser();
+        disk.warnIfInMemory();
         try {
             disk.createRoot();
         } catch (FileAlreadyExistsException e) {

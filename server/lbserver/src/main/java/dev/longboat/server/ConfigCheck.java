@@ -76,19 +76,6 @@ final class ConfigCheck {
                         .formatted(Setting.DATA.key(), System.getProperty("user.name"), path));
     }
 
-    /// Returns a warning if the data directory lies in memory, as `/tmp` does on many systems.
-    static Optional<String> dataInMemory(Path data) {
-        try {
-            return Optional.of(Files.getFileStore(nearestExisting(data).orElse(data))
-                            .type())
-                    .filter(type -> type.equals("tmpfs") || type.equals("ramfs"))
-                    .map(type -> data + " is in memory (" + type
-                            + "), so a reboot loses all data: give --data a directory on a disk");
-        } catch (IOException _) {
-            return Optional.empty(); // Some sandboxes hide their mounts.
-        }
-    }
-
     /// Returns the fault of a directory that a file is in the way of.
     private static Optional<String> notADirectory(Setting setting, Path directory) {
         return nearestExisting(directory)

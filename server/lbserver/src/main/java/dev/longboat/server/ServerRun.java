@@ -72,8 +72,6 @@ final class ServerRun {
                 tell(foreign.get());
                 return ExitCode.DATA_FOREIGN;
             }
-            ConfigCheck.dataInMemory(config.data())
-                    .ifPresent(warning -> LOGGER.log(System.Logger.Level.WARNING, warning));
             return config.node().isPresent() ? runNode(version) : runAlone(version);
         } catch (UncheckedIOException e) {
             return told(e);

@@ -70,6 +70,7 @@ public final class DataDirectory implements Closeable {
     public static DataDirectory open(Path root) throws IOException {
         LinuxDisk disk = LinuxDisk.at(root);
         disk.warnIfOfAnotherUser();
+        disk.warnIfInMemory();
         try {
             disk.createRoot();
         } catch (FileAlreadyExistsException e) {

@@ -395,6 +395,26 @@ public final class LinuxDisk implements Disk {
                                 + " run it as %s, or afterwards run chown -R %s %s".formatted(owner, owner, this)));
     }
 
+    /// Logs a warning if the root directory lies in memory, as `/tmp` does on many systems. No sync
+    /// makes anything durable there.
+    public void warnIfInMemory() {
+        Path existing = root();
+        while (!Files.exists(existing) && existing.getParent() != null) {
+            existing = existing.getParent();
+        }
+        try {
+            String type = Files.getFileStore(existing).type();
+            if (type.equals("tmpfs") || type.equals("ramfs")) {
+                LOGGER.log(
+                        System.Logger.Level.WARNING,
+                        this + " is in memory (" + type
+                                + "), so a reboot loses all data: choose a directory on a disk");
+            }
+        } catch (IOException _) {
+            // Some sandboxes hide their mounts.
+        }
+    }
+
     /// The path of the root, for error messages.
     @Override
     public String toString() {

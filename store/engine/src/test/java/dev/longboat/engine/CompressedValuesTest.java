@@ -425,7 +425,8 @@ final class CompressedValuesTest {
         StorePorts ports = new StorePorts(target, new SimClock(5), new SimRandomness(5), false);
         StoreRestore.restore(FinishedBackup.on(backup), ports, "restored", 10, PLAIN);
         for (Subtree copy : List.of(new Subtree(disk, CopiedStore.COPY), new Subtree(target, "restored"))) {
-            assertThat(features(copy)).isEqualTo(ManifestState.COMPRESSED_VALUES);
+            // Each simulated clock begins anew, so the store finds its stamps ahead.
+            assertThat(features(copy) & ~ManifestState.CLOCK_CORRECTIONS).isEqualTo(ManifestState.COMPRESSED_VALUES);
             try (Store store = open(copy, PLAIN)) {
                 holdsAll(store);
             }

@@ -161,6 +161,8 @@ public final class RunningServer implements Running {
         Store store = backing.store();
         store.leftOut().ifPresent(sentence -> LOGGER.log(System.Logger.Level.WARNING, sentence));
         ClockWarning.of(store).ifPresent(sentence -> LOGGER.log(System.Logger.Level.WARNING, sentence));
+        WatchWarning.of(store, config.etcd().isPresent())
+                .ifPresent(sentence -> LOGGER.log(System.Logger.Level.WARNING, sentence));
         store.scrub().bytesPerSecond(config.scrubBytesPerSecond());
         store.scrub().repeatAfterHours(config.scrubHours());
         Protection protection = protect(config, listening, backing, startup.rootUser(), former);
