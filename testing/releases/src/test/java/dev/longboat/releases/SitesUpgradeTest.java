@@ -69,7 +69,7 @@ final class SitesUpgradeTest {
                 .formatted(build, site));
     }
 
-    /// Lets each site in turn replace and delete what another has written, and waits until all agree.
+    /// Lets each site in turn replace and delete the writes of another, until all agree.
     private void exchange() {
         loads.forEach(UpgradeLoad::awaitProgress);
         for (int i = 0; i < SITES; i++) {
