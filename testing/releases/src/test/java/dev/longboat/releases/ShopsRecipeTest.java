@@ -76,7 +76,8 @@ final class ShopsRecipeTest {
         shell.run("bin/lbserver --site hub --port 50051 --data restored --site-keys hub-keys &");
         shell.run("! hub site status # repeat until it has compared", "…run lbclient site recover shop1.…");
         shell.run("! hub site recover shop2 && hub site recover shop1", "…no site shop2 is confined here…");
-        shell.run("hub get stock/hub && hub site status # repeat until it is back", "80", "In step with shop1.");
+        shell.run(
+                "hub get stock/hub && echo && hub site status # repeat until it is back", "80", "In step with shop1.");
     }
 
     @Test
