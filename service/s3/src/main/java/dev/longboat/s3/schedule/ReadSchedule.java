@@ -1,5 +1,7 @@
 package dev.longboat.s3.schedule;
 
+import java.util.concurrent.TimeUnit;
+import java.util.SplittableRandom;
 import dev.longboat.disk.Clock;
 import java.time.Duration;
 import java.util.Comparator;
@@ -12,25 +14,23 @@ import java.util.Set;
 /// Says when each object of a destination is read back: once in every period, because a bucket
 /// charges for each byte that leaves it. Confined to one thread.
 ///
-/// Each object has a random time within the period. That spreads the reads, and lets a server that
-/// often restarts reach all objects in the end.
+/// The name of an object gives its time within the period, by the wall clock. That spreads the
+/// reads, and a restart misses only those that fall due while the server is down.
 final class ReadSchedule<T> {
-    private final long periodNanos;
+    private final long periodMillis;
     private final Clock clock;
-    private final Random random;
     private final Map<T, Long> dueNanos = new HashMap<>();
 
     ReadSchedule(Duration period, Clock clock) {
-        this.periodNanos = period.toNanos();
+        this.periodMillis = period.toMillis();
         this.clock = clock;
-        this.random = new Random(clock.wallMillis());
     }
 
     /// Returns those of the objects that are due, the longest overdue first. It forgets any others.
     List<T> due(Set<T> objects) {
         long now = clock.monotonicNanos();
         dueNanos.keySet().retainAll(objects);
-        objects.forEach(object -> dueNanos.computeIfAbsent(object, _ -> now + random.nextLong(periodNanos)));
+        objects.forEach(object -> dueNanos.computeIfAbsent(object, this::nextNanos));
         return dueNanos.entrySet().stream()
                 .filter(due -> now - due.getValue() >= 0)
                 .sorted(Comparator.comparingLong(due -> due.getValue() - now))
@@ -44,7 +44,12 @@ final class ReadSchedule<T> {
     }
 
     void noteRead(T object) {
-        long now = clock.monotonicNanos();
-        dueNanos.computeIfPresent(object, (_, due) -> now + periodNanos - (now - due) % periodNanos);
+        dueNanos.put(object, nextNanos(object));
+    }
+
+    private long nextNanos(T object) {
+        long phaseMillis = new SplittableRandom(object.toString().hashCode()).nextLong(periodMillis);
+        long leftMillis = periodMillis - Math.floorMod(clock.wallMillis() - phaseMillis, periodMillis);
+        return clock.monotonicNanos() + TimeUnit.MILLISECONDS.toNanos(leftMillis);
     }
 }
