@@ -129,7 +129,7 @@ final class KubeRestoreSuiteTest {
 
             System.out.println(restore.run());
             awaitPods(cluster, "shop", 2);
-            Thread.sleep(OBSERVED.dividedBy(4));
+            Thread.sleep(OBSERVED.dividedBy(4)); // The garbage collector gets time to act.
 
             Map<String, String> restored = uids(cluster, "shop");
             assertThat(shop.keySet().removeIf(name -> name.startsWith("Job/")))

@@ -1,4 +1,4 @@
-/// The wiring of scheduled backups in [RunningBackups], and [Founding] a store from one.
+/// The wiring of scheduled backups: [RunningBackups], and [Founding] a store from one.
 @NullMarked
 package dev.longboat.server.backup;
 

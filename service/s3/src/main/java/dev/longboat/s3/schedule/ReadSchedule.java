@@ -1,15 +1,14 @@
 package dev.longboat.s3.schedule;
 
-import java.util.concurrent.TimeUnit;
-import java.util.SplittableRandom;
 import dev.longboat.disk.Clock;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
 
 /// Says when each object of a destination is read back: once in every period, because a bucket
 /// charges for each byte that leaves it. Confined to one thread.

@@ -1,14 +1,15 @@
 package dev.longboat.s3.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.stream.IntStream;
+
 import dev.longboat.testkit.SimClock;
-import org.junit.jupiter.api.Test;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 /// The reads of a period are spread, and outlast restarts.
 final class ReadScheduleTest {

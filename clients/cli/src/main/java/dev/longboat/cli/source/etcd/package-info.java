@@ -1,4 +1,4 @@
-/// Reads the snapshot files of etcd, and never writes one.
+/// The snapshot files of etcd: they are read, and never written.
 ///
 /// A [BoltFile] has pages and buckets, and a [SnapshotFile] knows what etcd keeps in them: each
 /// [KeyChange], in the order of the revisions. A [ChangeIndex] sorts those by key, outside the
