@@ -54,6 +54,24 @@ final class ImportFileTest {
     }
 
     @Test
+    @Tag("ci")
+    void serverWithTheLeastMemory_getsSmallerBatches() throws Exception {
+        String text = lines(12_000).replace("\n", "v".repeat(400) + "\n");
+        ServedStore small = new ServedStore(directory.resolve("small"), StoreOptions.defaults(), 48 << 20);
+        try {
+            assertThat(small.piping(text.getBytes(UTF_8)).lbclient("import", "-", "--format", "env"))
+                    .describedAs(small.err())
+                    .isZero();
+            assertThat(small.store().statistics().keys()).isEqualTo(12_000);
+            assertThat(small.store().revision())
+                    .describedAs("more than the two full batches")
+                    .isGreaterThan(3);
+        } finally {
+            small.close();
+        }
+    }
+
+    @Test
     void file_isOneRevision_whichUndoTakesBack() throws IOException {
         store.put("app/K1", "before");
         Path file = Files.writeString(directory.resolve("app.env"), lines(500));

@@ -78,13 +78,17 @@ final class ServedStore {
     private boolean errIsRedirected;
 
     ServedStore(Path data, StoreOptions options) throws IOException {
+        this(data, options, 320 << 20);
+    }
+
+    ServedStore(Path data, StoreOptions options, long callBudgetBytes) throws IOException {
         this.store = Store.open(data, options);
         this.access = Access.open(store, Clock.system());
         CallResources resources = new CallResources(
                 access,
                 new CallStatistics(Clock.system()),
                 new ReaderPool(readers, 100),
-                new ByteBudget(320 << 20),
+                new ByteBudget(callBudgetBytes),
                 timer,
                 new Draining(),
                 8 << 20,

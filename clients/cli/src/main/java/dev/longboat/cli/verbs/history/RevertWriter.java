@@ -1,6 +1,7 @@
 package dev.longboat.cli.verbs.history;
 
 import dev.longboat.cli.output.StatusLine;
+import dev.longboat.cli.run.Batches;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.source.Backup;
 import dev.longboat.cli.verbs.history.RevertPlan.Step;
@@ -87,7 +88,7 @@ final class RevertWriter {
                 open = untouched(open);
             }
         } catch (LongboatException e) {
-            if (open.size() == 1 || !e.reason().equals("TRANSACTION_TOO_LARGE")) {
+            if (!Batches.isTooLarge(open.size(), e)) {
                 throw e;
             }
             write(open.subList(0, open.size() / 2));

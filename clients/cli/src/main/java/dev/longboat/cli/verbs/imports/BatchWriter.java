@@ -1,5 +1,6 @@
 package dev.longboat.cli.verbs.imports;
 
+import dev.longboat.cli.run.Batches;
 import dev.longboat.cli.verbs.options.RevisionRanges;
 import dev.longboat.client.Key;
 import dev.longboat.client.LongboatClient;
@@ -70,10 +71,10 @@ final class BatchWriter implements PairSink {
                 puts.clear();
                 progress.accept(keysStored);
             } catch (LongboatException e) {
-                if (puts.size() == 1 || !e.reason().equals("TRANSACTION_TOO_LARGE")) {
+                if (!Batches.isTooLarge(puts.size(), e)) {
                     throw e;
                 }
-                // A server of an earlier release names its limit. Another has smaller entries.
+                // A server of an earlier release names its limit. Another is smaller.
                 String limit = e.details().get("count_max");
                 keysMax = limit == null ? puts.size() / 2 : Math.min(Integer.parseInt(limit), puts.size() - 1);
             }
