@@ -3,6 +3,7 @@ package dev.longboat.server;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.util.stream.Stream;
 
 /// Gives heap back to the system when a burst is over. Confined to the thread `lb-heap`.
 ///
@@ -33,16 +34,23 @@ final class HeapTrim {
     private void run() {
         try {
             Thread.sleep(LOOK); // The start has enough to do.
-            while (true) {
+            HotSpotDiagnosticMXBean java = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+            while (collectsConcurrently(java)) {
                 Duration before = processorTime();
                 Thread.sleep(LOOK);
                 if (isDue(processorTime().minus(before), Runtime.getRuntime().totalMemory())) {
-                    collect();
+                    collect(java);
                 }
             }
         } catch (InterruptedException | IllegalArgumentException _) {
             // A virtual machine that lacks these options keeps its heap.
         }
+    }
+
+    /// Without the launcher's options, a collection would stop all calls.
+    private static boolean collectsConcurrently(HotSpotDiagnosticMXBean java) {
+        return Stream.of("UseG1GC", "ExplicitGCInvokesConcurrent")
+                .allMatch(option -> java.getVMOption(option).getValue().equals("true"));
     }
 
     /// Decides at each look whether to run a cycle.
@@ -62,8 +70,7 @@ final class HeapTrim {
     }
 
     /// Runs a cycle that leaves little free heap. Those of a busy server must leave much.
-    private static void collect() {
-        HotSpotDiagnosticMXBean java = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+    private static void collect(HotSpotDiagnosticMXBean java) {
         String least = java.getVMOption(FREE_MIN).getValue();
         String most = java.getVMOption(FREE_MAX).getValue();
         java.setVMOption(FREE_MIN, "0");

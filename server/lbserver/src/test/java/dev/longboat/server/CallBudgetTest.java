@@ -2,6 +2,7 @@ package dev.longboat.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longboat.calls.Limits;
 import dev.longboat.server.config.ConfigException;
 import dev.longboat.server.config.ConfigReading;
 import dev.longboat.server.config.Machine;
@@ -22,8 +23,8 @@ final class CallBudgetTest {
     }
 
     @Test
-    void tinyHeap_leavesHalfForEverythingElse() throws ConfigException {
-        assertThat(List.of(budgetMib(64), budgetMib(96), budgetMib(128))).containsExactly(16L, 32L, 48L);
+    void smallestContainer_stillTakesTheLongestRequest() throws ConfigException {
+        assertThat(budgetMib(80) * MIB / 5).isGreaterThan(Limits.REQUEST_BYTES_MAX);
     }
 
     /// A connection gets a fifth, which is enough for the longest request.

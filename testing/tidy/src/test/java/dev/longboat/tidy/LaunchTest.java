@@ -101,7 +101,7 @@ final class LaunchTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"256, 64, 38", "512, 192, 115", "768, 256, 192"})
+    @CsvSource({"256, 80, 38", "512, 192, 115", "768, 256, 192"})
     void server_underASmallLimit_leavesMemoryForJavaItself(long limitMib, int heapMib, int directMib) throws Exception {
         mockSystem("0::/longboat\n");
         shell.write("sys/fs/cgroup/longboat/memory.max", (limitMib << 20) + "\n");

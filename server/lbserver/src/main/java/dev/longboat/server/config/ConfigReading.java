@@ -153,12 +153,11 @@ public final class ConfigReading {
     }
 
     /// Returns the budget of calls if no size is named. The collector gives a long array whole
-    /// regions, which can be twice its length. Even then 128 MiB of the heap must be left, or 32
-    /// MiB of a small one.
+    /// regions, which can be twice its length. Even then 128 MiB of the heap must be left. The
+    /// least budget lets a connection send the longest request.
     private static long callBudgetBytes(long network, long heap) {
         long bytes = Math.min(Math.min(network, heap) / 8 * 3, (heap - 128 * MIB) / 2);
-        long least = Math.clamp((heap - 32 * MIB) / 2, 16 * MIB, 48 * MIB);
-        return Math.clamp(bytes, least, 1024 * MIB);
+        return Math.clamp(bytes, 48 * MIB, 1024 * MIB);
     }
 
     /// Reads the settings of a node, and gives it a directory of its own unless one is named.
