@@ -5,6 +5,7 @@ import dev.longboat.calls.ByteBudget;
 import dev.longboat.calls.CallResources;
 import dev.longboat.calls.CallStatistics;
 import dev.longboat.calls.Draining;
+import dev.longboat.calls.Limits;
 import dev.longboat.calls.ReaderPool;
 import dev.longboat.calls.Reply;
 import dev.longboat.calls.SessionHeader;
@@ -99,6 +100,7 @@ final class ServedStore {
                         NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)),
                         _ -> StreamControl.NONE)
                 .directExecutor()
+                .maxInboundMessageSize(Limits.INBOUND_BYTES_MAX)
                 .addService(new LongboatService(resources))
                 .addService(new AdminService(resources))
                 .addService(new AccessService(resources))
