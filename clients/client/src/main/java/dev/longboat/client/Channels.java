@@ -36,7 +36,7 @@ final class Channels {
         NettyChannelBuilder channel = NettyChannelBuilder.forAddress(where.host(), where.port())
                 .directExecutor()
                 .intercept(new GetMarshaller.Interceptor())
-                // gRPC's own pool frees its chunks after each long message, and zeroes new ones for the next.
+                // gRPC's own pool frees its chunks after a long message, and zeroes new ones.
                 .withOption(ChannelOption.ALLOCATOR, ByteBufAllocator.DEFAULT)
                 .disableServiceConfigLookUp()
                 .initialFlowControlWindow(options.windowBytes())
