@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.longboat.testkit.SeaweedFs;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,9 +17,7 @@ final class BucketRecipeTest {
     void allMachinesAreLost_andRebuiltFromTheBucket(@TempDir Path directory) throws IOException, InterruptedException {
         try (SeaweedFs service = SeaweedFs.start(directory.resolve("seaweedfs"));
                 RecipeShell shell = new RecipeShell(directory)) {
-            for (Map.Entry<String, String> variable : service.variables().entrySet()) {
-                shell.run("export " + variable.getKey() + "=" + variable.getValue());
-            }
+            shell.export(service.variables());
 
             shell.follow("docs/recovery.md", "Before anything is lost");
             shell.run("bin/lbclient set greeting hello");

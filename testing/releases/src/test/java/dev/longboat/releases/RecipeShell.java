@@ -73,6 +73,12 @@ final class RecipeShell implements Closeable {
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
     }
 
+    void export(Map<String, String> variables) throws IOException {
+        for (Map.Entry<String, String> variable : variables.entrySet()) {
+            run("export " + variable.getKey() + "=" + variable.getValue());
+        }
+    }
+
     /// Runs the recipe under a heading of `docs/cluster.md`.
     void follow(String heading) throws IOException {
         follow("docs/cluster.md", heading);

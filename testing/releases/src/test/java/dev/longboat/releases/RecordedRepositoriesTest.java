@@ -87,6 +87,26 @@ final class RecordedRepositoriesTest {
         }
     }
 
+    static Stream<Recording> backupsOfEveryKind() {
+        return Recording.named("backup-incremental|repository.*|archive|cluster-backups");
+    }
+
+    @ParameterizedTest
+    @MethodSource("backupsOfEveryKind")
+    @Tag("ci")
+    void backup_ofARelease_isReadWithoutAServer(Recording recording) throws IOException {
+        try (Processes processes = new Processes(recording.unpack(directory));
+                Store store = restore(processes, "backup")) {
+            Processes.Result read = processes.client(
+                    Map.of(),
+                    List.of(),
+                    withKey("get", "kept", "-o", "raw", "--backup=" + directory.resolve("backup")));
+            assertThat(read.lines())
+                    .anyMatch(line -> line.contains("reading the backup"))
+                    .contains(store.get("kept").orElseThrow().value().text());
+        }
+    }
+
     /// Adds the key file to a command line, if the recording has one.
     private String[] withKey(String... arguments) {
         Stream<String> option =
