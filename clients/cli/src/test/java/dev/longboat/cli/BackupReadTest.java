@@ -93,6 +93,7 @@ final class BackupReadTest {
             Files.write(file.getKey(), file.getValue());
         }
 
+        Map<Path, FileTime> before = files();
         it.run(3, "get shop/a --backup BACKUP" + key);
         assertThat(it.run(0, "get shop/a --backup BACKUP --as-of " + moment + key))
                 .contains("compressed", "backups/0000000001");
@@ -102,8 +103,9 @@ final class BackupReadTest {
         assertThat(it.run(10, "revert --prefix shop/ --yes --backup BACKUP --rev 4" + key))
                 .contains("purged");
         assertThat(it.run(10, "get shop/a --backup BACKUP --as-of 2999-01-01" + key))
-                .contains("knows nothing of", "in place of --as-of");
+                .contains("leave out --as-of", "in place of --as-of");
         assertThat(it.run(10, "get shop/a --backup BACKUP")).contains("--backup-key-file");
+        assertThat(files()).isEqualTo(before);
     }
 
     @Test

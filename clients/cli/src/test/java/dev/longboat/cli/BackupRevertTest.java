@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
@@ -80,10 +81,13 @@ final class BackupRevertTest {
     @Test
     void nothingIsWritten_withoutConsent_orForAPrefixThatTheBackupLacks() {
         it.store.put("shop/a", "old");
+        it.run(0, "set locks/a held --ttl 1h");
         it.backUp();
         it.store.put("shop/a", "new");
+        it.store.delete("locks/a");
         long revision = it.store.put("later/a", "new").revision();
         assertThat(it.run(4, "revert --prefix later/ --backup BACKUP --yes")).contains("no such keys");
+        assertThat(it.run(4, "revert --prefix l --backup BACKUP --yes")).contains("had a lease");
         assertThat(it.run(0, REVERT + " --dry-run --yes")).contains("changed\tshop/a\tnew\told");
         assertThat(it.run(2, REVERT)).contains("shop/a", "--yes");
         it.served.typing("no\n");
@@ -131,6 +135,25 @@ final class BackupRevertTest {
         assertThat(it.run(5, REVERT + " --yes")).contains("after the plan: 2 (shop/b, shop/e)");
         assertThat(it.values("shop/"))
                 .isEqualTo(Map.of("a", "old", "b", "theirs", "c", "old", "e", "theirs", "f", "theirs"));
+    }
+
+    @Test
+    void interruptDuringACommit_saysThatItMayBeWritten() {
+        it.store.put("shop/a", "old");
+        it.backUp();
+        it.store.delete("shop/a");
+        Thread program = Thread.currentThread();
+        CompletableFuture<Boolean> ended = new CompletableFuture<>();
+        it.served.afterTransaction(() -> {
+            program.interrupt();
+            ended.join();
+        });
+        try {
+            assertThat(it.run(8, REVERT + " --yes")).contains("one more batch may have been written");
+        } finally {
+            ended.complete(Thread.interrupted());
+        }
+        assertThat(it.values("shop/")).containsEntry("a", "old");
     }
 
     @Test

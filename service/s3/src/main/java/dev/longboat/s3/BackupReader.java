@@ -18,6 +18,7 @@ import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.Disk;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -44,6 +45,8 @@ public final class BackupReader implements AutoCloseable {
     /// The number of the backup that was opened last.
     private long chosen;
 
+    private long pinFromNanos = Clock.system().monotonicNanos();
+
     /// Restores a backup.
     public interface Restorer<T> {
         /// Does so with the keys of a time; with all that it has if that is empty.
@@ -58,6 +61,12 @@ public final class BackupReader implements AutoCloseable {
         this.objects = objects;
         this.line = line;
         this.command = command;
+    }
+
+    /// Writes no pin for a while, so that a short read writes nothing at all. A schedule keeps the
+    /// pieces of a pruned backup for ten minutes anyway.
+    public void deferPin(Duration time) {
+        pinFromNanos = Clock.system().monotonicNanos() + time.toNanos();
     }
 
     /// Opens the backup that the location names, or else the first since a time, or the newest.
@@ -118,7 +127,11 @@ public final class BackupReader implements AutoCloseable {
         boolean isPinned =
                 location.path().isEmpty() || index.header().provenance().isPresent() || location.isEncrypted();
         pin = Optional.of(new ReaderPin(objects, number, Clock.system())).filter(_ -> isPinned);
-        return new RepositoryDisk(objects, index, () -> pin.ifPresent(ReaderPin::renew));
+        return new RepositoryDisk(
+                objects,
+                index,
+                () -> pin.filter(_ -> Clock.system().monotonicNanos() - pinFromNanos >= 0)
+                        .ifPresent(ReaderPin::renew));
     }
 
     /// Says so if the backup that was chosen may be of a clone of the disk that began its line.

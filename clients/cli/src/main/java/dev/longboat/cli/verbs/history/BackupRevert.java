@@ -11,7 +11,9 @@ import dev.longboat.cli.run.Confirmation;
 import dev.longboat.cli.run.SweepStoppedException;
 import dev.longboat.cli.source.Backup;
 import dev.longboat.client.KeyRange;
+import dev.longboat.client.KeyValue;
 import dev.longboat.client.LongboatException;
+import dev.longboat.client.Outcome;
 import dev.longboat.client.RangeQuery;
 import dev.longboat.client.Revert;
 import dev.longboat.client.RevertPreview;
@@ -51,6 +53,10 @@ record BackupRevert(Call call, Backup backup, Revert revert, int limit, boolean 
                     revert.revision());
             return ExitCode.REFUSED;
         }
+        if (!hasKeyWithoutLease(view)) {
+            call.say("refused: all these keys had a lease in the backup, so none comes back; nothing was changed");
+            return ExitCode.REFUSED;
+        }
         try (RevertPlan plan = new RevertPlan(call, revert, limit)) {
             RevertPreview preview = plan.make();
             Reverted planned = preview.counts();
@@ -61,7 +67,7 @@ record BackupRevert(Call call, Backup backup, Revert revert, int limit, boolean 
             }
             explain(planned, plan.bytes());
             if (dryRun || planned.keys() == 0) {
-                return planned.keys() + planned.unchanged() == 0 ? ExitCode.REFUSED : ExitCode.OK;
+                return ExitCode.OK;
             }
             if (!isConfirmed) {
                 Confirmation.require(
@@ -73,6 +79,13 @@ record BackupRevert(Call call, Backup backup, Revert revert, int limit, boolean 
             try (ShutdownGuard _ = new ShutdownGuard()) {
                 return carryOut(plan, planned, new RevertWriter(call, backup, view));
             }
+        }
+    }
+
+    private boolean hasKeyWithoutLease(View view) {
+        try (Stream<KeyValue> keys =
+                backup.range(RangeQuery.of(revert.keys()).in(view).withoutValues())) {
+            return keys.anyMatch(pair -> pair.version().lease() == 0);
         }
     }
 
@@ -94,6 +107,9 @@ record BackupRevert(Call call, Backup backup, Revert revert, int limit, boolean 
             call.say("the restore has stopped; what is back stays, and the same command does the rest");
             sayHowToUndo(writer);
             if (e instanceof LongboatException failure) {
+                if (failure.outcome() != Outcome.NOT_APPLIED) {
+                    call.say("one more batch may have been written; lbclient timeline shows its revision for undo");
+                }
                 throw SweepStoppedException.after(writer.written().keys(), failure);
             }
             throw e;

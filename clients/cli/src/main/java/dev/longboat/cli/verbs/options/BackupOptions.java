@@ -10,7 +10,6 @@ import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.ByteCount;
 import dev.longboat.cli.output.StatusLine;
 import dev.longboat.cli.process.ExitCode;
-import dev.longboat.cli.process.ShutdownGuard;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.GlobalOptions;
@@ -23,6 +22,7 @@ import dev.longboat.s3.BackupLocation;
 import dev.longboat.s3.BackupReader;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -40,6 +40,9 @@ public final class BackupOptions {
 
     /// A smaller backup is copied before a line about it could be read.
     private static final long PROGRESS_BYTES_MIN = 16 << 20;
+
+    /// Only a download that takes longer marks its backup as being read.
+    private static final Duration UNPINNED = Duration.ofMinutes(2);
 
     @Option(
             names = "--backup",
@@ -122,9 +125,8 @@ public final class BackupOptions {
             return openPlain(call, location, moment);
         }
         String offer = moment.time().isPresent() ? "in place of --as-of, give --backup" : "--backup";
-        // The guard lets the reader take its pin away when a signal ends the process.
-        try (ShutdownGuard _ = new ShutdownGuard();
-                BackupReader reader = bucket.reader(call, location, Optional.ofNullable(line), offer)) {
+        try (BackupReader reader = bucket.reader(call, location, Optional.ofNullable(line), offer)) {
+            reader.deferPin(UNPINNED);
             return reader.restore(
                     moment.time(),
                     (disk, time) -> copy(
@@ -149,7 +151,8 @@ public final class BackupOptions {
         Instant taken = Instant.ofEpochSecond(backup.catalogue().takenMillis() / 1000);
         Instant asked = moment.time().orElse(taken).truncatedTo(ChronoUnit.SECONDS);
         if (asked.isAfter(taken)) {
-            throw new BackupException("the backup was taken at " + taken + ", and knows nothing of " + asked);
+            throw new BackupException("the backup was taken at " + taken + ", and knows nothing of " + asked
+                    + "; leave out --as-of to read it as it is");
         }
         call.say(
                 "reading the backup %s, taken at %s with revision %d",
