@@ -26,7 +26,8 @@ public final class Training {
 
     /// Writes pairs, and then makes all common calls.
     ///
-    /// @param arguments the server's port, its etcd port, the console's URL, and the number of pairs
+    /// @param arguments the server's port, its etcd port, the console's URL, and the number of
+    ///     pairs
     public static void main(String[] arguments) throws IOException {
         String endpoint = "127.0.0.1:" + arguments[0];
         int pairs = Integer.parseInt(arguments[3]);

@@ -11,8 +11,8 @@ import java.lang.foreign.MemorySegment;
 ///
 /// When a page gets another size class, a new [SlabPage] over the same memory replaces this one.
 /// Guarded by the stripe of a slot's key while the slot is filled, and by the cache's slabs lock
-/// for every change; `chances` and the marks of use are hints, which are written under either lock and are
-/// harmless when stale.
+/// for every change; `chances` and the marks of use are hints, which are written under either lock
+/// and are harmless when stale.
 final class SlabPage {
     static final int BYTES = 1 << 20;
     static final int FREE = -1;

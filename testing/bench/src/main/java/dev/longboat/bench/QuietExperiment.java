@@ -27,7 +27,8 @@ import picocli.CommandLine.Option;
 ///
 /// All systems run at once. Their calls are spread evenly over time, so each call meets a machine
 /// at rest. Longboat is started and loaded last, and the calls begin at once. Only this program is
-/// warmed up, at an etcd that is then thrown away: a slow client would bring every ratio nearer to 1.
+/// warmed up, at an etcd that is then thrown away: a slow client would bring every ratio nearer to
+/// 1.
 @Command(
         name = QuietExperiment.NAME,
         mixinStandardHelpOptions = true,
