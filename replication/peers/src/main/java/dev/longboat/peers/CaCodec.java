@@ -34,7 +34,7 @@ final class CaCodec {
                 .setStage(ca.stage())
                 .setCurrent(encode(ca.current()))
                 .addAllDropped(ca.dropped().stream().map(CaCodec::der).toList())
-                .setOutgoingSecret(ca.outgoingSecret())
+                .addAllOutgoingSecrets(ca.outgoingSecrets())
                 .addAllRetiredSecrets(ca.retiredSecrets())
                 .setBegunRevision(ca.begunRevision());
         ca.next().map(CaCodec::encode).ifPresent(state::setNext);
@@ -84,7 +84,7 @@ final class CaCodec {
                     decode(state.getCurrent()),
                     state.hasNext() ? Optional.of(decode(state.getNext())) : Optional.empty(),
                     List.copyOf(dropped),
-                    state.getOutgoingSecret(),
+                    List.copyOf(state.getOutgoingSecretsList()),
                     List.copyOf(state.getRetiredSecretsList()),
                     state.getBegunRevision());
         } catch (GeneralSecurityException | IllegalArgumentException e) {

@@ -28,7 +28,7 @@ final class CaKeeper implements CaSource {
     private static final System.Logger LOGGER = System.getLogger(CaKeeper.class.getName());
 
     /// So many certificates of each CA fit into one frame.
-    private static final int REPORTED_MAX = 190;
+    private static final int REPORTED_MAX = 180;
 
     private final CaFiles files;
     private final Clock clock;
@@ -117,7 +117,9 @@ final class CaKeeper implements CaSource {
             return ca.begin(transport.secret(), node.store().revision());
         }
         if (wanted == ROTATION_TRUSTED && ca.stage() == ROTATION_BEGUN) {
-            return ca.trust(order.hasNext() ? CaCodec.decode(order.getNext()) : PeerTls.newAuthority(clock));
+            return ca.trust(
+                    order.hasNext() ? CaCodec.decode(order.getNext()) : PeerTls.newAuthority(clock),
+                    order.getOutgoingSecretsList());
         }
         if (wanted == ROTATION_ISSUED && ca.stage() == ROTATION_TRUSTED) {
             return ca.issue();
@@ -167,6 +169,7 @@ final class CaKeeper implements CaSource {
                 .setStage(ca.stage())
                 .setFingerprint(ca.newest().fingerprint())
                 .setObstacle(obstacle(ca))
+                .addAllOutgoingSecrets(ca.oldSecrets())
                 .setBegunRevision(ca.begunRevision());
         if (ca.isRotating()) {
             List<ShownCertificate> fresh = ca.next().isPresent() ? shown(ca.newest()) : List.of();

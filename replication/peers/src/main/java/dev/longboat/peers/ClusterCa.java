@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /// @param current the only CA, or the old one of two
 /// @param next the new one of two
 /// @param dropped the CAs that were dropped last, the newest first
-/// @param outgoingSecret the digest of the [ClusterSecret] with which the rotation began, if any
+/// @param outgoingSecrets the digests of the secrets with which this or a cancelled rotation began
 /// @param retiredSecrets the digests of the secrets that must never get a key again
 /// @param begunRevision the revision of the store when the rotation began
 record ClusterCa(
@@ -30,7 +30,7 @@ record ClusterCa(
         Authority current,
         Optional<Authority> next,
         List<X509Certificate> dropped,
-        String outgoingSecret,
+        List<String> outgoingSecrets,
         List<String> retiredSecrets,
         long begunRevision) {
     /// How many former CAs and secrets are remembered. They must fit into a welcome.
@@ -45,7 +45,7 @@ record ClusterCa(
 
     /// Returns the state of a cluster that has its first CA.
     static ClusterCa of(Authority authority) {
-        return new ClusterCa(ROTATION_NONE, authority, Optional.empty(), List.of(), "", List.of(), 0);
+        return new ClusterCa(ROTATION_NONE, authority, Optional.empty(), List.of(), List.of(), List.of(), 0);
     }
 
     static boolean isUnderWay(RotationStage stage) {
@@ -58,7 +58,7 @@ record ClusterCa(
 
     /// Whether there is more to remember than one CA.
     boolean hasHistory() {
-        return isRotating() || !dropped.isEmpty();
+        return isRotating() || !dropped.isEmpty() || !outgoingSecrets.isEmpty();
     }
 
     Authority newest() {
@@ -84,43 +84,56 @@ record ClusterCa(
                 .orElse(current);
     }
 
+    /// The digests of all secrets that must not get the new key.
+    List<String> oldSecrets() {
+        return Stream.concat(outgoingSecrets.stream(), retiredSecrets.stream()).toList();
+    }
+
     boolean hasRetired(ClusterSecret secret) {
         return retiredSecrets.contains(secret.digest());
     }
 
     /// Whether a secret differs from those that the holder of an old key may know.
     boolean isNew(ClusterSecret secret) {
-        return !hasRetired(secret) && !secret.digest().equals(outgoingSecret);
+        return !oldSecrets().contains(secret.digest());
     }
 
     ClusterCa begin(Optional<ClusterSecret> secret, long revision) {
-        String outgoing = secret.map(ClusterSecret::digest).orElse("");
+        List<String> outgoing =
+                secret.map(it -> prepend(it.digest(), outgoingSecrets)).orElse(outgoingSecrets);
         return new ClusterCa(ROTATION_BEGUN, current, next, dropped, outgoing, retiredSecrets, revision);
     }
 
-    ClusterCa trust(Authority made) {
-        List<String> retired = outgoingSecret.isEmpty() ? retiredSecrets : prepend(outgoingSecret, retiredSecrets);
-        return new ClusterCa(ROTATION_TRUSTED, current, Optional.of(made), dropped, "", retired, begunRevision);
+    /// @param ofOthers the outgoing secrets of the other members, which this one may never have had
+    ClusterCa trust(Authority made, List<String> ofOthers) {
+        List<String> retired = Stream.of(outgoingSecrets, ofOthers, retiredSecrets)
+                .flatMap(List::stream)
+                .distinct()
+                .limit(FORMER_MAX)
+                .toList();
+        return new ClusterCa(ROTATION_TRUSTED, current, Optional.of(made), dropped, List.of(), retired, begunRevision);
     }
 
     ClusterCa issue() {
-        return new ClusterCa(ROTATION_ISSUED, current, next, dropped, "", retiredSecrets, begunRevision);
+        return new ClusterCa(ROTATION_ISSUED, current, next, dropped, List.of(), retiredSecrets, begunRevision);
     }
 
     ClusterCa drop() {
         List<X509Certificate> former = prepend(current.own().certificate(), dropped);
-        return new ClusterCa(ROTATION_DROPPED, newest(), Optional.empty(), former, "", retiredSecrets, begunRevision);
+        return new ClusterCa(
+                ROTATION_DROPPED, newest(), Optional.empty(), former, List.of(), retiredSecrets, begunRevision);
     }
 
     /// Drops the new CA instead of the old one.
     ClusterCa cancel() {
         List<X509Certificate> former =
                 next.map(it -> prepend(it.own().certificate(), dropped)).orElse(dropped);
-        return new ClusterCa(ROTATION_NONE, current, Optional.empty(), former, "", retiredSecrets, 0);
+        return new ClusterCa(ROTATION_NONE, current, Optional.empty(), former, outgoingSecrets, retiredSecrets, 0);
     }
 
     private static <T> List<T> prepend(T newest, List<T> former) {
         return Stream.concat(Stream.of(newest), former.stream())
+                .distinct()
                 .limit(FORMER_MAX)
                 .toList();
     }

@@ -425,9 +425,9 @@ public final class Member implements Membership, Closeable {
         if (!change.hasRemove() || !book.knownPeers().isSecure()) {
             return changed;
         }
-        String warning = caKeeper.ca().next().isPresent()
-                ? " Its directory may have the key of the new CA too: wipe it, or finish lbclient cluster rotate-ca and begin again."
-                : " Its directory has the key of the cluster's CA: wipe it, or replace the CA with lbclient cluster rotate-ca.";
+        String warning = caKeeper.ca().isRotating()
+                ? " If its machine has the new cluster secret, it can get the new key too: wipe it, or finish lbclient cluster rotate-ca and begin again."
+                : " Its machine has the key of the cluster's CA, and any cluster secret: wipe it, or replace both with lbclient cluster rotate-ca.";
         return changed.toBuilder().setMessage(changed.getMessage() + warning).build();
     }
 

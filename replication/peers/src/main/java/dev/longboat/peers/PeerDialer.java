@@ -153,6 +153,7 @@ final class PeerDialer implements Runnable, AutoCloseable {
             complaint = "";
             LOGGER.log(System.Logger.Level.INFO, other + " at " + address + " answers again");
         }
+        transport.proveDuringRotation(outbound);
         return heard;
     }
 

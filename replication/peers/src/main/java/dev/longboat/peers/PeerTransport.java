@@ -99,8 +99,15 @@ final class PeerTransport {
         }
     }
 
-    /// Ends the connections that rest on a certificate alone, whose CA may have been dropped. Nodes
-    /// dial again at once.
+    /// Proves the new secret on a connection while there are two CAs. It then outlasts the old one,
+    /// so that no message of Raft is lost.
+    void proveDuringRotation(OutboundConnection outbound) throws IOException {
+        Optional<ClusterSecret> fresh =
+                ca().filter(ca -> ca.next().isPresent()).flatMap(ca -> secret.filter(ca::isNew));
+        var _ = SecretHandshake.tryToProve(outbound, fresh);
+    }
+
+    /// Ends the connections that rest on a certificate alone, whose CA may have been dropped.
     void closeUnproved() {
         connections.stream().filter(each -> !each.isSecretProved()).forEach(PeerConnection::close);
     }

@@ -110,6 +110,9 @@ final class RotationRound {
         }
         RotationOrder.Builder order = RotationOrder.newBuilder().setStage(wanted);
         if (wanted == ROTATION_TRUSTED) {
+            order.addAllOutgoingSecrets(collect(RotationReport::getOutgoingSecretsList).stream()
+                    .distinct()
+                    .toList());
             NodeId source = membersAt(wanted::equals).stream().findFirst().orElse(members.getFirst());
             if (!order(List.of(source), order)) {
                 return false;
@@ -173,7 +176,7 @@ final class RotationRound {
     /// believed, only on a connection on which both sides have proved the new secret (PE10).
     private Answer askOther(NodeId member, RotationOrder order) throws IOException {
         OutboundConnection outbound = awaitConnection(member);
-        boolean isProved = proveNewSecret(outbound);
+        boolean isProved = SecretHandshake.tryToProve(outbound, keeper.newSecret());
         String unproved = "it does not have the same new cluster secret as "
                 + known.self().name();
         if (!isProved && order.getStageValue() > ROTATION_BEGUN.getNumber()) {
@@ -207,18 +210,6 @@ final class RotationRound {
             if (look == LOOKS || !driver.pause(LOOK_MILLIS)) {
                 throw new IOException(SILENT);
             }
-        }
-    }
-
-    private boolean proveNewSecret(OutboundConnection outbound) throws IOException {
-        Optional<ClusterSecret> secret = keeper.newSecret();
-        try {
-            if (secret.isPresent()) {
-                SecretHandshake.initiate(outbound, secret.get());
-            }
-            return secret.isPresent();
-        } catch (SecretHandshake.Refusal _) {
-            return false;
         }
     }
 
@@ -270,7 +261,7 @@ final class RotationRound {
                 collect(RotationReport::getOldCertificatesList), collect(RotationReport::getNewCertificatesList));
     }
 
-    private List<ShownCertificate> collect(Function<RotationReport, List<ShownCertificate>> part) {
+    private <T> List<T> collect(Function<RotationReport, List<T>> part) {
         return reports.values().stream().map(part).flatMap(List::stream).toList();
     }
 

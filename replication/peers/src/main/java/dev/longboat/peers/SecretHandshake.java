@@ -46,6 +46,18 @@ final class SecretHandshake {
         outbound.connection().noteSecretProved();
     }
 
+    /// Makes the exchange between members unless it was made, and tells if both have this secret.
+    static boolean tryToProve(OutboundConnection outbound, Optional<ClusterSecret> own) throws IOException {
+        try {
+            if (own.isPresent() && !outbound.connection().isSecretProved()) {
+                initiate(outbound, own.get());
+            }
+            return own.isPresent();
+        } catch (Refusal _) {
+            return false;
+        }
+    }
+
     /// Returns this node's proof for a caller who has shown theirs; no bytes if that is wrong.
     ///
     /// @throws IOException when this node has no secret

@@ -194,7 +194,7 @@ final class CaRotationTest extends MemberFixture {
             await(() -> open.connection().ended().isDone());
 
             // It accepts the node's certificate, so the refusal is the node's.
-            PeerTransport former = holding(copied.trust(keeper(member("n1")).issuer()), driver);
+            PeerTransport former = holding(copied.trust(keeper(member("n1")).issuer(), List.of()), driver);
             assertThatThrownBy(() -> former.dial(member("n1").address()).ask(helloOfFront()))
                     .isInstanceOf(IOException.class);
 
@@ -246,5 +246,19 @@ final class CaRotationTest extends MemberFixture {
         invited("n4", change(again, asking().setAdd("n4")).getJoinCommand());
         awaitVerdict(again, "Healthy. One more node may fail.");
         assertThat(change(again, asking().setRemove("n4")).getMessage()).contains("lbclient cluster rotate-ca");
+    }
+
+    @Test
+    void secret_ofACancelledRotationAtOneNode_isRetiredAtAll() throws IOException {
+        start(OLD, "n1", "n2", "n3");
+        start(secret("second"), "n2");
+        reach(member("n1"), ROTATION_BEGUN);
+        reach(member("n1"), ROTATION_NONE);
+        start(OLD, "n2");
+        reach(member("n1"), ROTATION_BEGUN);
+        start(NEW, "n1", "n2", "n3");
+        reach(member("n1"), ROTATION_TRUSTED);
+
+        assertThat(running.values()).allMatch(member -> keeper(member).ca().hasRetired(secret("second")));
     }
 }

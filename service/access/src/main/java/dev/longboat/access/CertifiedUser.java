@@ -2,7 +2,7 @@ package dev.longboat.access;
 
 import java.util.function.BooleanSupplier;
 
-/// The user that a verified certificate names. Immutable.
+/// The user that a verified certificate names. Safe for concurrent use.
 ///
 /// @param madeMillis when the certificate was made, in milliseconds since 1970
 /// @param endMillis until when it is good. A connection can last longer than that

@@ -49,9 +49,10 @@ final class RotationRecipeTest {
     }
 
     @AfterEach
-    void stop() {
+    void stop() throws IOException {
         stopWriters();
         shell.close();
+        System.out.println(shell.transcript());
     }
 
     private static List<Recipe.Step> recipe(String page, String heading) throws IOException {
@@ -104,6 +105,7 @@ final class RotationRecipeTest {
         clients.add(LongboatClient.connect(
                 shell.localized(SERVERS),
                 ClientOptions.DEFAULTS
+                        .deadline(Processes.PATIENCE)
                         .withTrust(directory.resolve("ca.crt"))
                         .withCertificate(directory.resolve("web.crt"), directory.resolve("web.key"))));
         return clients.getLast();
@@ -163,7 +165,6 @@ final class RotationRecipeTest {
         assertThat(reader.cluster().status().nodes()).hasSize(3);
         shell.run("bin/lbclient backup saved; kill $f1 $n1 $n2 $n3; wait; test -d saved");
         assertThat(filesWithTheKey()).hasSize(3).allMatch(file -> file.matches("data/n\\d/tls/authority.key"));
-        System.out.println(shell.transcript());
     }
 
     /// Searches the stores, the backup and the logs for the new key, in DER and as PEM.
@@ -206,7 +207,6 @@ final class RotationRecipeTest {
         shell.run("bin/lbclient get greeting && ! LONGBOAT_CA=ca.crt bin/lbclient get greeting", "…no authority…");
         shell.run(ROTATE
                 + "--ca-out ca.crt && cmp ca.crt data/n1/tls/authority.crt && cmp ca.crt data/n3/tls/authority.crt");
-        System.out.println(shell.transcript());
     }
 
     /// Kills the command and all nodes as soon as the first has stored the step, and restarts them.

@@ -9,6 +9,7 @@ import dev.longboat.client.LongboatException;
 import dev.longboat.client.Operation;
 import dev.longboat.client.RangeCursor;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,12 +45,17 @@ final class UpgradeLoad implements AutoCloseable {
         for (int i = 0; !closed.isDone(); i++) {
             String value = (i + " ").repeat(i % 20 == 0 ? 500 : 1);
             Lifetime lifetime = i % 10 == 0 ? Lifetime.of(Duration.ofHours(1)) : Lifetime.UNLIMITED;
+            Instant begun = Instant.now();
             try {
                 client.put(Operation.put(prefix + i, value).living(lifetime));
                 acknowledged.put(prefix + i, value);
             } catch (LongboatException e) {
                 // The write may or may not have happened, so nothing is expected of its key.
                 failures.add(e);
+            }
+            Duration took = Duration.between(begun, Instant.now());
+            if (took.toSeconds() > 0) {
+                System.out.println("the write at " + begun + " took " + took.toMillis() + " ms");
             }
             closed.copy()
                     .completeOnTimeout(null, PAUSE_MILLIS, TimeUnit.MILLISECONDS)

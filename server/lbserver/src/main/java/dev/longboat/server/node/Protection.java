@@ -133,7 +133,7 @@ public final class Protection implements AutoCloseable {
         if (RootUser.isExposed(config, listening) && lacksUsers && !rootUser.isWanted()) {
             throw lackOfUsers(config, listening, access.isSuspended() ? "no enforced users" : "no users");
         }
-        Optional<NodeTls> nodeTls = caSource.map(_ -> new NodeTls(config.data(), tls, own, access.review()));
+        Optional<NodeTls> nodeTls = caSource.map(_ -> new NodeTls(config.data(), tls, own, access.review()::isValid));
         if (nodeTls.isPresent()) {
             if (former.isEmpty()) {
                 nodeTls.get().load();
@@ -199,7 +199,7 @@ public final class Protection implements AutoCloseable {
             var _ = looking.scheduleWithFixedDelay(() -> renew(certificates), RENEW_HOURS, RENEW_HOURS, TimeUnit.HOURS);
         });
         nodeTls.ifPresent(it -> {
-            var _ = looking.scheduleWithFixedDelay(it::save, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
+            var _ = looking.scheduleWithFixedDelay(it::saveIfDue, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
         });
         return looking;
     }

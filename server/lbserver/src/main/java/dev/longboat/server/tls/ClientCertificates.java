@@ -63,6 +63,7 @@ public final class ClientCertificates {
         }
 
         public void noteDisconnected() {
+            seenMillis = System.currentTimeMillis();
             connections.decrementAndGet();
         }
 

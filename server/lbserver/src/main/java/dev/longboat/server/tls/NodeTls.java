@@ -1,7 +1,7 @@
 package dev.longboat.server.tls;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.longboat.access.CredentialReview;
+import dev.longboat.access.CertifiedUser;
 import dev.longboat.certs.Authority;
 import dev.longboat.certs.TlsFile;
 import dev.longboat.disk.DataDirectory;
@@ -16,25 +16,35 @@ import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /// Lets the [Tls] of a node follow the CA of its cluster. It keeps the [ClientCertificates] in
 /// `tls/clients`, so that a rotation also waits for a job that ran before the last restart. Safe
 /// for concurrent use.
 public final class NodeTls implements CaSource.Ports {
+    private static final long SAVE_NANOS = TimeUnit.MINUTES.toNanos(1);
+
     private final Tls tls;
     private final Optional<OwnCertificates> own;
-    private final CredentialReview review;
+    private final Predicate<CertifiedUser> isValid;
     private final Path file;
     private final SparseLog log = new SparseLog();
 
     @GuardedBy("this")
     private long savedAdditions;
 
+    @GuardedBy("this")
+    private long savedNanos = System.nanoTime();
+
+    @GuardedBy("this")
+    private String saved = "";
+
     /// @param own empty if the operator supplies the certificates
-    public NodeTls(Path data, Tls tls, Optional<OwnCertificates> own, CredentialReview review) {
+    public NodeTls(Path data, Tls tls, Optional<OwnCertificates> own, Predicate<CertifiedUser> isValid) {
         this.tls = tls;
         this.own = own;
-        this.review = review;
+        this.isValid = isValid;
         this.file = data.resolve(DataDirectory.TLS).resolve("clients");
     }
 
@@ -50,13 +60,22 @@ public final class NodeTls implements CaSource.Ports {
         }
     }
 
-    /// Writes them, if there is a new one.
+    /// Writes a new certificate at once, and later uses once a minute.
+    public synchronized void saveIfDue() {
+        if (tls.clients().additions() != savedAdditions || System.nanoTime() - savedNanos >= SAVE_NANOS) {
+            save();
+        }
+    }
+
+    /// Writes the certificates, if anything has changed.
     public synchronized void save() {
-        long additions = tls.clients().additions();
+        savedAdditions = tls.clients().additions();
+        savedNanos = System.nanoTime();
+        String text = tls.clients().encode();
         try {
-            if (additions != savedAdditions) {
-                TlsFile.replace(file, tls.clients().encode(), true);
-                savedAdditions = additions;
+            if (!text.equals(saved)) {
+                TlsFile.replace(file, text, true);
+                saved = text;
             }
         } catch (IOException e) {
             log.warn("the list of client certificates cannot be kept: " + FileErrors.describe(e));
@@ -79,7 +98,7 @@ public final class NodeTls implements CaSource.Ports {
 
     @Override
     public List<ShownCertificate> shown(X509Certificate issuer) {
-        save();
-        return tls.clients().of(issuer, review::isValid);
+        saveIfDue();
+        return tls.clients().of(issuer, isValid);
     }
 }
