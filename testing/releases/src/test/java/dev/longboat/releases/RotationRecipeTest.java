@@ -163,7 +163,7 @@ final class RotationRecipeTest {
         shell.run("kill $f1; wait $f1; rm -r copy/tls; " + FRONT + "copy > again.log 2>&1 & f1=$!");
         shell.run("cat again.log   # repeat until it has tried", "…its cluster secret differs…");
         assertThat(reader.cluster().status().nodes()).hasSize(3);
-        shell.run("bin/lbclient backup saved; kill $f1 $n1 $n2 $n3; wait; test -d saved");
+        shell.run("bin/lbclient backup --to saved; kill $f1 $n1 $n2 $n3; wait; test -d saved");
         assertThat(filesWithTheKey()).hasSize(3).allMatch(file -> file.matches("data/n\\d/tls/authority.key"));
     }
 
