@@ -90,7 +90,7 @@ final class Plan {
                     "engine --as=" + Ratios.EMBEDDED + " --systems=store,rocksdb,lmdb,disk --value-bytes=128"
                             + " --pairs=10000 --clients=1 --settle=6" + FIVE_SLICES,
                     60),
-            new Part("quiet --seconds=60 --days=1 --warm-up=15", 360),
+            new Part("quiet --seconds=60 --days=1 --warm-up=15", 800),
             new Part("growth --changes=100000,1000000", 120),
             new Part("aged --days=1 --seconds=4 --warm-up=3 --ignore-aims", 420, 6));
 

@@ -196,7 +196,12 @@ final class QuietExperiment implements Callable<Integer> {
         try (EtcdKvClient client = new EtcdKvClient(system.port())) {
             switch (layout) {
                 case SERVER -> QuietJob.loadSmall(client);
-                case CLUSTER -> QuietJob.loadAged(client, days);
+                case CLUSTER -> {
+                    LiveLine line = LiveLine.here();
+                    line.begin("loading " + system.name() + ", percent");
+                    QuietJob.loadAged(client, days, share -> line.show(Math.round(100 * share), 100));
+                    line.end();
+                }
             }
         }
     }

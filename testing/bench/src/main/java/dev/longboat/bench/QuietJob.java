@@ -6,6 +6,7 @@ import dev.longboat.etcdproto.RangeRequest;
 import dev.longboat.etcdproto.RangeResponse;
 import dev.longboat.etcdproto.TxnRequest;
 import java.util.Locale;
+import java.util.function.DoubleConsumer;
 
 /// What a client does ten times a second in [QuietExperiment]. Immutable.
 enum QuietJob {
@@ -29,9 +30,11 @@ enum QuietJob {
     }
 
     /// Writes the keys of [#LOCK] and [#AGED_LIST], with 1.2 million changes for each day.
-    static void loadAged(EtcdKvClient client, double days) {
-        AgedScene.LOCK.load(client, LOCKS, days, _ -> {});
-        AgedScene.CHURN.load(client, CHURNED, days, _ -> {});
+    ///
+    /// @param progress is told the finished share, from 0 to 1
+    static void loadAged(EtcdKvClient client, double days, DoubleConsumer progress) {
+        AgedScene.LOCK.load(client, LOCKS, days, share -> progress.accept(share / 2));
+        AgedScene.CHURN.load(client, CHURNED, days, share -> progress.accept((1 + share) / 2));
     }
 
     /// Does the job once, and returns whether every response was right.

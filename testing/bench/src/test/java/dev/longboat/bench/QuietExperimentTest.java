@@ -19,7 +19,7 @@ final class QuietExperimentTest {
     void jobs_acceptTheirKeys_andNoticeAnotherValue() {
         try (EtcdKvClient client = new EtcdKvClient(SERVER.endpoint().getPort())) {
             QuietJob.loadSmall(client);
-            QuietJob.loadAged(client, 0.001);
+            QuietJob.loadAged(client, 0.001, _ -> {});
             assertThat(QuietJob.values()).allMatch(job -> job.run(client, 7));
 
             client.put(new AgedKeys("/quiet", 0, 0).key(7), ByteString.copyFromUtf8("another"));
