@@ -61,7 +61,7 @@ persistence:
   # The default class, if empty.
   storageClass: ""
 
-# The launcher sizes the heap and the caches by the memory limit. Allow at least 768Mi.
+# The launcher sizes the heap and the caches by the memory limit. Allow a node at least 768Mi.
 resources:
   requests: {cpu: 250m, memory: 1Gi}
   limits: {memory: 1Gi}
