@@ -284,6 +284,8 @@ final class RemovalTest {
         store(bergen).put("a", "x".repeat(length) + "rotten" + "x".repeat(100));
         store(bergen).put("b", "y".repeat(length));
         IntStream.range(0, 100).forEach(i -> store(bergen).put("c" + i, "z".repeat(3000)));
+        bergen.cutPower(); // The cache would still have the sound value.
+        bergen.start();
         bergen.rot("rotten");
 
         broker.mend();
