@@ -67,6 +67,12 @@ final class LostEntries {
     /// @param heard the nodes that are asked first if this one does not know the voters
     void step(Collection<NodeId> heard) throws IOException {
         Optional<KnownLeader> leader = leader();
+        boolean isOnlyVoter = ownEnd(0).voters().equals(List.of(sender.self()));
+        if (leader.isEmpty() && !isOnlyVoter && !leaderless.isOver()) {
+            // At each heartbeat MicroRaft forgets a leader that its log does not name, and that of
+            // a stand-in names only the founders. The leader's confirmation must outlast this.
+            return;
+        }
         if (question == 0 || !leader.equals(asked)) {
             asked = leader;
             question = sender.draw();
@@ -74,7 +80,7 @@ final class LostEntries {
             needed = EntryId.NONE;
             logEnds.clear();
         }
-        boolean isOnlyVoter = ownEnd(0).voters().equals(List.of(sender.self()));
+
         if (leader.isPresent()) {
             leaderless.restart();
             if (!isConfirmed && repeat.tryRestart()) {

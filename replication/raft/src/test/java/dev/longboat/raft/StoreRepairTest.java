@@ -317,6 +317,30 @@ final class StoreRepairTest {
     }
 
     @Test
+    void standIn_ofAnIdleCluster_fetchesFromALeaderThatIsNoFounder() throws IOException {
+        try (Trio grown = new Trio(Damage.OPTIONS, new SimDisk())) {
+            NodeId founder = grown.leader();
+            grown.store(founder).put("key", "value");
+            for (int i = 0; i < 2; i++) {
+                NodeId joined = grown.addLearner(false);
+                grown.pass(Duration.ofSeconds(2));
+                grown.await(grown.node(founder).reform(new Reform.Promote(joined)));
+            }
+            grown.cutOnly(founder);
+            grown.pass(Duration.ofSeconds(10));
+            grown.disk(founder).atRest().remove("store-1/IDENTITY");
+            grown.restart(founder);
+            grown.pass(Duration.ofSeconds(1));
+
+            grown.cutOnly();
+            grown.pass(Duration.ofSeconds(10));
+
+            assertThat(grown.node(founder).isSetBack()).isFalse();
+            assertThat(grown.store(founder).get("key")).isPresent();
+        }
+    }
+
+    @Test
     void node_withoutItsVote_rejoinsUnderANewId() throws IOException {
         trio.disk(one).atRest().remove(NodeFile.NAME);
 
