@@ -313,6 +313,8 @@ public final class Member implements Membership, Closeable {
                 && listed.isSecure()
                 && !hasSecret
                 && isOnlyMember()
+                // After a repair it may not know its members yet.
+                && !memberDirectory.wasRepaired().get()
                 && !ticketIssuer.isSuspended()) {
             for (Plan.Place place : listed.plan().beside(listed.name())) {
                 commands.add(options.joinCommand()
