@@ -115,12 +115,8 @@ final class DamagedNodesTest {
         node("n1").close();
         rotTable("n1");
         start("n1");
-        // The start may find the damage first, and the transfer is then refused.
-        var _ = node("n2")
-                .member()
-                .change(ClusterChange.newBuilder().setTransfer("n1").build())
-                .exceptionally(_ -> null)
-                .join();
+        // A follower would not read the table. If n1 finds the damage sooner, it may not lead.
+        await().ignoreExceptions().until(() -> hasMetDamage("n1") || transferTo("n1"));
 
         try (LongboatClient client = TestClients.connect(endpoint("n2"))) {
             for (int i = 0; i < KEYS; i += 50) {
@@ -128,7 +124,10 @@ final class DamagedNodesTest {
             }
         }
 
-        await().until(() -> node("n1").member().here().getDamage().getStoresRepaired() == 1);
+        if (!hasMetDamage("n1")) { // On a busy machine, an election may have come before the writes.
+            node("n1").server().store().scrub().start();
+        }
+        await("the repair").until(() -> node("n1").member().here().getDamage().getStoresRepaired() == 1);
         awaitHealthy();
         assertAllValuesAt(endpoint("n1"));
     }
@@ -288,10 +287,17 @@ final class DamagedNodesTest {
 
     private void lead(String name) {
         awaitHealthy();
+        await().ignoreExceptions().until(() -> transferTo(name));
+    }
+
+    private boolean transferTo(String name) {
         ClusterChange transfer = ClusterChange.newBuilder().setTransfer(name).build();
-        await().ignoreExceptions()
-                .until(() ->
-                        node(name).member().change(transfer).join().getLeader().equals(name));
+        return node(name).member().change(transfer).join().getLeader().equals(name);
+    }
+
+    private boolean hasMetDamage(String name) {
+        NodeDamage damage = node(name).member().here().getDamage();
+        return damage.getState() != NodeDamage.State.NONE || damage.getStoresRepaired() > 0;
     }
 
     private List<Path> files(String directory, String ending) throws IOException {
