@@ -132,7 +132,11 @@ final class SoakCluster implements Closeable {
     }
 
     Program lbclient() {
-        String url = servers.stream()
+        return lbclient(servers);
+    }
+
+    Program lbclient(List<Server> known) {
+        String url = known.stream()
                 .map(server -> "127.0.0.1:" + server.nativePort())
                 .collect(Collectors.joining(",", "longboat://", ""));
         return Program.ours("lbclient")

@@ -29,7 +29,7 @@ final class SoakTest {
     private final Violations violations = new Violations();
 
     @Test
-    void busyDay_withKillsAndPowerCuts_losesNothingAndLevelsOff(
+    void busyDay_withFaultsOfNodesAndDisks_losesNothingAndLevelsOff(
             @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
         assertThat(LoopDisk.missing(LoopDisk.FileSystem.EXT4)).isEmpty();
         System.out.printf(

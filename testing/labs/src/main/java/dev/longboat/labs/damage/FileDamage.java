@@ -19,12 +19,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// One damage to the directory of a node, and the way in which it is to be found. Immutable.
-record FileDamage(Part part, Harm harm, Finder finder) {
+public record FileDamage(Part part, Harm harm, Finder finder) {
     private static final int CHANGED_BYTES = 4;
     private static final int FOOTER_BYTES = 16;
 
     /// What is damaged.
-    enum Part {
+    public enum Part {
         VALUE,
         OLD_SEGMENT,
         NEWEST_SEGMENT,
@@ -37,14 +37,14 @@ record FileDamage(Part part, Harm harm, Finder finder) {
     }
 
     /// What is done to it.
-    enum Harm {
+    public enum Harm {
         CHANGED,
         CUT,
         REMOVED
     }
 
     /// What meets it first.
-    enum Finder {
+    public enum Finder {
         READ,
         SCRUB,
         START
@@ -81,7 +81,7 @@ record FileDamage(Part part, Harm harm, Finder finder) {
     ///
     /// @param value the bytes to look for if a value is to be damaged
     /// @return the file
-    Path strike(Path node, byte[] value, Random random) throws IOException {
+    public Path strike(Path node, byte[] value, Random random) throws IOException {
         Path store = node.resolve(NodeLayout.storeOn(LinuxDisk.at(node)));
         Path file = switch (part) {
             case VALUE -> newestWith(store, bytes -> indexOf(bytes, value) >= 0);
