@@ -1,6 +1,7 @@
 package dev.longboat.server;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
+import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.stream.Stream;
@@ -13,8 +14,9 @@ import java.util.stream.Stream;
 final class HeapTrim {
     static final Duration LOOK = Duration.ofSeconds(15);
 
-    /// A quiet process has used less processor time than this since the last look.
-    private static final Duration QUIET_MAX = LOOK.dividedBy(4);
+    /// A quiet process has allocated less than this since the last look. Its processor time would
+    /// not tell: long values fill the heap with little work.
+    private static final long QUIET_BYTES_MAX = 512 << 20;
 
     /// A cycle only finds some garbage, which later collections free. So one may gain nothing, and
     /// the next much.
@@ -35,10 +37,13 @@ final class HeapTrim {
         try {
             Thread.sleep(LOOK); // The start has enough to do.
             HotSpotDiagnosticMXBean java = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+            ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
             while (collectsConcurrently(java)) {
-                Duration before = processorTime();
+                long before = threads.getTotalThreadAllocatedBytes();
                 Thread.sleep(LOOK);
-                if (isDue(processorTime().minus(before), Runtime.getRuntime().totalMemory())) {
+                if (isDue(
+                        threads.getTotalThreadAllocatedBytes() - before,
+                        Runtime.getRuntime().totalMemory())) {
                     collect(java);
                 }
             }
@@ -55,14 +60,14 @@ final class HeapTrim {
 
     /// Decides at each look whether to run a cycle.
     ///
-    /// @param used the processor time since the last look
+    /// @param allocatedBytes how much has been allocated since the last look
     /// @param nowBytes how much heap the process has
-    boolean isDue(Duration used, long nowBytes) {
+    boolean isDue(long allocatedBytes, long nowBytes) {
         if (Math.abs(nowBytes - heapBytes) > heapBytes / 4) {
             heapBytes = nowBytes;
             cyclesLeft = CYCLES_AFTER_CHANGE;
         }
-        if (cyclesLeft == 0 || used.compareTo(QUIET_MAX) >= 0) {
+        if (cyclesLeft == 0 || allocatedBytes >= QUIET_BYTES_MAX) {
             return false;
         }
         cyclesLeft--;
@@ -78,9 +83,5 @@ final class HeapTrim {
         System.gc();
         java.setVMOption(FREE_MAX, most);
         java.setVMOption(FREE_MIN, least);
-    }
-
-    private static Duration processorTime() {
-        return ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
     }
 }

@@ -2,7 +2,6 @@ package dev.longboat.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -13,15 +12,15 @@ final class HeapTrimTest {
 
     @Test
     void heap_isCollectedAfterABurst_untilItNoLongerShrinks() {
-        assertThat(looks(HeapTrim.LOOK, 100, 900, 900, 900)).containsOnly(false);
-        assertThat(looks(Duration.ZERO, 900, 900, 200, 190)).containsOnly(true);
-        assertThat(looks(Duration.ZERO, 190, 190, 210)).containsOnly(false);
-        assertThat(looks(Duration.ZERO, 400)).containsOnly(true);
+        assertThat(looks(1L << 30, 100, 900, 900, 900)).containsOnly(false);
+        assertThat(looks(1 << 20, 900, 900, 200, 190)).containsOnly(true);
+        assertThat(looks(1 << 20, 190, 190, 210)).containsOnly(false);
+        assertThat(looks(1 << 20, 400)).containsOnly(true);
     }
 
-    private List<Boolean> looks(Duration used, long... heapMib) {
+    private List<Boolean> looks(long allocatedBytes, long... heapMib) {
         return Arrays.stream(heapMib)
-                .mapToObj(mib -> trim.isDue(used, mib << 20))
+                .mapToObj(mib -> trim.isDue(allocatedBytes, mib << 20))
                 .toList();
     }
 }
