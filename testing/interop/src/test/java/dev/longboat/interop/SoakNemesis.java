@@ -17,6 +17,9 @@ import java.util.function.ToDoubleFunction;
 /// Kills the nodes of a [SoakCluster], cuts their power, damages their files and slows their disks.
 /// Each method returns when the cluster is healthy again. Confined to one thread.
 final class SoakNemesis {
+    /// After so many turns, there has been a fault of each kind.
+    static final int TURNS_FOR_ALL_KINDS = 5;
+
     private static final int STALLS = 40;
     private static final Duration STALL = Duration.ofMillis(400);
     private static final int DAMAGE_ATTEMPTS_MAX = 5;
@@ -34,6 +37,10 @@ final class SoakNemesis {
     /// Returns the node that no fault hits alone. Restarts would hide a leak of its memory.
     Server spared() {
         return cluster.servers().getLast();
+    }
+
+    int turns() {
+        return turn;
     }
 
     /// Causes the next fault in turn.

@@ -77,6 +77,9 @@ final class SoakTest {
                     "the sample of minute " + minute,
                     () -> series.sample((System.nanoTime() - start) / 60e9, load.puts()));
         }
+        if (nemesis.turns() < Math.min(MINUTES / 2, SoakNemesis.TURNS_FOR_ALL_KINDS)) {
+            violations.add("the recoveries have left time for only " + nemesis.turns() + " faults");
+        }
         violations.attempt("the series", () -> series.judge(QUOTA_MIB, violations));
     }
 

@@ -72,6 +72,16 @@ final class ReleaseCheckTest {
     }
 
     @Test
+    void variablesThatChooseTests_doNotReachARow() throws Exception {
+        shell.write(ROWS, "a 5m echo a$TARGET$AGAINST >>ran\n");
+
+        shell.run(
+                Map.of("PATH", System.getenv("PATH"), "TARGET", "x86_64", "AGAINST", "etcd"), "scripts/release-check");
+
+        assertThat(ran()).isEqualTo("a");
+    }
+
+    @Test
     void interruptedRun_endsItsRow_andResumesThere() throws Exception {
         shell.write(ROWS, """
                 a 5m echo a >>ran
