@@ -25,6 +25,17 @@ final class EraseVerbTest {
     }
 
     @Test
+    void eraseAndTrim_sayThatThePastChanges() {
+        assertThat(served.lbclient("erase", "config", "--rev", "2", "--dry-run"))
+                .isZero();
+        assertThat(served.err()).contains("had never been written");
+
+        assertThat(served.lbclient("trim", "config")).isZero();
+        assertThat(served.err()).contains("had never been written");
+        assertThat(served.lbclient("get", "config", "--rev", "2")).isEqualTo(3);
+    }
+
+    @Test
     void newestVersion_uncoversTheOneBefore_andTheUserIsTold() {
         assertThat(served.lbclient("erase", "config", "--rev", "3")).isZero();
 
@@ -39,7 +50,7 @@ final class EraseVerbTest {
                 .isZero();
 
         assertThat(served.out()).contains("would_erase_revision=2");
-        assertThat(served.err()).isEmpty();
+        assertThat(served.err()).doesNotContain("newest");
         assertThat(history()).contains("first", "second");
     }
 

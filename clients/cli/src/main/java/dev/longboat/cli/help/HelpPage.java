@@ -67,7 +67,7 @@ public final class HelpPage {
                 .forEach(spec::remove);
         return new HelpPage(
                 line,
-                words.told("Add --all for the options that every verb has, such as --port, and for the exit codes."));
+                words.told("--help --all shows the options that every verb has, such as --port, and the exit codes."));
     }
 
     public void print() {

@@ -6,6 +6,7 @@ import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
+import dev.longboat.cli.verbs.options.SweepKeys;
 import dev.longboat.client.HistoryQuery;
 import dev.longboat.client.Key;
 import dev.longboat.client.KeyEvent;
@@ -52,6 +53,7 @@ public final class EraseVerb implements Verb {
                     ShownText.of(asked), revision);
             return ExitCode.NOT_FOUND;
         }
+        SweepKeys.warnOfThePast(call);
         if (isNewest) {
             call.say("this is the newest version: without it, the key has the one before, or ends if none is kept");
             call.say("if the one before had a lease, it may come back without an end; delete the key then");
