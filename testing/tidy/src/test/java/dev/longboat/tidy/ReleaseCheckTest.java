@@ -66,7 +66,7 @@ final class ReleaseCheckTest {
 
     @Test
     void rowThatHangsOrCannotRun_doesNotPass() throws Exception {
-        shell.write(ROWS, "a 0.1s sleep 600\nb 5m exit 77\n");
+        shell.write(ROWS, "a 0.1s sleep 600\nb 5m exit 77");
 
         assertThat(results(1)).containsExactly("TIMED OUT", "FAILED");
     }
