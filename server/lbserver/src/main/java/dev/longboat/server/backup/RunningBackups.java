@@ -3,6 +3,7 @@ package dev.longboat.server.backup;
 import dev.longboat.api.StoreException;
 import dev.longboat.calls.CallStatistics;
 import dev.longboat.disk.Clock;
+import dev.longboat.disk.LinuxDisk;
 import dev.longboat.s3.BackupLocation;
 import dev.longboat.s3.schedule.BackupLog;
 import dev.longboat.s3.schedule.BackupOrigin;
@@ -83,6 +84,7 @@ public final class RunningBackups implements AutoCloseable {
 
     /// Nothing else shows that a volume is missing if it is mounted by hand.
     private static void warnIfLocal(BackupLocation location, Path data) {
+        location.path().ifPresent(path -> LinuxDisk.at(path).warnIfInMemory());
         boolean isWithData = location.sharesVolumeWith(data);
         if (isWithData || location.sharesVolumeWith(Path.of("/"))) {
             BackupLog.LOGGER.log(
