@@ -5,6 +5,11 @@ package dev.longboat.mesh;
 public final class MessageFuzz {
     private MessageFuzz() {}
 
+    /// Jazzer calls this first. Instrumenting the JSON library takes longer than an input may.
+    public static void fuzzerInitialize() {
+        var _ = accepts(new byte[] {'{', '}'});
+    }
+
     /// Jazzer calls the public method of this name.
     public static void fuzzerTestOneInput(byte[] input) {
         var _ = accepts(input);
