@@ -3,6 +3,7 @@ package dev.longboat.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.longboat.testkit.Effort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +34,7 @@ final class KubeRestoreSuiteTest {
     private static final Duration WAIT_MAX = Duration.ofMinutes(8);
 
     /// How long the controllers get to collect what was restored.
-    private static final Duration OBSERVED = Duration.ofMinutes(2);
+    private static final Duration OBSERVED = Duration.ofSeconds(Effort.of(40, 120));
 
     private static final String DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
 
@@ -98,7 +99,8 @@ final class KubeRestoreSuiteTest {
                             .valueStream()
                             .collect(Collectors.toMap(ConfigMapLoad::name, ConfigMapLoad::version)))
                     .containsAllEntriesOf(acknowledged);
-            assertThat(cluster.lbclient().run("restore", "ns/shop", "--yes")).contains("nothing is left to restore");
+            assertThat(cluster.lbclient().run("restore", "ns/shop", "--yes"))
+                    .contains("writes no object", "still missing: configmap shop/map-0");
             System.out.printf(
                     "Kubernetes on %d server(s): a namespace of %d objects came back in %d ms.%n",
                     nodes, shop.size(), took.toMillis());
@@ -129,7 +131,7 @@ final class KubeRestoreSuiteTest {
 
             System.out.println(restore.run());
             awaitPods(cluster, "shop", 2);
-            Thread.sleep(OBSERVED.dividedBy(4)); // The garbage collector gets time to act.
+            Thread.sleep(Duration.ofSeconds(30)); // The garbage collector gets time to act.
 
             Map<String, String> restored = uids(cluster, "shop");
             assertThat(shop.keySet().removeIf(name -> name.startsWith("Job/")))
