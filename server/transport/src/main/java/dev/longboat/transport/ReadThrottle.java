@@ -8,8 +8,8 @@ import io.netty.util.concurrent.Ticker;
 import java.util.concurrent.TimeUnit;
 
 /// Applies backpressure, to keep a connection from holding its event loop. Its bytes are passed on
-/// in slices, and when they have taken a whole turn, the other connections come first. A few bytes
-/// of HTTP/2 can take milliseconds, such as settings that concern a thousand streams.
+/// in slices, and when they have taken a whole turn, it waits among the [BusyConnections]. A few
+/// bytes of HTTP/2 can take milliseconds, such as settings that concern a thousand streams.
 ///
 /// Reads a connection slowly while its requests are refused for lack of room. A refusal holds no
 /// memory but takes time, and one read can bring thousands of requests, for which all other
@@ -94,9 +94,12 @@ final class ReadThrottle extends ChannelDuplexHandler {
             if (isRefused) {
                 isRefused = false;
                 probationBytes = PROBATION_BYTES;
-                rest(context, Math.min(RESTS * nanos, REST_NANOS_MAX));
+                pause(context);
+                long restNanos = Math.min(RESTS * nanos, REST_NANOS_MAX);
+                var _ = context.executor().schedule(() -> resume(context), restNanos, TimeUnit.NANOSECONDS);
             } else if (turnNanos > TURN_NANOS) {
-                rest(context, 1);
+                pause(context);
+                BusyConnections.of(context.executor()).add(() -> resume(context));
             }
         }
         waiting.count(context.channel());
@@ -109,10 +112,9 @@ final class ReadThrottle extends ChannelDuplexHandler {
         return bytes < all ? first.readRetainedSlice(bytes) : waiting.takeFirst();
     }
 
-    private void rest(ChannelHandlerContext context, long nanos) {
+    private void pause(ChannelHandlerContext context) {
         isResting = true;
         context.channel().config().setAutoRead(false);
-        var _ = context.executor().schedule(() -> resume(context), nanos, TimeUnit.NANOSECONDS);
     }
 
     private void resume(ChannelHandlerContext context) {
