@@ -49,24 +49,16 @@ final class SetupSuiteTest {
     }
 
     @Test
-    void filesOfEtcd_areRefused_withStepsThatWork() throws Exception {
-        String snapshot = directory.resolve("snapshot.db").toString();
-        try (Servers etcd = Servers.start(Product.ETCD, directory.resolve("old"), 1)) {
+    void directoryOfEtcd_isRefused_withAStepThatWorks() throws Exception {
+        try (Servers etcd = Servers.start(Product.ETCD, directory.resolve("old"), 1);
+                Servers ours = Servers.start(Product.LONGBOAT, directory.resolve("new"), 1)) {
             etcd.first().etcdctl().run("put", "greeting", "hello");
-            etcd.first().etcdctl().run("snapshot", "save", snapshot);
             assertThatThrownBy(() -> Program.ours("lbserver")
                             .run("--data=" + etcd.first().data()))
                     .hasMessageContaining("lbclient import etcd://");
-        }
-        Program.etcd("etcdutl")
-                .run("snapshot", "restore", snapshot, "--data-dir=" + directory.resolve("restored/n1/data"));
-        try (Servers etcd = Servers.start(Product.ETCD, directory.resolve("restored"), 1);
-                Servers ours = Servers.start(Product.LONGBOAT, directory.resolve("new"), 1)) {
-            Program importing =
-                    lbclient.with("--host=127.0.0.1", "--port=" + ours.first().nativePort(), "import");
 
-            assertThatThrownBy(() -> importing.run(snapshot)).hasMessageContaining("restore it with etcdutl");
-            importing.run("etcd://127.0.0.1:" + etcd.first().port());
+            lbclient.with("--host=127.0.0.1", "--port=" + ours.first().nativePort())
+                    .run("import", "etcd://127.0.0.1:" + etcd.first().port());
             assertThat(ours.first().etcdctl().run("get", "greeting")).endsWith("hello");
         }
     }

@@ -15,6 +15,7 @@ import dev.longboat.etcdproto.RangeRequest;
 import dev.longboat.etcdproto.RequestOp;
 import dev.longboat.etcdproto.TxnRequest;
 import dev.longboat.rig.Ports;
+import dev.longboat.testkit.Effort;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import java.io.IOException;
@@ -36,7 +37,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// `lbclient` reads in the snapshots of a real etcd what that etcd itself reads.
 final class SnapshotSuiteTest {
-    private static final int TRANSACTIONS = 500;
+    private static final int TRANSACTIONS = Effort.of(25, 500);
     private static final int LEASE = 77;
     private static final ByteString ALL = ByteString.copyFrom(new byte[1]);
 
