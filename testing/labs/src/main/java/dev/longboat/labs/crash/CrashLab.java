@@ -85,8 +85,7 @@ public final class CrashLab {
         if (findings.rounds() % ROUNDS_PER_CUT_START == 0) {
             strikeStart();
         }
-        try (ServerProcess server = start()) {
-            pool.verify(server);
+        try (ServerProcess server = startVerified(pool)) {
             WorkerPool.Shift shift = pool.work(server);
             shift.awaitWrites(random.nextInt(2 * plan.writes + 1), LOAD_SECONDS_MAX);
             TimeUnit.MICROSECONDS.sleep(random.nextInt(1000 * LAST_MILLIS_MAX));
@@ -107,8 +106,29 @@ public final class CrashLab {
         }
     }
 
-    private ServerProcess start() throws IOException {
-        ServerProcess server = subject.launch(volume, random);
+    /// Returns a server of the subject, over a store that it has recovered and that is checked.
+    private ServerProcess startVerified(WorkerPool pool) throws IOException, InterruptedException {
+        Subject verifier = fault.verifier(subject);
+        if (verifier.equals(subject)) {
+            return verify(start(subject), pool);
+        }
+        start(subject).close();
+        verify(start(verifier), pool).close();
+        return start(subject);
+    }
+
+    private static ServerProcess verify(ServerProcess server, WorkerPool pool) throws InterruptedException {
+        try {
+            pool.verify(server);
+            return server;
+        } catch (InterruptedException | RuntimeException e) {
+            server.close();
+            throw e;
+        }
+    }
+
+    private ServerProcess start(Subject started) throws IOException {
+        ServerProcess server = started.launch(volume, random);
         try {
             server.awaitRead();
             findings.restarted(server);
@@ -133,8 +153,7 @@ public final class CrashLab {
     /// Checks what the last fault has left, stops the server in order, and checks everything again.
     private void end(WorkerPool pool) throws IOException, InterruptedException {
         for (int i = 0; i < 2 && findings.isClean(); i++) {
-            try (ServerProcess server = start()) {
-                pool.verify(server);
+            try (ServerProcess server = startVerified(pool)) {
                 server.stop();
             }
         }

@@ -1,6 +1,7 @@
 package dev.longboat.labs.crash;
 
 import dev.longboat.labs.run.Findings;
+import dev.longboat.labs.run.Subject;
 import dev.longboat.rig.ServerProcess;
 import java.io.IOException;
 import java.util.Random;
@@ -21,4 +22,9 @@ public interface Fault {
     /// @param findings records violations, and counts what happened
     /// @return what happened, for a reader
     String strike(ServerProcess server, Random random, Findings findings) throws IOException, InterruptedException;
+
+    /// Returns the subject through whose server the store is checked after the fault.
+    default Subject verifier(Subject harmed) {
+        return harmed;
+    }
 }

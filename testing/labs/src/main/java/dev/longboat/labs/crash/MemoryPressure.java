@@ -4,6 +4,8 @@ import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
 import dev.longboat.client.RangeCursor;
 import dev.longboat.labs.run.Findings;
+import dev.longboat.labs.run.LongboatSubject;
+import dev.longboat.labs.run.Subject;
 import dev.longboat.rig.LongboatConnection;
 import dev.longboat.rig.ServerProcess;
 import java.io.IOException;
@@ -47,6 +49,12 @@ public record MemoryPressure() implements Fault {
             server.kill();
         }
         return "served everything";
+    }
+
+    /// A server that may end at any large read cannot show that a store is whole.
+    @Override
+    public Subject verifier(Subject harmed) {
+        return LongboatSubject.USUAL;
     }
 
     private static boolean serves(ServerProcess server, Findings findings) {
