@@ -94,6 +94,14 @@ final class ReleaseCheckTest {
     }
 
     @Test
+    void secondCheck_isRefused_andForgetsNothing() throws Exception {
+        shell.write(ROWS, "a 5m true\nb 5m scripts/release-check --fresh a; echo $? >>ran\n");
+
+        assertThat(results(0)).containsExactly("passed", "passed");
+        assertThat(ran()).isEqualTo("2");
+    }
+
+    @Test
     void realRows_nameTargetsThatExist_andEveryFaultTest() {
         Path root = Repository.here().root();
         String makefile = Repository.read(root.resolve("Makefile"));

@@ -3,6 +3,7 @@ package dev.longboat.labs.hostile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.labs.hostile.honest.Neighbour;
+import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -26,6 +27,13 @@ final class AbuseScenarioTest {
                 List.of(scenarios.subList(0, ALL.size()), scenarios.subList(ALL.size(), scenarios.size()))) {
             assertThat(half).extracting(AbuseScenario::abuseKind).containsExactlyInAnyOrderElementsOf(ALL);
         }
+    }
+
+    @Test
+    void releaseCheck_hasARoundForEachAttack() {
+        assertThat(Path.of("../../scripts/release-check.txt"))
+                .content()
+                .contains("KIND=hostile ROUNDS=" + ALL.size() + " ");
     }
 
     @Test
