@@ -3,16 +3,16 @@ package dev.longboat.transport;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.ArrayDeque;
 import java.util.Queue;
-import java.util.concurrent.TimeUnit;
 
 /// Keeps work that has no end in sight from holding an event loop, such as the requests that wait
-/// in the streams of a connection. The loop looks at its sockets between two turns.
+/// in the streams of a connection. Between two turns, it waits in the [FairQueue].
 ///
 /// A turn is over when its time has passed, whether or not it was used. That needs no timer while
 /// nothing happens, and makes rare work wait for one round of the loop. Safe for concurrent use;
 /// its state is confined to the event loop.
 final class LoopTurns {
     private final EventExecutor loop;
+    private final FairQueue.Flow flow = new FairQueue.Flow();
 
     /// The work for later turns. While there is any, the next turn is scheduled or running.
     private final Queue<Runnable> waiting = new ArrayDeque<>(1);
@@ -41,11 +41,10 @@ final class LoopTurns {
         return loop.ticker().nanoTime() - begunNanos > ReadThrottle.TURN_NANOS;
     }
 
-    /// A task without a delay would run before the loop looks at its sockets again.
     private void scheduleTurn() {
         if (!isScheduled && !waiting.isEmpty()) {
             isScheduled = true;
-            var _ = loop.schedule(this::takeTurn, 1, TimeUnit.NANOSECONDS);
+            FairQueue.of(loop).add(flow, this::takeTurn);
         }
     }
 

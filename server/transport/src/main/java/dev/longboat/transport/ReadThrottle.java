@@ -8,7 +8,7 @@ import io.netty.util.concurrent.Ticker;
 import java.util.concurrent.TimeUnit;
 
 /// Applies backpressure, to keep a connection from holding its event loop. Its bytes are passed on
-/// in slices, and when they have taken a whole turn, it waits among the [BusyConnections]. A few
+/// in slices, and when they have taken a whole turn, it waits in the [FairQueue]. A few
 /// bytes of HTTP/2 can take milliseconds, such as settings that concern a thousand streams.
 ///
 /// Reads a connection slowly while its requests are refused for lack of room. A refusal holds no
@@ -35,6 +35,7 @@ final class ReadThrottle extends ChannelDuplexHandler {
 
     private final Slices slices;
     private final HeldReads waiting = new HeldReads();
+    private final FairQueue.Flow flow = new FairQueue.Flow();
 
     private volatile boolean isRefused;
 
@@ -99,7 +100,7 @@ final class ReadThrottle extends ChannelDuplexHandler {
                 var _ = context.executor().schedule(() -> resume(context), restNanos, TimeUnit.NANOSECONDS);
             } else if (turnNanos > TURN_NANOS) {
                 pause(context);
-                BusyConnections.of(context.executor()).add(() -> resume(context));
+                FairQueue.of(context.executor()).add(flow, () -> resume(context));
             }
         }
         waiting.count(context.channel());
