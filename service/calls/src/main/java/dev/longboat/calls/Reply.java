@@ -55,6 +55,15 @@ public final class Reply {
         return parts;
     }
 
+    /// Whether it can be written without a read of the store.
+    public boolean isInMemory() {
+        return parts.stream().allMatch(part -> switch (part) {
+            case Fields _, Bytes _ -> true;
+            case Nested nested -> nested.message().isInMemory();
+            case Read _, Later _, Generated _ -> false;
+        });
+    }
+
     /// Writes the whole message.
     public void writeTo(OutputStream target) throws IOException {
         CodedOutputStream out = CodedOutputStream.newInstance(target, Math.min(BUFFER_BYTES, Math.max(1, bytes)));

@@ -49,6 +49,9 @@ public final class CallMeter extends ServerStreamTracer implements ActiveCall {
     /// field of their connection, and no atomic.
     private static final int CALLS_STEP_BYTES = 16 << 10;
 
+    /// A connection is crowded when its open calls take this many bytes.
+    private static final int CROWDED_BYTES = 64 * CALL_BYTES;
+
     /// The longest header in which a token is looked for. An open call keeps what it has shown, so
     /// this must be short.
     private static final int AUTHORIZATION_CHARS_MAX = 256;
@@ -106,6 +109,9 @@ public final class CallMeter extends ServerStreamTracer implements ActiveCall {
         /// has only the whole steps.
         private long callBytes;
 
+        /// Read on any thread.
+        private volatile boolean isCrowded;
+
         Connection(ConnectionBudget connectionBudget, StreamControl streams) {
             this.connectionBudget = connectionBudget;
             this.streams = streams;
@@ -122,6 +128,9 @@ public final class CallMeter extends ServerStreamTracer implements ActiveCall {
                 return false;
             }
             callBytes = after;
+            if (steps != 0) {
+                isCrowded = after >= CROWDED_BYTES;
+            }
             return true;
         }
     }
@@ -172,6 +181,11 @@ public final class CallMeter extends ServerStreamTracer implements ActiveCall {
     /// Returns what controls the streams of the connection of a call.
     static StreamControl streams(ServerCall<?, ?> call) {
         return connection(call).streams;
+    }
+
+    /// Whether the connection of a call has many open calls. Called on any thread.
+    static boolean isCrowded(ServerCall<?, ?> call) {
+        return connection(call).isCrowded;
     }
 
     /// Asks for a further request of a call, in the turn of its connection. Megabytes of requests

@@ -39,6 +39,9 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
     /// The bit in `state` that is set when the request has arrived completely and is being handled.
     private static final int BEGUN = 4;
 
+    /// The longest answer that waits for a turn of its connection.
+    private static final int IN_TURN_BYTES_MAX = 1 << 10;
+
     private final CallResources resources;
     private final Handler<Q> handler;
     private final FailureReply failures;
@@ -389,10 +392,13 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
         private void tell(Reply reply, int bytes, @Nullable Runnable then) {
             answerBytes = bytes;
             afterwards = then;
-            if (settle()) {
-                send(reply);
-            } else {
+            if (!settle()) {
                 giveBack();
+            } else if (CallMeter.isCrowded(call) && reply.bytes() <= IN_TURN_BYTES_MAX && reply.isInMemory()) {
+                // All its calls may be answered at once, and gRPC would write them without a pause.
+                CallMeter.streams(call).inTurn(() -> send(reply));
+            } else {
+                send(reply);
             }
         }
 
