@@ -131,6 +131,10 @@ public final class TransactionBudget implements CountedRows.Meter, RangeCost {
     /// histories.
     private static final int BATCH_ROWS_MET_ENOUGH = 10_000;
 
+    /// A batch takes no further transaction after this many that wrote nothing. They gain little
+    /// from a shared sync, and no size of an entry bounds their number.
+    private static final int BATCH_READS_ENOUGH = 128;
+
     /// The cost of looking up one key, as a number of rows that a scan passes.
     private static final int LOOKUP_ROWS = 4;
 
@@ -154,6 +158,7 @@ public final class TransactionBudget implements CountedRows.Meter, RangeCost {
     /// What the transactions of the batch have cost that have ended.
     private final Cost batch = new Cost();
 
+    private int batchReads;
     private long costs;
     private Limit limit = Limit.WHOLE;
     private long rowsMax = ROWS_MAX;
@@ -180,13 +185,15 @@ public final class TransactionBudget implements CountedRows.Meter, RangeCost {
     ///
     /// @param yields how often it has yielded so far
     public void slice(int yields) {
-        sliceRows = limit == Limit.SLIGHT ? SLIGHT_ROWS_MAX : SLICE_ROWS << Math.min(yields / YIELDS_TO_DOUBLE, 32);
+        sliceRows = limit == Limit.SLIGHT ? SLIGHT_ROWS_MET_MAX : SLICE_ROWS << Math.min(yields / YIELDS_TO_DOUBLE, 32);
     }
 
     /// Ends the transaction, whatever has become of it.
     public void end() {
         batch.add(cost);
         batch.rows += rowsScanned;
+        batch.rowsMet += rowsScanned;
+        batchReads += cost.writtenBytes == 0 ? 1 : 0;
     }
 
     /// Returns the lowest limit that is enough for what the transaction has cost.
@@ -203,7 +210,8 @@ public final class TransactionBudget implements CountedRows.Meter, RangeCost {
     public boolean isBatchFull() {
         return batch.rows >= BATCH_ROWS_ENOUGH
                 || batch.rowsMet >= BATCH_ROWS_MET_ENOUGH
-                || batch.bytes >= BATCH_BYTES_ENOUGH;
+                || batch.bytes >= BATCH_BYTES_ENOUGH
+                || batchReads >= BATCH_READS_ENOUGH;
     }
 
     /// Returns whether the batch has cost more than one short transaction may.
