@@ -26,7 +26,7 @@ final class CancellingReader implements HonestActor {
     CancellingReader(TargetServer server, Complaints complaints) {
         this.server = server;
         this.complaints = complaints;
-        this.channel = OpenChannel.to(server);
+        this.channel = OpenChannel.honest(server);
         try (LongboatClient client = LongboatClient.connect(server.endpoint())) {
             var _ = client.put(Key.of(KEY), Value.wrap(new byte[4 << 20]));
         }

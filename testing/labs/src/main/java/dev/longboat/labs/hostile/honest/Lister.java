@@ -29,7 +29,7 @@ public final class Lister implements HonestActor {
     Lister(TargetServer server, Complaints complaints) {
         this.server = server;
         this.complaints = complaints;
-        this.channel = OpenChannel.to(server);
+        this.channel = OpenChannel.honest(server);
         this.stub = KeyValueGrpc.newBlockingStub(channel);
         for (int i = 0; i < PICTURES; i++) {
             var _ = stub.set(SetRequest.newBuilder()
