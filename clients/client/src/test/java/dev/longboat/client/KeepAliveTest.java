@@ -21,15 +21,17 @@ final class KeepAliveTest {
     @Test
     @Tag("long")
     void serverThatFallsSilent_isGivenUpBeforeTheDeadline() throws IOException {
-        ClientOptions patient = ClientOptions.DEFAULTS.deadline(Duration.ofHours(1));
+        ClientOptions patient =
+                ClientOptions.DEFAULTS.deadline(Duration.ofHours(1)).retryAttemptsMax(1);
         try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 LongboatClient client = LongboatClient.connect("127.0.0.1:" + listener.getLocalPort(), patient)) {
-            Future<KeyVersion> put = client.async().put("a", "one");
+            Future<?> read = client.async().get("a");
             try (Socket connection = listener.accept()) {
                 connection.getOutputStream().write(GREETING);
 
-                assertThatThrownBy(() -> put.get(2, TimeUnit.MINUTES))
-                        .hasCauseInstanceOf(LongboatException.OutcomeUnknown.class);
+                assertThatThrownBy(() -> read.get(2, TimeUnit.MINUTES))
+                        .hasCauseInstanceOf(LongboatException.Unavailable.class)
+                        .hasMessageContaining("Keepalive");
             }
         }
     }
