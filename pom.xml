@@ -434,6 +434,14 @@
       </build>
     </profile>
     <profile>
+      <!-- What is compiled on the class path is documented there too. -->
+      <id>automatic-module</id>
+      <activation><file><missing>${basedir}/src/main/java/module-info.java</missing></file></activation>
+      <properties>
+        <legacyMode>true</legacyMode>
+      </properties>
+    </profile>
+    <profile>
       <!-- What only a publisher can add for Maven Central: who and where, and signatures. -->
       <id>sign</id>
       <build>

@@ -1,4 +1,5 @@
 /// Several nodes that hold the same store.
+@SuppressWarnings("module") // The peers are compiled later.
 module dev.longboat.raft {
     requires transitive dev.longboat.engine;
     requires microraft;
@@ -7,4 +8,6 @@ module dev.longboat.raft {
     requires static com.google.errorprone.annotations;
 
     exports dev.longboat.raft;
+    exports dev.longboat.raft.internal to
+            longboat.peers;
 }

@@ -1,5 +1,5 @@
 /// Copies of a store: backups and checkpoints.
-@SuppressWarnings("module") // The engine is compiled later.
+@SuppressWarnings("module") // The modules that it exports to are compiled later.
 module dev.longboat.backup {
     requires transitive dev.longboat.api;
     requires transitive dev.longboat.disk;
@@ -8,5 +8,6 @@ module dev.longboat.backup {
 
     exports dev.longboat.backup;
     exports dev.longboat.backup.internal to
-            dev.longboat.engine;
+            dev.longboat.engine,
+            dev.longboat.grpc.server;
 }
