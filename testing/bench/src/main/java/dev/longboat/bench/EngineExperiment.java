@@ -44,6 +44,9 @@ final class EngineExperiment implements Callable<Integer> {
                             : List.of(workload.distribution());
                     for (Distribution distribution : distributions) {
                         for (int clients : percent == 0 ? load.clients(1, 32) : load.clients(1, 2)) {
+                            if (percent > 0) {
+                                started.fillPageCache();
+                            }
                             experiment.measure(
                                     started,
                                     workload.withReadPercent(percent)

@@ -177,6 +177,11 @@ final class StoresUnderTest implements Closeable {
                 .sum();
     }
 
+    /// Brings the files of all stores into the page cache.
+    void fillPageCache() throws IOException {
+        PageCache.fill(scratch.directory());
+    }
+
     /// Measures contestants under a workload. Each has a slice to warm up, and then the given
     /// number of slices.
     ///
