@@ -6,6 +6,7 @@ import dev.longboat.api.StoreFormatException;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFullException;
+import dev.longboat.disk.ForeignFormatException;
 import dev.longboat.disk.Randomness;
 import dev.longboat.disk.SealedText;
 import dev.longboat.disk.TooManyFilesException;
@@ -15,6 +16,7 @@ import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreSeed;
 import dev.longboat.raft.internal.DamageReport;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -435,7 +437,11 @@ public final class Node implements AutoCloseable {
         } catch (DiskFullException _) {
             snapshotBackoff.putOff();
             return Optional.empty();
-        } catch (CorruptionException | StoreFormatException | DamagedFileException e) {
+        } catch (CorruptionException
+                | StoreFormatException
+                | DamagedFileException
+                | ForeignFormatException
+                | NoSuchFileException e) {
             LOGGER.log(System.Logger.Level.WARNING, "a snapshot is damaged, and is fetched again: " + e.getMessage());
             opener.repairContext().history().addSpoiltSnapshot();
             return Optional.empty();

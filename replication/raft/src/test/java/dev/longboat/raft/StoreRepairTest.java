@@ -85,6 +85,45 @@ final class StoreRepairTest {
         damage.assertHeals(Damage.KEYS);
     }
 
+    @Test
+    void snapshot_thatHasJustReplacedTheStore_survivesAPowerCut() throws IOException {
+        trio.cutOnly(one);
+        trio.pass(Duration.ofSeconds(6));
+        IntStream.range(Damage.KEYS, Damage.KEYS + 12).forEach(damage::put);
+        CompletableFuture<Void> exchanged = trio.node(one).exchanged();
+        trio.cutOnly();
+        trio.await(exchanged);
+        long revision = trio.store(one).revision();
+
+        trio.cutOnly(one);
+        trio.restore(one, trio.disk(one).crash(CrashChoice.dropAll()));
+
+        assertThat(damage.report(one).state()).isEqualTo(DamageReport.State.NONE);
+        assertThat(trio.store(one).revision()).isEqualTo(revision);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/IDENTITY", ".man", ".tbl", ".seg"})
+    void snapshot_thatLosesAFileBeforeItIsOpened_endsNoNode(String kind) {
+        trio.cutOnly(one);
+        trio.pass(Duration.ofSeconds(6));
+        IntStream.range(Damage.KEYS, Damage.KEYS + 12).forEach(damage::put);
+        List<String> own = damage.files(one, kind);
+        CompletableFuture<Void> exchanged = trio.node(one).exchanged();
+
+        trio.cutOnly();
+        trio.runUntil(() -> !own.containsAll(damage.files(one, kind)));
+        assertThat(exchanged).isNotDone();
+        damage.files(one, kind).stream()
+                .filter(file -> !own.contains(file))
+                .forEach(trio.disk(one).atRest()::remove);
+
+        for (int i = 0; i < 30 && !exchanged.isDone(); i++) {
+            trio.pass(Duration.ofSeconds(30)); // Without a manifest the tables seem damaged, which costs a pause.
+        }
+        damage.assertHeals(Damage.KEYS + 12);
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void laggingNode_takesADamagedTable_onlyIfTheSoundVoterStaysAway(boolean comesBack) {
