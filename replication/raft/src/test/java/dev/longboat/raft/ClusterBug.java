@@ -2,7 +2,7 @@ package dev.longboat.raft;
 
 import dev.longboat.testkit.MutantLoader;
 import dev.longboat.testkit.Mutation;
-import dev.longboat.testkit.Seeds;
+import dev.longboat.testkit.Property;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /// Mistakes of replication that are planted in the compiled code. No test is written for any of
 /// them: the [Simulation] must find each one as it is. Immutable.
-enum ClusterBug implements Runnable {
+enum ClusterBug implements Property {
     // Terms and votes
     TERM_IS_NOT_STORED(Mutation.dropped("raft.MicroRaftStorage", "promise", "NodeDirectory.promise")),
     VOTE_IS_NOT_SYNCED(Mutation.dropped("raft.NodeDirectory", "write", "Disk.syncDirectory")),
@@ -44,11 +44,10 @@ enum ClusterBug implements Runnable {
     LEADER_RETIRES_WITHOUT_A_SUCCESSOR(Mutation.dropped("raft.GracefulShutdown", "isNeeded", "LeaderRole.handOver")),
 
     // Writes of remote clients
-    LATE_ATTEMPT_IS_APPLIED_IN_ANY_TERM(Mutation.notLookedAt("engine.WriteFence", "admit", "WriteFence.leadsInTermOf")),
-    VOID_ATTEMPT_IS_NOT_FENCED(Mutation.notLookedAt("engine.WriteFence", "resolve", "WriteFence.fence")),
+    LATE_ATTEMPT_IS_APPLIED_IN_ANY_TERM(Mutation.replaced("engine.WriteFence", "leadsInTermOf", "OptionalLong.equals")),
+    VOID_ATTEMPT_IS_NOT_FENCED(Mutation.dropped("engine.WriteFence", "admit", "Set.contains")),
     DUPLICATE_IS_APPLIED_AGAIN(Mutation.dropped("engine.WriteFence", "end", "SequencedSet.add")),
-    MISSING_SLIP_IS_TAKEN_FOR_NOT_APPLIED(
-            Mutation.notLookedAt("engine.ClientSlips", "find", "ClientSlips.hasAllSince")),
+    MISSING_SLIP_IS_TAKEN_FOR_NOT_APPLIED(Mutation.dropped("engine.ClientSlips", "hasAllSince", "Math.max")),
 
     // Reads
     FAILED_CONDITION_IS_TOLD_UNCONFIRMED(Mutation.replaced("raft.LeaderRole", "begin", "Raft.confirm")),
@@ -97,8 +96,6 @@ enum ClusterBug implements Runnable {
     EXCHANGE_IS_NOT_RECORDED(Mutation.dropped("raft.Node", "exchange", "NodeDirectory.switchToNext")),
     EXCHANGE_FORGETS_THE_TERM(Mutation.dropped("raft.NodeDirectory", "switchToNext", "NodeFile.term"));
 
-    private static final int SEEDS_MAX = 400;
-
     /// With a module that has a mistake, all later ones must be loaded again.
     private static final List<String> MODULES =
             List.of("journal", "rows", "manifest", "upgrade", "backup", "engine", "raft");
@@ -116,10 +113,8 @@ enum ClusterBug implements Runnable {
     /// Returns the simulation on code that has this mistake.
     ///
     /// @throws IllegalStateException when the code no longer has the place for it
-    Runnable plant() throws ReflectiveOperationException {
-        MutantLoader loader = loader(mutation);
-        Class.forName("dev.longboat." + mutation.type(), true, loader);
-        return loader.task(this);
+    Property plant() throws ReflectiveOperationException {
+        return loader(mutation).property(this);
     }
 
     /// Returns a loader of the rooms of a node, with these mistakes in them.
@@ -131,18 +126,8 @@ enum ClusterBug implements Runnable {
         return new MutantLoader(rooms, WrongParts.class, mutations);
     }
 
-    /// Runs the seeds of [ClusterTest] until one of them fails.
     @Override
-    public void run() {
-        int count = 0;
-        for (long seed : Seeds.of(ClusterTest.class).seeds(SEEDS_MAX)) {
-            try {
-                count++;
-                Simulation.run(seed);
-            } catch (AssertionError violation) {
-                throw new AssertionError(
-                        String.format("after %4d seeds, by %d: %s", count, seed, violation.getMessage()), violation);
-            }
-        }
+    public void holds(long seed) {
+        Simulation.run(seed);
     }
 }

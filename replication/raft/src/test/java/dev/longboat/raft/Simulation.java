@@ -435,8 +435,8 @@ final class Simulation {
         world.runUntil("all members have caught up", () -> members().allMatch(this::hasCaughtUp));
     }
 
-    /// Lets the leader retire and stop, while the other members are called. No call may fail
-    /// (RA10).
+    /// Lets the leader retire and stop, while the other members are called. It must hand over, and
+    /// no call may fail (RA10).
     private void stopLeaderInOrder() {
         hasRushes = false;
         world.pass(MessageSender.PATIENCE_MILLIS); // Letters of the last storm may still be on their way.
@@ -453,6 +453,7 @@ final class Simulation {
         }
         world.pass(samples.below(5 * network.delayMillisMax()));
         leader.node().map(Node::retire).ifPresent(leader::await);
+        world.require(!leader.leads(), () -> "a leader has retired without handing over");
         leader.stop();
         world.pass(1000);
         world.runUntil("all calls are answered", clients::areAnswered);

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -50,6 +51,11 @@ public final class WrongParts {
 
     static boolean equals(Optional<?> found, Object wanted) {
         return found.isPresent();
+    }
+
+    /// Takes any term in which this node leads for the wanted one.
+    public static boolean equals(OptionalLong led, Object wanted) {
+        return led.isPresent();
     }
 
     static CompletableFuture<Long> confirm(Raft raft) {
