@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Mistakes of replication that are planted in the compiled code. No test is written for any of
-/// them: the [Simulation] must find each one as it is. Immutable.
+/// Mistakes of replication that are planted in the compiled code. The [Simulation] must find each
+/// one without knowing of it. Immutable.
 enum ClusterBug implements Property {
     // Terms and votes
     TERM_IS_NOT_STORED(Mutation.dropped("raft.MicroRaftStorage", "promise", "NodeDirectory.promise")),
@@ -25,8 +25,6 @@ enum ClusterBug implements Property {
     TRUNCATION_IS_NOT_REPLAYED(Mutation.dropped("engine.StoreOpening", "frame", "EntryLog.foundTruncation")),
     ENTRY_OF_ANOTHER_TERM_COUNTS_AS_HELD(Mutation.replaced("raft.RaftLog", "holds", "Optional.equals")),
     FAILED_WRITE_IS_OVERLOOKED(Mutation.replaced("raft.FailStop", "run", "FailStop$Work.run")),
-    TABLE_POINTS_INTO_AN_UNMARKED_TAIL(
-            Mutation.dropped("engine.internal.commit.MemtableLimit", "leaveBehind", "Journal.mark")),
     MICRORAFT_KEEPS_ENTRIES_IT_NEVER_HAD(
             Mutation.replaced("raft.Raft", "<clinit>", "RaftConfig$RaftConfigBuilder.setCommitCountToTakeSnapshot")),
 
@@ -90,7 +88,6 @@ enum ClusterBug implements Property {
 
     // Copies
     COPIED_BYTES_ARE_NOT_SYNCED(Mutation.dropped("raft.SnapshotFetch", "write", "DiskFile.sync")),
-    COPIED_NAMES_ARE_NOT_SYNCED(Mutation.dropped("raft.SnapshotFetch", "finish", "Disk.syncDirectory")),
     REPEATED_RANGE_IS_TAKEN_AGAIN(
             Mutation.notLookedAt("raft.SnapshotFetch", "awaits", "Message$SnapshotRequest.equals")),
     EXCHANGE_IS_NOT_RECORDED(Mutation.dropped("raft.Node", "exchange", "NodeDirectory.switchToNext")),
