@@ -163,8 +163,14 @@ final class RotationRecipeTest {
         shell.run("kill $f1; wait $f1; rm -r copy/tls; " + FRONT + "copy > again.log 2>&1 & f1=$!");
         shell.run("cat again.log   # repeat until it has tried", "…its cluster secret differs…");
         assertThat(reader.cluster().status().nodes()).hasSize(3);
-        shell.run("bin/lbclient backup --to saved; kill $f1 $n1 $n2 $n3; wait; test -d saved");
-        assertThat(filesWithTheKey()).hasSize(3).allMatch(file -> file.matches("data/n\\d/tls/authority.key"));
+        shell.run("bin/lbclient backup --to saved; kill $f1; wait $f1; test -d saved");
+
+        // The real front has missed the rotation, and its owner follows the advice.
+        shell.run(ROTATE + "drop -o table", "…front server that is not listed still trusts the old CA…");
+        shell.run("rm -r front/tls; " + FRONT.replace("old.secret", "cluster.secret") + "front & f1=$!");
+        shell.run("bin/lbclient get greeting --endpoint localhost:50054   # repeat until it has joined", "hello");
+        shell.run("kill $f1 $n1 $n2 $n3; wait; cmp ca.crt front/tls/authority.crt");
+        assertThat(filesWithTheKey()).hasSize(4).allMatch(file -> file.matches("(data/n\\d|front)/tls/authority.key"));
     }
 
     /// Searches the stores, the backup and the logs for the new key, in DER and as PEM.

@@ -123,7 +123,7 @@ record RotationPage(CaRotation rotation, boolean concernsClients) {
                         "the old CA still lets its holder in, until you run: lbclient cluster rotate-ca drop --ca-out FILE");
             case DROPPED ->
                 call.say(
-                        "the CA has been replaced; remove the old one from clients that trust it. To replace it again, run: lbclient cluster rotate-ca begin");
+                        "the CA has been replaced at the listed nodes; remove the old one from clients that trust it. A front server that is not listed still trusts the old CA: stop it, delete its tls directory, and start it with the new secret. To replace the CA again, run: lbclient cluster rotate-ca begin");
         }
     }
 
