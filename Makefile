@@ -10,8 +10,8 @@ OUT ?= target/bench
 rounds = --rounds $(ROUNDS) $(if $(SEED),--seed $(SEED)) $(if $(AGAINST),--against $(AGAINST)) $(if $(FS),--fs $(FS)) \
 	$(if $(MINUTES),--minutes $(MINUTES)) $(if $(FAULTS),--faults $(FAULTS))
 pages = --page docs/report.md --page docs/performance.md --page README.md --page docs/decisions/0036-what-bounds-the-speed.md
-# Installs etcd 3.5.16 where that is possible. Elsewhere lbbench takes the one on the path.
-etcd = scripts/etcd-tool etcd >/dev/null || true;
+# Installs etcd 3.5.16 and Redis where that is possible. Elsewhere lbbench takes those on the path.
+peers = scripts/etcd-tool etcd >/dev/null || true; scripts/tool redis-server >/dev/null || true;
 history = ROOM=server TEST=ServerHistoryTest COUNT='$(ROUNDS)' SEED='$(SEED)' BASE='$(BASE)' scripts/sim
 
 # What the runnable files are made from. Directories are among them, so that a deletion counts too.
@@ -84,13 +84,13 @@ races: ## let Lincheck interleave the threads of what they share, minutes; COUNT
 	@COUNT='$(or $(COUNT),5)' scripts/races
 
 bench: build ## the three experiments beside the peers, briefly: minutes; figures, plots and a page in OUT=target/bench
-	@$(etcd) bin/lbbench all --out $(OUT) $(ARGS)
+	@$(peers) bin/lbbench all --out $(OUT) $(ARGS)
 
 bench-etcd: build ## measure the etcd API beside etcd 3.5.16 with etcd's own benchmark, which it installs; some minutes and 5 GB of disk
 	@bin/lbbench etcd-api --etcd "$$(scripts/etcd-tool etcd)/etcd" --benchmark "$$(scripts/etcd-tool etcd-tests)/benchmark" $(ARGS)
 
 report: build ## measure the marked figures of the docs and fill them in, about an hour; ended, it goes on where it was; ARGS=--full is longer
-	@$(etcd) bin/lbbench all --report --out $(or $(REPORT),target/report) $(pages) $(ARGS)
+	@$(peers) bin/lbbench all --report --out $(or $(REPORT),target/report) $(pages) $(ARGS)
 
 jmh: build ## the microbenchmarks; make jmh ARGS=TableBench
 	@scripts/jmh $(ARGS)

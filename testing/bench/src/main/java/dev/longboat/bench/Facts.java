@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 /// state.
 final class Facts {
     private static final String FILE = "facts.properties";
+    private static final String RESULTS = "testing/bench/results";
 
     private Facts() {}
 
@@ -67,7 +68,8 @@ final class Facts {
         String commit = Tool.of("git", "-C", home, "rev-parse", "--short", "HEAD")
                 .firstLine()
                 .orElse("unknown");
-        boolean changed = Tool.of("git", "-C", home, "status", "--porcelain", "--untracked-files=no")
+        // The report itself rewrites the pages and the committed results.
+        boolean changed = Tool.of("git", "-C", home, "diff", "--name-only", "HEAD", "--", ":!*.md", ":!" + RESULTS)
                 .firstLine()
                 .isPresent();
         return changed ? commit + ", with changes" : commit;
