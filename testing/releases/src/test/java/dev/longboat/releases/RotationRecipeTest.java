@@ -168,7 +168,8 @@ final class RotationRecipeTest {
         // The real front has missed the rotation, and its owner follows the advice.
         shell.run(ROTATE + "drop -o table", "…front server that is not listed still trusts the old CA…");
         shell.run("rm -r front/tls; " + FRONT.replace("old.secret", "cluster.secret") + "front & f1=$!");
-        shell.run("bin/lbclient get greeting --endpoint localhost:50054   # repeat until it has joined", "hello");
+        String asWeb = "LONGBOAT_CERT=web.crt LONGBOAT_CERT_KEY=web.key bin/lbclient get greeting";
+        shell.run(asWeb + " --endpoint localhost:50054   # repeat until it has joined", "hello");
         shell.run("kill $f1 $n1 $n2 $n3; wait; cmp ca.crt front/tls/authority.crt");
         assertThat(filesWithTheKey()).hasSize(4).allMatch(file -> file.matches("(data/n\\d|front)/tls/authority.key"));
     }
