@@ -181,6 +181,7 @@ public enum Setting {
             "a directory or s3://BUCKET/PREFIX to which the server, or one node of a cluster, takes incremental"
                     + " backups"),
     BACKUP_EVERY("backup-every", "TIME", "1h", "the time from one backup to the next, 1s to 365d"),
+    BACKUP_ON_STOP("backup-on-stop", "TIME", "10s", "how long a normal stop may take for a last backup; off for none"),
     BACKUP_KEEP(
             "backup-keep",
             "N",
