@@ -46,6 +46,9 @@ public record Features(long bits) {
     /// Requests with a [WriteId], and their slips. It is only announced, and is in no manifest.
     public static final Features WRITE_IDS = new Features(0x10000);
 
+    /// Users or a site in quarantine after a salvage. No entry names it.
+    static final Features QUARANTINE = new Features(ManifestState.QUARANTINE);
+
     /// What this release announces.
     public static final Features SUPPORTED = LEASE_UPKEEP
             .union(TRIM_STATE)
@@ -54,6 +57,7 @@ public record Features(long bits) {
             .union(LAST_WRITES)
             .union(CLOCK_CORRECTIONS)
             .union(WRITE_IDS)
+            .union(QUARANTINE)
             .union(BACKUP_LINES)
             .union(CHECKED_SNAPSHOTS)
             .union(LARGE_COMMITS);

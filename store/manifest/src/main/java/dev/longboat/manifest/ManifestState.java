@@ -58,6 +58,9 @@ public record ManifestState(
     /// The feature of stores whose commit time has been set back.
     public static final long CLOCK_CORRECTIONS = 0x8000;
 
+    /// The feature of salvaged stores, whose users or whose site may be in quarantine.
+    public static final long QUARANTINE = 0x20000;
+
     /// All features that this build knows.
     static final long FEATURES_KNOWN = COMPRESSED_VALUES
             | REPLICATED
@@ -66,7 +69,8 @@ public record ManifestState(
             | ETCD_SETUP
             | SEEDED
             | LAST_WRITES
-            | CLOCK_CORRECTIONS;
+            | CLOCK_CORRECTIONS
+            | QUARANTINE;
 
     /// The state of a new store, which is empty and at revision 1.
     public static final ManifestState EMPTY = new ManifestState(

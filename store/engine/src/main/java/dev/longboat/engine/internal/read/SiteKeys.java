@@ -25,6 +25,7 @@ import java.util.Optional;
 ///
 /// S                               the present epoch: "site epoch"
 /// D                               the epochs that began before this row are disowned
+/// Q                               the site is in quarantine after a salvage
 /// R · ~revision u64               every epoch, newest first: "site epoch"
 /// k · key · v · rank · kind u8    a put or a delete that is kept beside the rows; its value
 /// k · key · e · rank · kind u8    a version that was erased
@@ -47,6 +48,7 @@ import java.util.Optional;
 public record SiteKeys(Key key) {
     public static final Key SELF = Key.of(Keyspace.SITES, "S");
     public static final Key DISOWNED = Key.of(Keyspace.SITES, "D");
+    public static final Key QUARANTINE = Key.of(Keyspace.SITES, "Q");
     public static final KeyRange EPOCHS = KeyRange.prefix(Keyspace.SITES, "R");
     public static final KeyRange BESIDE_ANY = KeyRange.prefix(Keyspace.SITES, "k");
     public static final KeyRange CONTESTED_ANY = KeyRange.prefix(Keyspace.SITES, "c");
