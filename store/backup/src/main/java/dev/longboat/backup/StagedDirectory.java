@@ -50,6 +50,7 @@ public final class StagedDirectory implements Closeable {
             WITHIN,
             UPGRADING,
             DataDirectory.LOCK,
+            DataDirectory.END,
             DataDirectory.IDENTITY,
             DataDirectory.IDENTITY + ".new");
 

@@ -42,6 +42,9 @@ public final class DataDirectory implements Closeable {
     /// The name of the file by which a store knows its own backups.
     public static final String RUNS = "RUNS";
 
+    /// The name of the file that says how far the journal was synced.
+    public static final String END = "END";
+
     static final String IDENTITY_BEING_MADE = SealedText.beingMade(IdentityFile.NAME);
 
     private static final Set<String> IN_NO_STORE = Set.of(LOCK, IDENTITY_BEING_MADE, TLS);
@@ -131,14 +134,17 @@ public final class DataDirectory implements Closeable {
             throw new ForeignFormatException(
                     "%s: %s is missing, but other files of a store are there:".formatted(disk, IdentityFile.NAME)
                             + " bring back that file alone from a backup of the same store, or restore the backup. If a restore"
-                            + " or a copy into this directory was interrupted, repeat it into an empty one");
+                            + " or a copy into this directory was interrupted, repeat it into an empty one",
+                    true);
         }
         Optional<String> stranger =
                 names.stream().filter(name -> !isInNoStore(name)).findFirst();
         if (stranger.isPresent()) {
-            throw new ForeignFormatException("%s: no %s, but \"%s\" is there: this is not a Longboat data directory;"
-                            .formatted(disk, IdentityFile.NAME, stranger.get())
-                    + " use an empty one");
+            throw new ForeignFormatException(
+                    "%s: no %s, but \"%s\" is there: this is not a Longboat data directory;"
+                                    .formatted(disk, IdentityFile.NAME, stranger.get())
+                            + " use an empty one",
+                    names.contains("tables") || names.stream().anyMatch(IN_EVERY_STORE::contains));
         }
         return Optional.empty();
     }

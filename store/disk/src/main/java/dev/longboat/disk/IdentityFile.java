@@ -117,7 +117,7 @@ final class IdentityFile {
 
     private static ForeignFormatException notOurs(Disk disk, String problem) {
         return new ForeignFormatException(
-                disk + "/" + NAME + ": " + problem + ": this is not a Longboat data directory; use another one");
+                disk + "/" + NAME + ": " + problem + ": this is not a Longboat data directory; use another one", true);
     }
 
     private static String printable(String text) {

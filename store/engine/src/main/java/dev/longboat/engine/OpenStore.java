@@ -16,6 +16,7 @@ import dev.longboat.engine.internal.base.StoreHealth;
 import dev.longboat.engine.internal.base.Threads;
 import dev.longboat.engine.internal.base.WorkerDriver;
 import dev.longboat.engine.internal.base.WriteBudget;
+import dev.longboat.engine.internal.check.EndRecorder;
 import dev.longboat.engine.internal.check.StoreFiles;
 import dev.longboat.engine.internal.commit.Background;
 import dev.longboat.engine.internal.commit.CallerDriver;
@@ -85,6 +86,7 @@ record OpenStore(
         Prefetcher prefetcher,
         TablePreload preload,
         Optional<WorkerDriver> indexPreload,
+        Optional<EndRecorder> endRecorder,
         Optional<ExecutorService> readers,
         int extentBytes,
         int leasesHeldMax) {
@@ -248,6 +250,7 @@ record OpenStore(
         reclaimer.end(new StoreClosedException("the store is closed"));
         writer.close();
         background.close();
+        endRecorder.ifPresent(EndRecorder::close);
         try (DataDirectory _ = directory;
                 SlabCache _ = valueCache;
                 BlockCache _ = blockCache;

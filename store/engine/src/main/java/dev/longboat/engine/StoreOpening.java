@@ -18,7 +18,11 @@ import dev.longboat.engine.internal.base.StoreHealth;
 import dev.longboat.engine.internal.base.Uptime;
 import dev.longboat.engine.internal.base.WorkerDriver;
 import dev.longboat.engine.internal.base.WriteBudget;
+import dev.longboat.engine.internal.check.EndRecorder;
+import dev.longboat.engine.internal.check.FileCheck;
+import dev.longboat.engine.internal.check.MissingCommits;
 import dev.longboat.engine.internal.check.OlderFormat;
+import dev.longboat.engine.internal.check.SalvageAdvice;
 import dev.longboat.engine.internal.check.StoreFiles;
 import dev.longboat.engine.internal.commit.Background;
 import dev.longboat.engine.internal.commit.CallerDriver;
@@ -52,6 +56,7 @@ import dev.longboat.engine.internal.compaction.SegmentCollector;
 import dev.longboat.engine.internal.lsm.AppliedState;
 import dev.longboat.engine.internal.lsm.EntryLog;
 import dev.longboat.engine.internal.lsm.LiveTable;
+import dev.longboat.engine.internal.lsm.Memtable;
 import dev.longboat.engine.internal.lsm.ReaderDriver;
 import dev.longboat.engine.internal.lsm.ReleasedTables;
 import dev.longboat.engine.internal.lsm.SegmentPins;
@@ -67,17 +72,21 @@ import dev.longboat.engine.internal.space.LiveBytes;
 import dev.longboat.engine.internal.space.Quota;
 import dev.longboat.engine.internal.space.Shortage;
 import dev.longboat.engine.internal.space.SpaceGuard;
+import dev.longboat.journal.ChainedSegment;
 import dev.longboat.journal.CutTail;
+import dev.longboat.journal.FoundEnd;
 import dev.longboat.journal.FrameHead;
 import dev.longboat.journal.FrameVisitor;
 import dev.longboat.journal.Journal;
+import dev.longboat.journal.JournalFiles;
 import dev.longboat.journal.Position;
+import dev.longboat.manifest.Applied;
 import dev.longboat.manifest.Manifest;
+import dev.longboat.manifest.ManifestEdit;
 import dev.longboat.manifest.ManifestState;
 import dev.longboat.rows.Compressions;
 import dev.longboat.table.BlockCache;
 import dev.longboat.table.SlabCache;
-import dev.longboat.table.Table;
 import dev.longboat.upgrade.Upgrade;
 import java.io.Closeable;
 import java.io.IOException;
@@ -128,6 +137,11 @@ final class StoreOpening implements FrameVisitor {
 
     private long replayedBytes;
 
+    /// The loss that the options have accepted.
+    private Optional<MissingCommits.ShortJournal> shortJournal = Optional.empty();
+
+    private boolean hasJumped;
+
     private StoreOpening(
             DataDirectory directory,
             StorePorts ports,
@@ -143,6 +157,7 @@ final class StoreOpening implements FrameVisitor {
         this.budget = new MemoryBudget(options.memoryBytes());
         try {
             Disk disk = directory.disk();
+            MissingCommits.checkManifest(disk);
             upgrade(directory.identity().store(), ports, options, OlderFormat::log);
             manifest = owned(Manifest.open(disk, directory.identity().store()));
             checkKind();
@@ -177,6 +192,7 @@ final class StoreOpening implements FrameVisitor {
 
     static Store open(Path root, StoreOptions options) {
         return open(
+                root.toString(),
                 () -> DataDirectory.open(root),
                 directory -> new StorePorts(directory.disk(), Clock.system(), Randomness.system(), true),
                 options,
@@ -185,6 +201,7 @@ final class StoreOpening implements FrameVisitor {
 
     static Store open(StorePorts ports, StoreOptions options, Replicator replicator) {
         return open(
+                ports.disk().toString(),
                 () -> DataDirectory.open(ports.disk(), ports.clock(), ports.randomness()),
                 _ -> ports,
                 options,
@@ -197,6 +214,7 @@ final class StoreOpening implements FrameVisitor {
     }
 
     private static Store open(
+            String name,
             Directories directories,
             Function<DataDirectory, StorePorts> ports,
             StoreOptions options,
@@ -204,11 +222,14 @@ final class StoreOpening implements FrameVisitor {
         try {
             return tryOpen(directories, ports, options, replicator);
         } catch (IOException e) {
-            throw Failures.ofOpen(e);
+            // The directory of a failed restore is removed, and a node is repaired by the others.
+            boolean maySalvage = replicator instanceof SoloReplicator && !options.equals(StoreRestore.OPTIONS);
+            throw maySalvage ? SalvageAdvice.ofOpen(e, name) : Failures.ofOpen(e);
         }
     }
 
-    /// Opens the store. If the disk is full, gives up the ballast and tries once more.
+    /// Opens the store. Begins again once if a full disk has cost the ballast, and once after a
+    /// jump of the revision.
     private static Store tryOpen(
             Directories directories,
             Function<DataDirectory, StorePorts> ports,
@@ -217,18 +238,17 @@ final class StoreOpening implements FrameVisitor {
             throws IOException {
         Compressions compressions = new Compressions();
         options.settings(StoreSettings.defaults()).compression().ifPresent(compressions::named);
-        DataDirectory first = directories.open();
-        StoreOpening opening = new StoreOpening(first, ports.apply(first), options, compressions, replicator);
-        Optional<Store> store = opening.open(true);
-        if (store.isPresent()) {
-            return configured(store.get(), options);
+        boolean withBallast = true;
+        while (true) {
+            DataDirectory directory = directories.open();
+            StoreOpening opening =
+                    new StoreOpening(directory, ports.apply(directory), options, compressions, replicator);
+            Optional<Store> store = opening.open(withBallast);
+            if (store.isPresent()) {
+                return configured(store.get(), options);
+            }
+            withBallast = withBallast && opening.hasJumped;
         }
-        DataDirectory again = directories.open();
-        return configured(
-                new StoreOpening(again, ports.apply(again), options, compressions, replicator)
-                        .open(false)
-                        .orElseThrow(),
-                options);
     }
 
     /// Changes the settings of an open store to those that the options ask for. Where another node
@@ -259,7 +279,7 @@ final class StoreOpening implements FrameVisitor {
 
     /// Replays the journal and puts the store together.
     ///
-    /// @return empty when the disk was full and the ballast has been given up
+    /// @return empty when the ballast has been given up, or the revision has jumped
     private Optional<Store> open(boolean withBallast) throws IOException {
         try {
             Journal journal = owned(Journal.open(
@@ -270,8 +290,8 @@ final class StoreOpening implements FrameVisitor {
                     manifest.state().applied().position(),
                     options.journal(),
                     this));
-            if (log.lastIndex() == state.index()) {
-                checkHorizon(); // Otherwise an entry that is not applied again yet may bring it.
+            if (log.lastIndex() == state.index()) { // Otherwise an entry may still bring the horizon.
+                missingCommits().checkHorizon(state.reach().horizon());
             }
             if (replicator instanceof ReplicaWriter) {
                 manifest.require(ManifestState.REPLICATED);
@@ -279,6 +299,11 @@ final class StoreOpening implements FrameVisitor {
             values.attach(journal, state);
             log.attach(journal);
             files.deleteOrphans(manifest.state().tables());
+            if (shortJournal.isPresent()) {
+                jump(journal, shortJournal.get());
+                closeAll();
+                return Optional.empty();
+            }
             long found = state.revision(); // Leases can end as soon as the parts are wired.
             return Optional.of(new Store(wire(journal), found, compressor, options, ports));
         } catch (DiskFullException e) {
@@ -304,20 +329,37 @@ final class StoreOpening implements FrameVisitor {
         }
     }
 
-    /// Makes sure that no table was merged with a higher horizon than the store has now. A merge
-    /// leaves out the rows that the horizon hides. With a lower horizon, reads would answer as if
-    /// those rows had never existed.
-    private void checkHorizon() throws DamagedFileException {
-        long horizon = state.reach().horizon();
-        for (ManifestState.TableEntry table : manifest.state().tables()) {
-            if (table.horizon() > horizon) {
-                throw new DamagedFileException(
-                        Table.nameOf(table.id()),
-                        0,
-                        "it holds nothing from before revision " + table.horizon() + ", but the store's horizon is "
-                                + horizon + ": the journal or the manifest was put back to an earlier state");
+    private MissingCommits missingCommits() {
+        return new MissingCommits(directory.disk(), directory.identity().store(), manifest.state());
+    }
+
+    @Override
+    public void beforeAnyChange(FoundEnd end) throws IOException {
+        if (replicator instanceof SoloReplicator) {
+            shortJournal = missingCommits().find(state.applied(end.position()), end);
+            if (shortJournal.isPresent() && !options.acceptShortJournal()) {
+                throw shortJournal.get().refusal();
             }
         }
+    }
+
+    /// Brings all rows into tables, and moves the revision beyond those that were lost. No entry
+    /// or marker is written, so after a crash before the last edit the loss is found again.
+    private void jump(Journal journal, MissingCommits.ShortJournal lost) throws IOException {
+        Applied reached = state.applied(journal.durable());
+        ManifestState live = manifest.state().reaching(reached);
+        if (!state.active().isEmpty()) {
+            ManifestState.TableEntry table = Flush.write(new Memtable.Sealed(state.active(), reached), files);
+            live = live.after(new ManifestEdit.Flushed(table, reached));
+        }
+        long resumed = lost.revision() + StoreRestore.bumpBeyondAll(lost.revision(), ports.clock(), ports.randomness());
+        manifest.append(new ManifestEdit.Whole(
+                live.movedOn(resumed - reached.revision(), ports.clock().wallMillis())));
+        hasJumped = true;
+        LOGGER.log(
+                System.Logger.Level.WARNING,
+                JournalFiles.nameOf(lost.end().segment()) + ": " + lost.problem()
+                        + ". As asked, the store goes on without them, at revision " + resumed);
     }
 
     /// Replays one frame.
@@ -338,7 +380,7 @@ final class StoreOpening implements FrameVisitor {
             }
         } catch (IllegalArgumentException e) {
             throw new DamagedFileException(
-                    "journal segment " + payloadAt.segment(), payloadAt.offset(), String.valueOf(e.getMessage()));
+                    JournalFiles.nameOf(payloadAt.segment()), payloadAt.offset(), String.valueOf(e.getMessage()));
         }
     }
 
@@ -459,9 +501,21 @@ final class StoreOpening implements FrameVisitor {
                 prefetcher,
                 preload,
                 ports.threads() ? Optional.of(startIndexPreload(reads, health)) : Optional.empty(),
+                replicator instanceof SoloReplicator
+                        ? Optional.of(startEndRecorder(journal, health))
+                        : Optional.empty(),
                 readers,
                 options.extentBytes(),
                 options.leasesHeldMax());
+    }
+
+    private EndRecorder startEndRecorder(Journal journal, StoreHealth health) {
+        EndRecorder recorder = new EndRecorder(directory, journal, state, health);
+        recorder.record();
+        if (ports.threads()) {
+            recorder.start(ports.clock());
+        }
+        return recorder;
     }
 
     private WorkerDriver startIndexPreload(ReadPath reads, StoreHealth health) {
@@ -483,6 +537,7 @@ final class StoreOpening implements FrameVisitor {
         passedOver.forEach((file, failure) -> parts.damaged().note(file, failure, "leases or the names of authors"));
         if (!(replicator instanceof ReplicaWriter replica)) {
             values.reportTo(parts.damaged(), Optional.empty());
+            noteShortSegments(parts.damaged());
             return Optional.empty();
         }
         WantedPieces wanted = new WantedPieces(replica.repairWaits(), values.replacements());
@@ -493,6 +548,22 @@ final class StoreOpening implements FrameVisitor {
         damage.load(passedOver.keySet());
         replica.repairWaits().attach(damage);
         return Optional.of(evacuation);
+    }
+
+    /// Reports older segments that are missing or cut. That costs only the values in them (E21),
+    /// but whoever has started half a copy should not learn it from the first reader.
+    private void noteShortSegments(DamagedFiles damaged) {
+        FileCheck check = new FileCheck(directory.disk(), directory.identity().store());
+        ManifestState live = manifest.state();
+        for (ChainedSegment segment : live.segments()) {
+            try {
+                if (segment.id() < live.applied().position().segment()) {
+                    check.checkLength(segment);
+                }
+            } catch (IOException e) {
+                damaged.note(JournalFiles.nameOf(segment.id()), e, "those whose values lie there; a scrub names them");
+            }
+        }
     }
 
     private Writer writer(Committer committer, StoreHealth health, WriteBudget writeBudget) {

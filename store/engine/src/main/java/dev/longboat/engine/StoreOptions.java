@@ -181,6 +181,11 @@ public final class StoreOptions {
         return chosen.callbacksBlock;
     }
 
+    /// See [Builder#acceptShortJournal(boolean)].
+    public boolean acceptShortJournal() {
+        return chosen.acceptShortJournal;
+    }
+
     /// The options of the store's journal.
     JournalOptions journal() {
         return journal;
@@ -203,7 +208,7 @@ public final class StoreOptions {
                 + collectBelowPercent() + ", compactionBytesPerSecond " + compactionBytesPerSecond() + ", ballastBytes "
                 + ballastBytes() + ", quotaBytes " + quotaBytes() + ", compressedValueBytesMin "
                 + compressedValueBytesMin() + ", callbacksBlock " + callbacksBlock()
-                + ", leasesHeldMax " + leasesHeldMax()
+                + ", leasesHeldMax " + leasesHeldMax() + ", acceptShortJournal " + acceptShortJournal()
                 + "; a new store: " + settings(StoreSettings.defaults());
     }
 
@@ -229,6 +234,7 @@ public final class StoreOptions {
         private int leasesHeldMax = Integer.MAX_VALUE;
         private int compressedValueBytesMin = 256;
         private boolean callbacksBlock = true;
+        private boolean acceptShortJournal;
 
         /// Turns the present settings of a store into those that are wished.
         private Function<StoreSettings, StoreSettings> wishes = Function.identity();
@@ -255,6 +261,7 @@ public final class StoreOptions {
             leasesHeldMax = from.leasesHeldMax;
             compressedValueBytesMin = from.compressedValueBytesMin;
             callbacksBlock = from.callbacksBlock;
+            acceptShortJournal = from.acceptShortJournal;
             wishes = from.wishes;
         }
 
@@ -431,6 +438,16 @@ public final class StoreOptions {
         /// that would wait for a commit, the call is refused with [IllegalStateException].
         public Builder callbacksBlock(boolean may) {
             callbacksBlock = may;
+            return this;
+        }
+
+        /// Whether a single store opens although the end of its journal is known to be missing. By
+        /// default it is refused. The missing commits are given up for good, and the revision jumps
+        /// as after a [restore][StoreRestore], so that none gets a second meaning.
+        ///
+        /// This does nothing to a sound store or a replica, and other damage is still refused.
+        public Builder acceptShortJournal(boolean accept) {
+            acceptShortJournal = accept;
             return this;
         }
 

@@ -8,6 +8,7 @@ import dev.longboat.disk.Disk;
 import dev.longboat.disk.ForeignFormatException;
 import dev.longboat.disk.Identity;
 import dev.longboat.disk.NodeLayout;
+import dev.longboat.engine.internal.check.MissingCommits;
 import dev.longboat.manifest.Manifest;
 import dev.longboat.manifest.ManifestFile;
 import java.io.Closeable;
@@ -44,6 +45,9 @@ public final class StoreSeed {
             } else {
                 checkIsStore(source);
                 try (Closeable _ = StoreVerifier.lock(source)) {
+                    MissingCommits.checkStopped(
+                            source,
+                            DataDirectory.identityOn(source).orElseThrow().store());
                     copy.copyFrom(source);
                 }
             }

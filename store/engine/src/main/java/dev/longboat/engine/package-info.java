@@ -15,7 +15,7 @@
 /// **Threads.** `store-journal` evaluates, appends and applies; `store-flush` flushes;
 /// `store-compaction` merges and gives space back; `store-leases` ends leases; `store-scrub` looks
 /// for damage; `store-reader-N` read ahead; `store-index` indexes deleted keys; `store-cache` frees
-/// memory. Code of callers runs on virtual threads, `store-caller`. Any thread may read.
+/// memory; `store-marker` writes `END`. Callers' code runs on `store-caller`. Any thread may read.
 ///
 /// **Invariants.** The stories in `src/test/resources/engine/stories` show the deepest ones.
 /// - E1. Nothing is visible before it is durable. Every later read sees an acknowledged change.

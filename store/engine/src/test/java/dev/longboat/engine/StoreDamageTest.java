@@ -76,13 +76,7 @@ final class StoreDamageTest {
         int sectors = (bytes.length + 511) / 512;
         int from = random.nextInt(sectors) * 512;
         int length = Math.min(512, bytes.length - from);
-        // If the last segment is cut short, it looks like an unfinished write; nothing tells
-        // that it was longer.
-        boolean mayCut = !name.equals(files.stream()
-                .filter(file -> file.startsWith("journal/"))
-                .toList()
-                .getLast());
-        switch (random.nextInt(mayCut ? 3 : 2)) {
+        switch (random.nextInt(3)) {
             case 0 -> harmed.atRest().overwrite(name, from, new byte[length]);
             case 1 -> {
                 int other = Math.min(random.nextInt(sectors) * 512, bytes.length - length);

@@ -130,7 +130,7 @@ final class StoreRefusalTest {
         for (String name : List.of(last("journal/"), last("tables/"))) {
             refuses(CorruptionException.class, name, "missing", disk -> delete(disk, name));
         }
-        refuses(CorruptionException.class, "journal/", "chain does not know", disk -> delete(disk, only("manifest/")));
+        refuses(CorruptionException.class, "manifest", "missing", disk -> delete(disk, only("manifest/")));
     }
 
     @Test

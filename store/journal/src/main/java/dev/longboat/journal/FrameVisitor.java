@@ -14,6 +14,10 @@ public interface FrameVisitor {
     /// @param payload little-endian, read-only, valid only during the call
     void frame(FrameHead head, Position payloadAt, int generation, ByteBuffer payload) throws IOException;
 
+    /// Is told where the journal ends, when all of it has been verified. An exception refuses the
+    /// opening, and nothing has been changed on disk then.
+    default void beforeAnyChange(FoundEnd end) throws IOException {}
+
     /// Is told, before anything is changed on disk, that the journal will be cut before a frame
     /// that may have been written in full and acknowledged, and damaged since.
     default void beforeDamagedEndIsCut(CutTail end) throws IOException {}

@@ -69,6 +69,7 @@ public final class Journal implements Closeable {
     private volatile int segmentBytes;
 
     private volatile Position durable;
+    private volatile Position neededEnd;
     private volatile @Nullable IOException failure;
 
     /// Opens the journal of `store`, replays it and makes it ready for new frames.
@@ -98,6 +99,7 @@ public final class Journal implements Closeable {
         Recovery recovery = new Recovery(disk, store, order, visitor);
         Optional<Tail> tail = recovery.replay(segments, from);
         Orphans orphans = Orphans.find(disk, store, segments);
+        visitor.beforeAnyChange(new FoundEnd(recovery, tail));
         if (tail.isPresent()) {
             recovery.reportDamagedEnd(tail.get());
         }
@@ -116,11 +118,21 @@ public final class Journal implements Closeable {
             if (tail.isPresent()) {
                 tail.get().cut(disk);
             }
-            return new Journal(disk, store, chain, options, order, next, active, tail.flatMap(Tail::left));
+            return new Journal(disk, store, chain, options, order, next, active, tail);
         } catch (IOException | RuntimeException e) {
             active.close();
             throw e;
         }
+    }
+
+    /// Reads a journal as [#open] does, up to [FrameVisitor#beforeAnyChange], and changes nothing.
+    public static void inspect(
+            Disk disk, UUID store, List<ChainedSegment> segments, Position from, FrameVisitor visitor)
+            throws IOException {
+        Recovery recovery = new Recovery(disk, store, new IndexOrder(), visitor);
+        Optional<Tail> tail = recovery.replay(segments, from);
+        var _ = Orphans.find(disk, store, segments);
+        visitor.beforeAnyChange(new FoundEnd(recovery, tail));
     }
 
     private Journal(
@@ -131,7 +143,7 @@ public final class Journal implements Closeable {
             IndexOrder order,
             NextSegment next,
             ActiveSegment active,
-            Optional<CutTail> cutTail) {
+            Optional<Tail> tail) {
         this.disk = disk;
         this.chain = chain;
         this.options = options;
@@ -139,7 +151,10 @@ public final class Journal implements Closeable {
         this.gatheredOrder.copyFrom(order);
         this.next = next;
         this.active = active;
-        this.cutTail = cutTail;
+        this.cutTail = tail.flatMap(Tail::left);
+        this.neededEnd = tail.filter(_ -> active.writeOffset() == SegmentHeader.BYTES)
+                .map(Tail::mark)
+                .orElse(active.position());
         this.segmentBytes = options.segmentBytes();
         this.durable = active.position();
         this.markNeeded = active.writeOffset() > SegmentHeader.BYTES;
@@ -247,6 +262,9 @@ public final class Journal implements Closeable {
         durableOrder.copyFrom(gatheredOrder);
         durable = active.position();
         markNeeded = batch.contents() > 0;
+        if (markNeeded) {
+            neededEnd = durable;
+        }
         tally.batch(batch, bytes, zeroes);
         batch.clear();
     }
@@ -302,6 +320,19 @@ public final class Journal implements Closeable {
         batch.begin(0);
         batch.end(FrameHead.MARK, active, durable);
         sync();
+    }
+
+    /// Like [#mark], for frames that a table will refer to. Only the mark keeps them in their place
+    /// at the next start, so it lies before [#neededEnd].
+    public void cover() throws IOException {
+        mark();
+        neededEnd = durable;
+    }
+
+    /// Like [#durable], but without the last marks and empty segments, whose loss would cost
+    /// nothing. Safe for concurrent use.
+    public Position neededEnd() {
+        return neededEnd;
     }
 
     /// What was left out at the end of the last segment when the journal was opened, if anything.

@@ -31,6 +31,13 @@ final class Recovery {
         this.visitor = visitor;
     }
 
+    /// Returns a recovery that goes on from here with another visitor. This one is not changed.
+    Recovery forked(FrameVisitor another) {
+        IndexOrder copy = new IndexOrder();
+        copy.copyFrom(order);
+        return new Recovery(disk, store, copy, another);
+    }
+
     /// Visits every frame of `segments` at or after `from` that is known to be synced.
     ///
     /// @return the tail of the last segment; empty when there is no segment

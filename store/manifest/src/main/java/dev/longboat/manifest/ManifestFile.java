@@ -157,7 +157,7 @@ public final class ManifestFile {
 
     private static void checkHead(ByteBuffer bytes, String name, UUID store, long number) throws IOException {
         if (bytes.getLong(0) != MAGIC) {
-            throw new ForeignFormatException(name + ": not a Longboat manifest");
+            throw new ForeignFormatException(name + ": not a Longboat manifest", true);
         }
         int version = bytes.getInt(VERSION_OFFSET);
         if (bytes.getInt(CRC_OFFSET) != headCrc(bytes)) {

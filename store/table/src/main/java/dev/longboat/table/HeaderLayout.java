@@ -44,7 +44,7 @@ final class HeaderLayout {
             throw new DamagedFileException(wanted.file(), 0, "the header's checksum does not hold");
         }
         if (!whole || !startsWith(header, MAGIC)) {
-            throw new ForeignFormatException(wanted.file() + ": not a table of Longboat (it begins otherwise)");
+            throw new ForeignFormatException(wanted.file() + ": not a table of Longboat (it begins otherwise)", true);
         }
         checkIdentity(header, 0, wanted);
     }

@@ -106,6 +106,7 @@ public final class ConfigReading {
                 publicNames(),
                 httpPort(),
                 data,
+                flag(Setting.ACCEPT_SHORT_JOURNAL),
                 node,
                 new SiteReading(given, text(Setting.INSECURE).equalsIgnoreCase("true"), this::fault).site(),
                 size(Setting.MEMORY, Math.clamp(heap / 2, 16 * MIB, 1024 * MIB), 8 * MIB),

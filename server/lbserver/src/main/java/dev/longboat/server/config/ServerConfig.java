@@ -16,6 +16,7 @@ import java.util.OptionalInt;
 /// @param httpPort the port of HTTP; -1 for the usual one or the next that is free, 0 for any free
 ///     one, empty for none
 /// @param data the directory of the store
+/// @param acceptShortJournal whether a single server gives up commits that its journal has lost
 /// @param node what makes the server a node of a cluster; empty for a single server
 /// @param site what makes the server one of several sites; empty for none
 /// @param memoryBytes the memory for the store's caches and memtables
@@ -53,6 +54,7 @@ public record ServerConfig(
         List<String> publicNames,
         OptionalInt httpPort,
         Path data,
+        boolean acceptShortJournal,
         Optional<NodeConfig> node,
         Optional<SiteConfig> site,
         long memoryBytes,

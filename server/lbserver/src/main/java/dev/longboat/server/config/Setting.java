@@ -34,6 +34,12 @@ public enum Setting {
             "port of HTTP for the console, metrics and health, 0 to 65535; auto is 8080 or the next free one, 0 any"
                     + " free one, off none"),
     DATA("data", "DIR", "./data", "directory of the store; made when it is not there"),
+    ACCEPT_SHORT_JOURNAL(
+            "accept-short-journal",
+            "",
+            "false",
+            "lets a single server start although the end of its journal is missing; those commits are given up, and the"
+                    + " revision jumps as after a restore"),
     NODE(
             "node",
             "NAME",

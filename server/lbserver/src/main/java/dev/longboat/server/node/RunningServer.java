@@ -278,6 +278,7 @@ public final class RunningServer implements Running {
                 .memoryBytes(config.memoryBytes())
                 .ballastBytes(ballastBytes)
                 .quotaBytes(config.quotaBytes())
+                .acceptShortJournal(config.acceptShortJournal())
                 .closingFlushBytesMin(1) // After a stop, damage in the journal costs only its values.
                 .leasesHeldMax(config.leasesMax().isPresent() ? Integer.MAX_VALUE : config.leasesHeldMax())
                 .callbacksBlock(false); // The callbacks of the services never block.

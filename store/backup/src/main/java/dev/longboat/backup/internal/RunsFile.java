@@ -63,6 +63,11 @@ public final class RunsFile {
         return inode;
     }
 
+    /// Returns the highest revision of a backup that this directory has given out; 0 for none.
+    public long highestGiven() {
+        return runs.values().stream().reduce(0L, Math::max);
+    }
+
     /// Whether this directory has given out a backup.
     public boolean hasGiven(BackupMark backup) {
         return runs.getOrDefault(backup.run(), 0L) >= backup.revision();

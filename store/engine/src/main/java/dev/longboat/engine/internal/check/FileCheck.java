@@ -1,6 +1,8 @@
 package dev.longboat.engine.internal.check;
 
+import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.Disk;
+import dev.longboat.disk.DiskFile;
 import dev.longboat.journal.ChainedSegment;
 import dev.longboat.journal.JournalFiles;
 import dev.longboat.journal.JournalVerifier;
@@ -26,6 +28,19 @@ public record FileCheck(Disk disk, UUID store) {
         for (ManifestState.TableEntry table : live.tables()) {
             if (Table.nameOf(table.id()).equals(file)) {
                 verify(table);
+            }
+        }
+    }
+
+    /// Checks that the file of a sealed segment is there and long enough, without reading it.
+    public void checkLength(ChainedSegment sealed) throws IOException {
+        String name = JournalFiles.nameOf(sealed.id());
+        try (DiskFile file = disk.openToRead(name)) {
+            if (file.size() < sealed.end()) {
+                throw new DamagedFileException(
+                        name,
+                        file.size(),
+                        "the file ends here; everything before byte " + sealed.end() + " was synced");
             }
         }
     }

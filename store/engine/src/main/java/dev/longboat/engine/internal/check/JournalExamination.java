@@ -97,6 +97,11 @@ final class JournalExamination implements FrameVisitor {
 
     private long examineLast(ChainedSegment segment, String name) throws IOException {
         JournalVerifier.OpenEnd end = verifier.survey(segment, JournalFiles.FIRST_FRAME_OFFSET);
+        Position applied = live.applied().position();
+        if (applied.segment() == segment.id() && end.end() < applied.offset()) {
+            throw new DamagedFileException(
+                    name, end.end(), "the frames end here; everything before byte " + applied.offset() + " was synced");
+        }
         end.left()
                 .ifPresent(left -> examination.tail(
                         name,
@@ -110,7 +115,7 @@ final class JournalExamination implements FrameVisitor {
         Position at = new Position(segment.id(), (int) Math.min(fault.offset(), Integer.MAX_VALUE));
         boolean replayed = at.compareTo(live.applied().position()) >= 0;
         String place = replayed
-                ? "a start needs these bytes and is refused: "
+                ? "a start needs these bytes and " + StoreExamination.REFUSED
                 : "a start does not need these bytes, the rows are in tables; values that lie there are refused to"
                         + " whoever reads them: ";
         String keys =
@@ -146,7 +151,7 @@ final class JournalExamination implements FrameVisitor {
                     name,
                     fault.offset(),
                     fault.problem(),
-                    "the manifest is older than the journal, or of another store; a start is refused: "
+                    "the manifest is older than the journal, or of another store; a start " + StoreExamination.REFUSED
                             + StoreExamination.RESTORE);
         }
     }

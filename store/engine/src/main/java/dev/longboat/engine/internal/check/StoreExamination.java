@@ -35,7 +35,11 @@ import java.util.function.Consumer;
 /// is damaged is not guessed. Confined to one thread.
 public final class StoreExamination {
     static final String RESTORE =
-            "keep a copy of the directory, and bring the store back from a backup" + " (lbclient restore)";
+            "keep a copy of the directory, and bring the store back from a backup (lbclient restore). Without one, "
+                    + SalvageAdvice.of("DIR");
+
+    /// What the advice says of a start if the damage refuses it.
+    static final String REFUSED = "is refused: ";
 
     private static final String TABLES = "tables";
     private static final Set<String> ROOT = Set.of(
@@ -47,6 +51,7 @@ public final class StoreExamination {
             "manifest",
             DataDirectory.RUNS,
             SealedText.beingMade(DataDirectory.RUNS),
+            EndMarker.NAME,
             ScrubFile.NAME,
             SealedText.beingMade(ScrubFile.NAME),
             DamageFile.NAME,
@@ -129,6 +134,7 @@ public final class StoreExamination {
     private Optional<ManifestState> examineManifest(UUID store) throws IOException {
         String name = "manifest";
         try {
+            MissingCommits.checkManifest(disk);
             long newest = Manifest.newest(disk);
             if (newest == 0) {
                 return Optional.of(ManifestState.EMPTY);
@@ -169,6 +175,24 @@ public final class StoreExamination {
         tablesListed = live.tables().size();
         nameDamagedKeys();
         examineOtherTables(live);
+        examineStart(store);
+    }
+
+    /// Asks the code of the start, whose refusal replaces a milder finding about the same file.
+    private void examineStart(UUID store) throws IOException {
+        try {
+            MissingCommits.checkStopped(disk, store);
+        } catch (DamagedFileException e) {
+            List<Finding> known =
+                    findings.stream().filter(it -> it.file().equals(e.file())).toList();
+            if (known.stream().noneMatch(it -> it.advice().contains(REFUSED))) {
+                findings.removeAll(known);
+                String keys = known.isEmpty() ? "" : known.getFirst().keys();
+                damage(e.file(), e.offset(), e.problem(), keys, "a start " + REFUSED + RESTORE);
+            }
+        } catch (ForeignFormatException _) {
+            // The examination of the journal has reported that segment.
+        }
     }
 
     private void examine(UUID store, ManifestState.TableEntry entry, ValueCheck check) throws IOException {

@@ -138,7 +138,7 @@ public final class Committer {
                     first.answers().add(new Answer(() -> seal.done().complete(applied), seal));
                 }
                 case Proposal.Cover cover -> {
-                    log.journal().mark();
+                    log.journal().cover();
                     waiting.remove(first);
                     first.answers().add(new Answer(() -> cover.done().complete(null), cover));
                 }

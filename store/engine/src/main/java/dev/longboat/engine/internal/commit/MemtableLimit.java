@@ -135,7 +135,7 @@ public final class MemtableLimit {
             Position applied = log.applied();
             if (applied.compareTo(log.journal().durable()) < 0) {
                 // Rows may point beyond that position, where a start moves what no mark covers.
-                log.journal().mark();
+                log.journal().cover();
             }
             state.seal(applied);
             Objects.requireNonNull(background).wake();

@@ -75,7 +75,7 @@ public final class Flush implements WorkerDriver.Work {
     }
 
     private void flush(Memtable.Sealed memtable) throws IOException {
-        ManifestState.TableEntry entry = write(memtable);
+        ManifestState.TableEntry entry = write(memtable, files);
         LiveTable table = open(entry);
         preload.loadNew(List.of(table));
         try {
@@ -101,7 +101,8 @@ public final class Flush implements WorkerDriver.Work {
         }
     }
 
-    private ManifestState.TableEntry write(Memtable.Sealed memtable) throws IOException {
+    /// Writes a memtable to a durable table, which no manifest lists yet.
+    public static ManifestState.TableEntry write(Memtable.Sealed memtable, TableFiles files) throws IOException {
         Reach reach = memtable.applied().reach();
         try (TableOutput output = files.create()) {
             for (Memtable.Row row : memtable.rows().rows()) {
