@@ -1,5 +1,6 @@
 package dev.longboat.server;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +8,7 @@ import dev.longboat.api.Key;
 import dev.longboat.disk.Clock;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.LinuxDisk;
+import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.raft.Cluster;
 import dev.longboat.raft.Node;
@@ -51,6 +53,45 @@ final class RecoverCommandTest {
         check(ExitCode.STOPPED, "kept    revision 2, which", "recover", "--to", target);
         check(ExitCode.USAGE, "name a place that is new or empty", "recover", "--to", target);
         check(ExitCode.USAGE, "needs --node and --cluster", "config", "check", "--found-from", target);
+    }
+
+    @Test
+    void damagedSingleStore_isSalvaged_andOnlyALossMakesTheExitCode65() throws IOException {
+        Path data = directory.resolve("node");
+        Path whole = directory.resolve("whole");
+        Path rest = directory.resolve("rest");
+        check(ExitCode.DATA_FOREIGN, "there is no such directory", "recover", "--to", whole.toString());
+        try (Store store = Store.open(data, StoreOptions.tiny())) {
+            store.put("first", "a value to damage");
+            store.put("second", "stays");
+            check(ExitCode.DATA_LOCKED, "stop the server first", "recover", "--to", whole.toString());
+        }
+        Files.move(data.resolve("manifest"), directory.resolve("gone"));
+        check(ExitCode.STOPPED, "kept    2 keys", "recover", "--to", whole.toString());
+        assertThat(whole.resolve("LOSSES")).doesNotExist();
+
+        Path segment = data.resolve("journal/00000001.seg");
+        String bytes = Files.readString(segment, ISO_8859_1);
+        Files.writeString(segment, bytes.replace("to damage", "TO DAMAGE"), ISO_8859_1);
+        check(ExitCode.DATA_DAMAGED, "UNCERTAIN \"first\"", "recover", "--to", rest.toString());
+        assertThat(rest.resolve("LOSSES")).content().contains("\"first\"");
+        try (Store store = Store.open(rest, StoreOptions.tiny())) {
+            assertThat(store.get("second").orElseThrow().value().text()).isEqualTo("stays");
+        }
+    }
+
+    @Test
+    void nodeWhoseStoreDoesNotOpen_isSalvaged() throws IOException {
+        try (Node node = openNode()) {
+            Awaitility.await().until(() -> node.status().role() == NodeStatus.Role.LEADING);
+            node.store().put("greeting", "hello");
+        }
+        Files.move(directory.resolve("node/store-1/manifest"), directory.resolve("gone"));
+        Path single = directory.resolve("single");
+        check(ExitCode.DATA_DAMAGED, "so it is salvaged", "recover", "--to", single.toString());
+        try (Store store = Store.open(single, StoreOptions.tiny())) {
+            assertThat(store.get("greeting").orElseThrow().value().text()).isEqualTo("hello");
+        }
     }
 
     /// Whoever deleted the old store would delete the node too.

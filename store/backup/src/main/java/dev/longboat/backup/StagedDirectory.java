@@ -49,6 +49,7 @@ public final class StagedDirectory implements Closeable {
             "manifest",
             WITHIN,
             UPGRADING,
+            DataDirectory.LOSSES,
             DataDirectory.LOCK,
             DataDirectory.END,
             DataDirectory.IDENTITY,

@@ -39,6 +39,9 @@ public final class DataDirectory implements Closeable {
     /// leaves it alone.
     public static final String TLS = "tls";
 
+    /// The name of the file in which a salvage tells people what it has lost. No program reads it.
+    public static final String LOSSES = "LOSSES";
+
     /// The name of the file by which a store knows its own backups.
     public static final String RUNS = "RUNS";
 

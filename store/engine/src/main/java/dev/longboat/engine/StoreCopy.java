@@ -87,7 +87,7 @@ final class StoreCopy {
         Disk reading = reporting(source, "copied");
         ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
         for (String name : files) {
-            copy(reading, name, buffer);
+            copy(reading, disk, name, buffer);
         }
         for (String folder : folders) {
             disk.syncDirectory(folder);
@@ -107,7 +107,8 @@ final class StoreCopy {
         }
     }
 
-    private void copy(Disk source, String name, ByteBuffer buffer) throws IOException {
+    /// Copies one file, and syncs it.
+    static void copy(Disk source, Disk disk, String name, ByteBuffer buffer) throws IOException {
         try (DiskFile from = source.openToRead(name);
                 DiskFile to = disk.create(name, WriteMode.BUFFERED)) {
             long size = from.size();

@@ -16,8 +16,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Makes a single store from the directory of one stopped node of a cluster, which it only reads.
-/// Confined to the thread that calls it.
+/// Makes a single store from the directory of one stopped node of a cluster, or from a damaged
+/// store. It only reads that directory. Confined to the thread that calls it.
 ///
 /// The new store has the node's whole log, also the end of which the node did not know whether it
 /// was committed: the cluster may have acknowledged it. The revision then moves on as after a
@@ -32,25 +32,60 @@ public final class StoreRecovery {
     /// @throws BackupException when `target` is not empty, or lies within the node's directory
     /// @throws dev.longboat.api.StoreLockedException when the node runs
     /// @throws dev.longboat.api.StoreFormatException when there is no node with data
-    /// @throws dev.longboat.api.CorruptionException when its store is too damaged to be opened
+    /// @throws dev.longboat.api.CorruptionException when its store is too damaged to be opened;
+    ///     [#salvage] then gets what is left
     /// @throws dev.longboat.api.ResourceExhaustedException when the disk is full
     public static Recovered recover(Path node, Path target, Consumer<String> progress) {
         try {
             Disk source = LinuxDisk.at(node);
             checkIsNode(source);
             Path place = resolved(target.toAbsolutePath().normalize());
-            Path parent = place.getParent();
-            if (parent == null || place.startsWith(node.toRealPath())) {
-                throw new BackupException(target + " cannot take the store: name a place outside the node's directory");
-            }
-            LinuxDisk.at(place).warnIfOfAnotherUser();
-            LinuxDisk disk = LinuxDisk.at(parent);
-            disk.createRoot();
-            StorePorts ports = new StorePorts(disk, Clock.system(), Randomness.system(), false);
-            return recover(source, ports, place.getFileName().toString(), progress);
+            return recover(source, portsAround(place, node), place.getFileName().toString(), progress);
         } catch (IOException e) {
             throw Failures.ofOpen(e);
         }
+    }
+
+    /// Copies all that can be checked of a damaged store into a sound one, with history and leases.
+    /// Every key of the new store is as it was, or `losses` is told of it.
+    ///
+    /// ```java
+    /// SalvageReport report = StoreRecovery.salvage(data, fresh, _ -> {}, System.err::println);
+    /// ```
+    ///
+    /// @param data the directory of a store that is not open, or of a stopped node
+    /// @param target the directory for the new store, new or empty
+    /// @param progress receives a line for each step, and one every few seconds
+    /// @throws BackupException when `target` is not empty, or lies within `data`
+    /// @throws dev.longboat.api.StoreLockedException when the store is open
+    /// @throws dev.longboat.api.StoreFormatException when no file of a store is there, or the store
+    ///     has a later format or that of the first release
+    /// @throws dev.longboat.api.ResourceExhaustedException when the disk is full; nothing was made
+    public static SalvageReport salvage(
+            Path data, Path target, Consumer<String> progress, Consumer<SalvageLoss> losses) {
+        try {
+            LinuxDisk source = LinuxDisk.at(data);
+            if (!source.exists()) {
+                throw new ForeignFormatException(data + ": there is no such directory");
+            }
+            Path place = resolved(target.toAbsolutePath().normalize());
+            return new StoreSalvage(source, portsAround(place, data), StoreRestore.OPTIONS, progress)
+                    .into(place.getFileName().toString(), losses);
+        } catch (IOException e) {
+            throw Failures.ofOpen(e);
+        }
+    }
+
+    /// Returns ports whose disk is the parent of the new store's directory.
+    private static StorePorts portsAround(Path place, Path source) throws IOException {
+        Path parent = place.getParent();
+        if (parent == null || place.startsWith(source.toRealPath())) {
+            throw new BackupException(place + " cannot take the store: name a place outside " + source);
+        }
+        LinuxDisk.at(place).warnIfOfAnotherUser();
+        LinuxDisk disk = LinuxDisk.at(parent);
+        disk.createRoot();
+        return new StorePorts(disk, Clock.system(), Randomness.system(), false);
     }
 
     /// Resolves the symbolic links of an absolute path whose end need not exist.

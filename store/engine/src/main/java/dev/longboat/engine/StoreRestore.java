@@ -266,9 +266,14 @@ public final class StoreRestore {
     /// Opens the new store, for which no time passes. Otherwise its retention would soon trim the
     /// history of an old backup, and with it the moment that is being brought back.
     private Store openStore() {
+        return openFrozen(ports.disk(), ports, options);
+    }
+
+    /// Opens the store on a disk without threads, and with a clock that stands still.
+    static Store openFrozen(Disk disk, StorePorts ports, StoreOptions options) {
         Clock stopped =
                 new StoppedClock(ports.clock().wallMillis(), ports.clock().monotonicNanos());
-        return Store.open(new StorePorts(ports.disk(), stopped, ports.randomness(), false), options);
+        return Store.open(new StorePorts(disk, stopped, ports.randomness(), false), options);
     }
 
     /// A clock that always shows the same time. Immutable.

@@ -112,7 +112,7 @@ final class FrameCodec {
                 Position.unpacked(mark));
     }
 
-    private int headCrc(ByteBuffer buffer, int at) {
+    int headCrc(ByteBuffer buffer, int at) {
         crc.reset();
         crc.update(salt);
         crc.update(buffer.slice(at + FrameLayout.PAYLOAD_BYTES_OFFSET, FrameLayout.HEAD_BYTES - Integer.BYTES));

@@ -51,7 +51,7 @@ public final class FrameSearch {
         }
     }
 
-    private static void show(Frame frame, FileWindow window, Visitor visitor) throws IOException {
+    static void show(Frame frame, FileWindow window, Visitor visitor) throws IOException {
         int offset = frame.payloadOffset();
         visitor.frame(
                 frame.head(),

@@ -24,6 +24,11 @@ public final class JournalReader implements Closeable {
         readers.read(pointer, target);
     }
 
+    /// Like [#read], but through the page cache.
+    public byte[] readCached(Pointer pointer) throws IOException {
+        return readers.readCached(pointer, Position.START);
+    }
+
     @Override
     public void close() throws IOException {
         readers.close();

@@ -43,7 +43,7 @@ public final class ManifestFile {
     private static final int CRC_OFFSET = 12;
     private static final int STORE_OFFSET = 16;
     private static final int NUMBER_OFFSET = 32;
-    private static final int FEATURES_OFFSET = 40;
+    static final int FEATURES_OFFSET = 40;
 
     private ManifestFile() {}
 
@@ -143,7 +143,7 @@ public final class ManifestFile {
         return new Contents(state, sequence);
     }
 
-    private static ByteBuffer load(Disk disk, String name) throws IOException {
+    static ByteBuffer load(Disk disk, String name) throws IOException {
         try (DiskFile file = disk.openToRead(name)) {
             long size = file.size();
             if (size < HEAD_BYTES || size > Integer.MAX_VALUE - 8) {
@@ -155,7 +155,7 @@ public final class ManifestFile {
         }
     }
 
-    private static void checkHead(ByteBuffer bytes, String name, UUID store, long number) throws IOException {
+    static void checkHead(ByteBuffer bytes, String name, UUID store, long number) throws IOException {
         if (bytes.getLong(0) != MAGIC) {
             throw new ForeignFormatException(name + ": not a Longboat manifest", true);
         }
@@ -181,7 +181,7 @@ public final class ManifestFile {
         }
     }
 
-    private static boolean isRecord(ByteBuffer bytes, int at, long number, long sequence) {
+    static boolean isRecord(ByteBuffer bytes, int at, long number, long sequence) {
         if (at + RECORD_HEAD_BYTES > bytes.limit()) {
             return false;
         }

@@ -45,8 +45,13 @@ public final class Removals {
     /// Returns the first revision of the range that covers this one.
     ///
     /// @param revision a revision that is covered
-    long firstWith(long revision) {
+    public long firstWith(long revision) {
         return ranges.floorKey(revision);
+    }
+
+    /// Returns the last revision of the range that covers this one.
+    public long lastWith(long revision) {
+        return ranges.floorEntry(revision).getValue();
     }
 
     void clear() {

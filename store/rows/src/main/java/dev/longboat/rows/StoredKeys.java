@@ -26,12 +26,21 @@ public final class StoredKeys {
     /// Formats a stored key for people. The keyspace comes first, unless it is that of programs.
     /// Printable characters stay as they are, and all other bytes become `\xNN`.
     public static String shown(byte[] stored) {
+        return shown(stored, KEY_BYTES_SHOWN);
+    }
+
+    /// Like [#shown], but a long key is not cut short.
+    public static String shownWhole(byte[] stored) {
+        return shown(stored, stored.length);
+    }
+
+    private static String shown(byte[] stored, int bytesMax) {
         StringBuilder text = new StringBuilder();
         if (stored.length > 0 && !isData(stored)) {
             text.append(stored[0]).append(':');
         }
         text.append('"');
-        int end = Math.min(stored.length, 1 + KEY_BYTES_SHOWN);
+        int end = Math.min(stored.length, 1 + bytesMax);
         for (int i = 1; i < end; i++) {
             int b = stored[i] & 0xff;
             if (b >= 0x20 && b < 0x7f && b != '"' && b != '\\') {

@@ -34,10 +34,10 @@ final class OldValues implements Closeable {
     }
 
     /// Reads the map of a large value.
-    List<Piece> pieces(Stored.Scattered value) throws IOException {
+    static List<Piece> pieces(Stored.Scattered value, ValueWriter.Source journal) throws IOException {
         Pointer map = value.map();
         try {
-            return ExtentMap.decode(read(map), value.length(), value.compressed());
+            return ExtentMap.decode(journal.read(map), value.length(), value.compressed());
         } catch (IllegalArgumentException e) {
             throw new DamagedFileException(
                     JournalFiles.nameOf(map.segment()), map.offset(), "the map of a large value: " + e.getMessage());
@@ -57,7 +57,7 @@ final class OldValues implements Closeable {
             case Stored.Scattered scattered ->
                 Stream.concat(
                                 Stream.of(scattered.map()),
-                                pieces(scattered).stream().map(Piece::pointer))
+                                pieces(scattered, this::read).stream().map(Piece::pointer))
                         .toList();
         };
     }

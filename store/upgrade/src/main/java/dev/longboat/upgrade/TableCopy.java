@@ -1,20 +1,15 @@
 package dev.longboat.upgrade;
 
 import dev.longboat.disk.DamagedFileException;
-import dev.longboat.journal.Pointer;
 import dev.longboat.manifest.ManifestState;
 import dev.longboat.rows.Change;
-import dev.longboat.rows.ExtentMap;
 import dev.longboat.rows.Moment;
-import dev.longboat.rows.Piece;
 import dev.longboat.rows.RowCodec;
 import dev.longboat.rows.Stored;
 import dev.longboat.table.TableWriter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 
 /// Copies old rows into one new table, and their values into the new journal. Compressed bytes stay
 /// as they are. Confined to one thread.
@@ -70,27 +65,9 @@ final class TableCopy implements SortedRows.Visitor {
     }
 
     private Stored copy(Stored value) throws IOException {
-        return switch (value) {
-            case Stored.Inline _, Stored.Uploaded _ -> value;
-            case Stored.Framed(Pointer pointer) -> new Stored.Framed(append(oldValues.read(pointer)));
-            case Stored.Compressed compressed -> compressed.at(copy(compressed.bytes()));
-            case Stored.Scattered scattered -> copy(scattered);
-        };
-    }
-
-    private Stored copy(Stored.Scattered value) throws IOException {
-        List<Piece> pieces = new ArrayList<>();
-        for (Piece piece : oldValues.pieces(value)) {
-            pieces.add(piece.at(append(oldValues.read(piece.pointer()))));
-        }
-        Pointer map = append(ExtentMap.encode(pieces, value.compressed()));
-        return new Stored.Scattered(value.length(), map, value.compressed());
-    }
-
-    private Pointer append(ByteBuffer bytes) throws IOException {
-        Pointer pointer = newValues.append(bytes);
-        table.refers(pointer.segment(), pointer.length());
-        progress.add(pointer.length());
-        return pointer;
+        return newValues.copy(value, oldValues::read, pointer -> {
+            table.refers(pointer.segment(), pointer.length());
+            progress.add(pointer.length());
+        });
     }
 }

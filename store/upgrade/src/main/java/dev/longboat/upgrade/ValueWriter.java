@@ -12,19 +12,23 @@ import dev.longboat.journal.JournalVerifier;
 import dev.longboat.journal.Pointer;
 import dev.longboat.journal.Position;
 import dev.longboat.journal.SegmentChain;
+import dev.longboat.rows.ExtentMap;
+import dev.longboat.rows.Piece;
+import dev.longboat.rows.Stored;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Writes values to a new journal, many small ones to an extent, as a merge does when it moves
 /// them. The chain of segments is kept in memory until the new manifest lists it.
 ///
 /// Confined to one thread. Lifetime: owns the journal until closed.
-final class ValueWriter implements SegmentChain, Closeable {
+public final class ValueWriter implements SegmentChain, Closeable {
     /// The upload id, the number and a zero with which an extent begins. All are 0 here.
     private static final int EXTENT_HEAD_BYTES = 16;
 
@@ -42,7 +46,7 @@ final class ValueWriter implements SegmentChain, Closeable {
     private @Nullable ByteBuffer extent;
 
     /// @param disk has no journal yet
-    ValueWriter(Disk disk, UUID store, int firstSegment, JournalOptions options, Randomness randomness)
+    public ValueWriter(Disk disk, UUID store, int firstSegment, JournalOptions options, Randomness randomness)
             throws IOException {
         this.disk = disk;
         this.store = store;
@@ -56,14 +60,40 @@ final class ValueWriter implements SegmentChain, Closeable {
         return Journal.open(disk, randomness, store, this, from, options, (_, _, _, _) -> {});
     }
 
-    /// Appends bytes, which are durable after [#finish].
-    Pointer append(ByteBuffer bytes) throws IOException {
+    /// Reads the bytes to which a pointer into the old journal refers, and checks them.
+    @FunctionalInterface
+    public interface Source {
+        ByteBuffer read(Pointer pointer) throws IOException;
+    }
+
+    /// Copies a value, and returns its new place, which is durable after [#finish]. Compressed
+    /// bytes stay as they are.
+    ///
+    /// @param written is told of each part that is appended
+    public Stored copy(Stored value, Source old, Consumer<Pointer> written) throws IOException {
+        return switch (value) {
+            case Stored.Inline _, Stored.Uploaded _ -> value;
+            case Stored.Framed(Pointer pointer) -> new Stored.Framed(append(old.read(pointer), written));
+            case Stored.Compressed compressed -> compressed.at(copy(compressed.bytes(), old, written));
+            case Stored.Scattered scattered -> {
+                List<Piece> pieces = new ArrayList<>();
+                for (Piece piece : OldValues.pieces(scattered, old)) {
+                    pieces.add(piece.at(append(old.read(piece.pointer()), written)));
+                }
+                Pointer map = append(ExtentMap.encode(pieces, scattered.compressed()), written);
+                yield new Stored.Scattered(scattered.length(), map, scattered.compressed());
+            }
+        };
+    }
+
+    private Pointer append(ByteBuffer bytes, Consumer<Pointer> written) throws IOException {
         ByteBuffer target = extent;
         if (target == null || target.remaining() < bytes.remaining()) {
             target = beginExtent(EXTENT_HEAD_BYTES + bytes.remaining());
         }
         Pointer pointer = Pointer.to(journal.payloadPosition().plus(target.position()), journal.generation(), bytes);
         target.put(bytes);
+        written.accept(pointer);
         return pointer;
     }
 
@@ -97,7 +127,7 @@ final class ValueWriter implements SegmentChain, Closeable {
     /// Makes all values durable, and reads their frames back.
     ///
     /// @return the end of the journal
-    Position finish() throws IOException {
+    public Position finish() throws IOException {
         endExtent();
         journal.seal();
         JournalVerifier verifier = new JournalVerifier(disk, store, (_, _, _, _) -> {});

@@ -18,12 +18,23 @@ final class LayersTest {
     private static final String INTERNAL = API + ".internal.";
 
     /// The layers, lowest first. Each may import those before it.
-    private static final List<String> LAYERS =
-            List.of("base", "index", "lsm", "space", "read", "txn", "commit", "compaction", "check", "repair", "wire");
+    private static final List<String> LAYERS = List.of(
+            "base",
+            "index",
+            "lsm",
+            "space",
+            "read",
+            "txn",
+            "commit",
+            "compaction",
+            "check",
+            "repair",
+            "salvage",
+            "wire");
 
     /// The types of the API that layers may import. They are values, and hold no part of a store.
     private static final Set<String> VALUES =
-            Set.of("Caller", "Cancellation", "Features", "Held", "Slip", "StoreOptions");
+            Set.of("Caller", "Cancellation", "Features", "Held", "SalvageLoss", "Slip", "StoreOptions");
 
     private static final Repository REPOSITORY = Repository.here();
     private static final JavaClasses ENGINE = new ClassFileImporter()

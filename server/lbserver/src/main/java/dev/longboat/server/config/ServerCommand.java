@@ -47,7 +47,7 @@ public final class ServerCommand {
                 .build());
         server.addSubcommand("doctor", doctor);
         CommandSpec recover = command(
-                "recover", "Makes a single store from the directory of one stopped node, which stays as it is.");
+                "recover", "Makes a single store from a damaged store or a stopped node, which stays as it is.");
         recover.addOption(OptionSpec.builder(TO_OPTION)
                 .paramLabel("NEW_DIR")
                 .arity("1")

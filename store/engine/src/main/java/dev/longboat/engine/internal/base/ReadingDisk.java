@@ -2,11 +2,14 @@ package dev.longboat.engine.internal.base;
 
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;
+import dev.longboat.disk.ExhaustedException;
 import dev.longboat.disk.SyncKind;
 import dev.longboat.disk.WriteMode;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
+import java.util.Arrays;
 import java.util.List;
 
 /// A disk that can only be read, and that asks a [Throttle] before each read. With it, a store can
@@ -16,6 +19,7 @@ import java.util.List;
 public final class ReadingDisk implements Disk {
     private final Disk disk;
     private final Throttle throttle;
+    private final boolean isSalvage;
 
     /// Decides when a read may go on.
     @FunctionalInterface
@@ -30,13 +34,24 @@ public final class ReadingDisk implements Disk {
     }
 
     public ReadingDisk(Disk disk, Throttle throttle) {
+        this(disk, throttle, false);
+    }
+
+    /// Returns a disk for a salvage. It reads through the page cache, and a block that the device
+    /// cannot read gives bytes that fail every checksum, so the others can still be used.
+    public static ReadingDisk pastBadBlocks(Disk disk, Throttle throttle) {
+        return new ReadingDisk(disk, throttle, true);
+    }
+
+    private ReadingDisk(Disk disk, Throttle throttle, boolean isSalvage) {
+        this.isSalvage = isSalvage;
         this.disk = disk;
         this.throttle = throttle;
     }
 
     @Override
     public DiskFile openToRead(String name) throws IOException {
-        return new ReadFile(disk.openToRead(name));
+        return new ReadFile(isSalvage ? disk.openToReadCached(name) : disk.openToRead(name));
     }
 
     @Override
@@ -124,7 +139,27 @@ public final class ReadingDisk implements Disk {
         @Override
         public int read(ByteBuffer target, long position) throws IOException {
             throttle.beforeRead(target.remaining());
-            return file.read(target, position);
+            int start = target.position();
+            try {
+                return file.read(target, position);
+            } catch (IOException e) {
+                if (!isSalvage || e instanceof ExhaustedException || e instanceof ClosedChannelException) {
+                    throw e;
+                }
+                return readOneBlock(target.position(start), position);
+            }
+        }
+
+        private int readOneBlock(ByteBuffer target, long position) throws IOException {
+            long left = Math.min(BLOCK_BYTES - position % BLOCK_BYTES, file.size() - position);
+            byte[] bytes = new byte[Math.clamp(left, 0, target.remaining())];
+            try {
+                file.readFully(ByteBuffer.wrap(bytes), position);
+            } catch (IOException _) {
+                Arrays.fill(bytes, (byte) -1);
+            }
+            target.put(bytes);
+            return left > 0 ? bytes.length : -1;
         }
 
         @Override

@@ -46,6 +46,7 @@ public final class StoreExamination {
             DataDirectory.LOCK,
             DataDirectory.IDENTITY,
             DataDirectory.TLS,
+            DataDirectory.LOSSES,
             "journal",
             TABLES,
             "manifest",

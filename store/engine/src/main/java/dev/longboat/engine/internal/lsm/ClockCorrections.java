@@ -92,7 +92,7 @@ public record ClockCorrections(List<Correction> all) {
     }
 
     /// Adds the row of an entry whose time is before the last one, and returns all corrections.
-    ClockCorrections with(Memtable memtable, EntryCodec.Head entry, long wrongMillis) {
+    public ClockCorrections with(Memtable memtable, EntryCodec.Head entry, long wrongMillis) {
         Correction added = new Correction(entry.baseRevision() + 1, entry.commitTime(), wrongMillis);
         Moment at = new Moment(added.revision(), 0, 0, added.millis(), 0, 0);
         memtable.add(key(added.revision()), new Change.Put(at, 0, wrongMillis, 0, new Stored.Inline(new byte[0])));
@@ -125,6 +125,11 @@ public record ClockCorrections(List<Correction> all) {
                 .filter(it -> it.millis() > millis)
                 .mapToLong(Correction::wrongMillis)
                 .reduce(commitTime, Math::max);
+    }
+
+    /// Whether this is the stored key of a correction's row.
+    public static boolean isKey(byte[] storedKey) {
+        return StoredKeys.isOwn(storedKey) && storedKey[1] == KIND;
     }
 
     private static byte[] key(long revision) {

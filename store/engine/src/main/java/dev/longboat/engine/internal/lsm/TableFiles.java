@@ -93,7 +93,7 @@ public final class TableFiles {
     private TableOutput create(long id, long run) throws IOException {
         DurableDirectory.create(disk, DIRECTORY);
         TableWriter writer = TableWriter.create(disk, Table.nameOf(id), store, id, options);
-        return new TableOutput(disk, values, writer, id, run);
+        return new TableOutput(disk, values::pieces, writer, id, run);
     }
 
     /// Deletes the file of a table that no manifest has ever listed.

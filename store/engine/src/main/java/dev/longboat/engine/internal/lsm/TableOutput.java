@@ -6,6 +6,7 @@ import dev.longboat.journal.Pointer;
 import dev.longboat.manifest.ManifestState;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.Moment;
+import dev.longboat.rows.Piece;
 import dev.longboat.rows.Reach;
 import dev.longboat.rows.RowCodec;
 import dev.longboat.rows.Stored;
@@ -17,7 +18,9 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /// A table file that is being written. Confined to one thread. Lifetime: owns the file until
 /// closed. If the table was not finished by then, the file is deleted.
@@ -25,7 +28,7 @@ public final class TableOutput implements Closeable {
     private static final int ROW_OVERHEAD_BYTES = 8;
 
     private final Disk disk;
-    private final ValueReader values;
+    private final Function<Stored.Scattered, List<Piece>> maps;
     private final TableWriter writer;
     private final long id;
     private final long run;
@@ -39,9 +42,10 @@ public final class TableOutput implements Closeable {
     /// no removal, this is the highest number.
     private long removedTo;
 
-    TableOutput(Disk disk, ValueReader values, TableWriter writer, long id, long run) {
+    /// @param maps reads the map of a large value
+    public TableOutput(Disk disk, Function<Stored.Scattered, List<Piece>> maps, TableWriter writer, long id, long run) {
         this.disk = disk;
-        this.values = values;
+        this.maps = maps;
         this.writer = writer;
         this.id = id;
         this.run = run;
@@ -130,7 +134,7 @@ public final class TableOutput implements Closeable {
     private void refer(Stored.Scattered scattered) throws IOException {
         refer(scattered.map());
         try {
-            UnreadableException.unlessDamaged(() -> values.pieces(scattered)).forEach(piece -> refer(piece.pointer()));
+            UnreadableException.unlessDamaged(() -> maps.apply(scattered)).forEach(piece -> refer(piece.pointer()));
         } catch (UnreadableException e) {
             if (!e.isRot()) {
                 throw e;

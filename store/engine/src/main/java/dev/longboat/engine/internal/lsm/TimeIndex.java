@@ -120,7 +120,7 @@ public final class TimeIndex {
     }
 
     /// Whether an entry was committed in another second than the one before it.
-    static boolean isDue(long lastCommitTime, long commitTime) {
+    public static boolean isDue(long lastCommitTime, long commitTime) {
         return Math.floorDiv(lastCommitTime, MILLIS) != Math.floorDiv(commitTime, MILLIS);
     }
 

@@ -1,0 +1,138 @@
+package dev.longboat.engine;
+
+import dev.longboat.api.Finding;
+import dev.longboat.backup.StagedDirectory;
+import dev.longboat.disk.DataDirectory;
+import dev.longboat.disk.Disk;
+import dev.longboat.disk.DurableDirectory;
+import dev.longboat.disk.FileErrors;
+import dev.longboat.disk.Identity;
+import dev.longboat.disk.NodeLayout;
+import dev.longboat.disk.Subtree;
+import dev.longboat.engine.internal.base.ReadingDisk;
+import dev.longboat.engine.internal.check.EndMarker;
+import dev.longboat.engine.internal.check.StoreExamination;
+import dev.longboat.engine.internal.lsm.TableFiles;
+import dev.longboat.engine.internal.salvage.LossFile;
+import dev.longboat.engine.internal.salvage.Losses;
+import dev.longboat.engine.internal.salvage.SalvageJob;
+import dev.longboat.engine.internal.salvage.SalvageProgress;
+import dev.longboat.manifest.Applied;
+import dev.longboat.manifest.Manifest;
+import dev.longboat.manifest.ManifestEdit;
+import dev.longboat.manifest.ManifestState;
+import dev.longboat.manifest.Totals;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+/// Makes a sound store from what is left of a damaged one, in a [StagedDirectory]. Confined to one
+/// thread.
+///
+/// ```
+///     a SalvageJob writes tables and journal → a manifest whose revision has moved on
+///       → an IDENTITY of a new node → users and site are quarantined if need be
+///       → everything is read back → the directory gets its name → the certificates are copied
+/// ```
+///
+/// @param source the directory of a single store or of a node
+/// @param ports its disk gets the new directory
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+record StoreSalvage(Disk source, StorePorts ports, StoreOptions options, Consumer<String> out) {
+    SalvageReport into(String name, Consumer<SalvageLoss> listener) throws IOException {
+        boolean isNode = NodeLayout.isOn(source);
+        try (Closeable _ = StoreVerifier.lock(source);
+                StagedDirectory staged = StagedDirectory.begin(ports.disk(), name)) {
+            Disk store = isNode ? new Subtree(source, NodeLayout.storeOn(source)) : source;
+            SalvageReport report;
+            try (LossFile file = new LossFile(staged.disk())) {
+                report = fill(store, staged.disk(), new Losses(file.andThen(listener)));
+                file.finish();
+            } catch (UncheckedIOException e) {
+                throw e.getCause();
+            }
+            staged.finish();
+            if (!isNode) {
+                copyCertificates(new Subtree(ports.disk(), name));
+            }
+            return report;
+        }
+    }
+
+    private SalvageReport fill(Disk store, Disk target, Losses losses) throws IOException {
+        SalvageProgress progress = new SalvageProgress(ports.clock(), out);
+        SalvageJob job = new SalvageJob(
+                store,
+                new SalvageJob.Options(
+                        options.journal(),
+                        options.tables(),
+                        options.tableBytesMax(),
+                        options.inlineValueBytesMax(),
+                        ports.randomness()),
+                losses,
+                progress);
+        ManifestState state = job.writeTo(target);
+        Applied found = state.applied();
+        long used = Math.max(found.revision(), EndMarker.provenRevision(store));
+        long revision = used + StoreRestore.bumpBeyondAll(used, ports.clock(), ports.randomness());
+        long now = ports.clock().wallMillis();
+        try (Manifest manifest = Manifest.open(target, job.store())) {
+            manifest.append(new ManifestEdit.Whole(state.movedOn(revision - found.revision(), now)));
+        }
+        DataDirectory.settle(target, ports.renewed(new Identity(job.store(), 1, Identity.FORMAT_VERSION, now)));
+        try (Store opened = StoreRestore.openFrozen(target, ports, options)) {
+            Quarantine.impose(opened, losses.touchUsers(), losses.touchSite());
+            revision = opened.revision();
+        }
+        target.syncDirectory(TableFiles.DIRECTORY); // No temporary table may come back.
+        target.syncDirectory("manifest");
+        progress.begin("reading the new store back");
+        verify(ReadingDisk.pastBadBlocks(target, progress::read));
+        List<String> advice = new ArrayList<>();
+        if (losses.touchUsers()) {
+            advice.add(Quarantine.USERS_ADVICE);
+        }
+        if (losses.touchSite() && losses.isSite()) {
+            advice.add(Quarantine.SITE_ADVICE);
+        }
+        Totals totals = found.totals();
+        return new SalvageReport(
+                found.revision(),
+                totals.commitTime(),
+                revision,
+                totals.keys(),
+                losses.damage(),
+                losses.count(),
+                advice);
+    }
+
+    private static void verify(Disk target) throws IOException {
+        for (Finding finding : new StoreExamination(target, _ -> {}).run().findings()) {
+            if (finding.kind() == Finding.Kind.DAMAGE) {
+                throw new IOException(
+                        target + " does not give back what was written: " + finding.file() + ": " + finding.problem());
+            }
+        }
+    }
+
+    /// Lets the clients of a secure server go on trusting it. The store is whole without that.
+    private void copyCertificates(Disk target) {
+        try {
+            if (source.exists(DataDirectory.TLS) && !target.exists(DataDirectory.TLS)) {
+                DurableDirectory.create(target, DataDirectory.TLS);
+                for (String file : source.list(DataDirectory.TLS)) {
+                    StoreCopy.copy(
+                            source, target, DataDirectory.TLS + "/" + file, ByteBuffer.allocate(Disk.BLOCK_BYTES));
+                }
+                target.syncDirectory(DataDirectory.TLS);
+            }
+        } catch (IOException e) {
+            out.accept(
+                    "the certificates could not be copied: " + FileErrors.describe(e)
+                            + ". Remove tls/ from the new directory; the server then makes new ones, and clients must log in again");
+        }
+    }
+}

@@ -1,0 +1,189 @@
+package dev.longboat.engine.internal.salvage;
+
+import dev.longboat.disk.DataDirectory;
+import dev.longboat.disk.Disk;
+import dev.longboat.disk.ForeignFormatException;
+import dev.longboat.disk.Randomness;
+import dev.longboat.engine.SalvageLoss;
+import dev.longboat.engine.internal.base.ReadingDisk;
+import dev.longboat.engine.internal.check.EndMarker;
+import dev.longboat.journal.JournalOptions;
+import dev.longboat.journal.JournalReader;
+import dev.longboat.manifest.Applied;
+import dev.longboat.manifest.ManifestRemains;
+import dev.longboat.manifest.ManifestState;
+import dev.longboat.manifest.Totals;
+import dev.longboat.rows.HistoryFilter;
+import dev.longboat.rows.Reach;
+import dev.longboat.rows.Removals;
+import dev.longboat.rows.StoredKeys;
+import dev.longboat.table.TableOptions;
+import dev.longboat.table.TableRemains;
+import dev.longboat.upgrade.Upgrade;
+/// Salvages a store by one merge of all rows that pass their checksums.
+///
+/// ```
+///     Inventory      the manifest and the tables: which keys and revisions may lack rows?
+///     JournalScan    entries fill these holes, and add what no table has yet
+///     RowMerge       → KeyChain → HistoryFilter → VersionCopy → StoreBuilder
+///     Losses         names each hole of which the journal lacks a revision, and each lost value
+/// ```
+///
+/// A row says the same wherever it is found, so the order of the tables need not be known. Memory
+/// grows with the leases and the number of files, and not with the keys. Confined to one thread.
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+public final class SalvageJob {
+    /// The features that rows may need if the manifest no longer says which they do.
+    private static final long ASSUMED_FEATURES = ManifestState.COMPRESSED_VALUES
+            | ManifestState.LEASE_UPKEEP
+            | ManifestState.TRIM_STATE
+            | ManifestState.ETCD_SETUP
+            | ManifestState.CLOCK_CORRECTIONS;
+
+    /// How the new files are written.
+    public record Options(
+            JournalOptions journal,
+            TableOptions tables,
+            long tableBytesMax,
+            int inlineBytesMax,
+            Randomness randomness) {}
+
+    private final Disk source;
+    private final Options options;
+    private final Losses losses;
+    private final SalvageProgress progress;
+    private final Inventory files;
+
+    /// @param source the root of the damaged store
+    /// @throws ForeignFormatException when it has no store that this build can salvage
+    public SalvageJob(Disk source, Options options, Losses losses, SalvageProgress progress) throws IOException {
+        this.source = ReadingDisk.pastBadBlocks(source, progress::read);
+        this.options = options;
+        this.losses = losses;
+        this.progress = progress;
+        if (ManifestRemains.storeOf(this.source).isPresent() && Upgrade.isNeeded(this.source)) {
+            throw new ForeignFormatException(source + " has the format of the first release, which cannot be salvaged."
+                    + " Start a server on a copy of it, which upgrades it, or restore a backup");
+        }
+        this.files = new Inventory(this.source, losses);
+    }
+
+    /// The id of the store.
+    public UUID store() {
+        return files.store;
+    }
+
+    /// Writes the tables and the journal of the new store, and returns what its manifest must say.
+    public ManifestState writeTo(Disk target) throws IOException {
+        progress.begin("checking the tables of a store of " + Math.ceilDiv(files.bytes(), 1 << 20) + " MiB");
+        files.readTables();
+        try (StoreBuilder builder = new StoreBuilder(target, files, options);
+                RowSorter journalRows = new RowSorter(builder);
+                RowSorter ownRows = new RowSorter(builder)) {
+            progress.begin("checking the journal");
+            EntryReplay replay = new EntryReplay(files, journalRows, losses, options.inlineBytesMax());
+            boolean endIsDamaged = new JournalScan(source, files, replay, losses).run();
+            Applied replayed = replay.end();
+            long revision = Math.max(Math.max(replayed.revision(), replayed.horizon()), files.lastRevision());
+            Optional<EndMarker> marker = EndMarker.read(source);
+            boolean mayLackEnd = endIsDamaged
+                    || EndMarker.provenRevision(source) > revision
+                    || (marker.isEmpty() && !files.manifest.isWhole());
+            boolean mayLackEntries = mayLackEnd
+                    || replay.lacksEntries()
+                    || replayed.revision() < revision
+                    || marker.filter(end -> end.index() > replayed.index()).isPresent();
+            nameHoles(replay.known, revision, mayLackEnd);
+            if (mayLackEntries) {
+                nameSettings(replayed);
+            }
+
+            progress.begin("copying keys and values");
+            OwnRowCopy own = new OwnRowCopy(ownRows);
+            long keys = copyRows(journalRows.finish(), replay.known, replayed.reach(), own, builder);
+            boolean mayLackRenewals = mayLackEntries
+                    || files.holes.stream()
+                            .anyMatch(hole -> hole.keysIn(StoredKeys.SYSTEM).isPresent());
+            Totals totals = own.end(replayed, revision, keys, mayLackRenewals);
+            try (RowMerge merge = new RowMerge()) {
+                merge.add(ownRows.finish(), RowMerge.Origin.LISTED);
+                merge.run(copies ->
+                        builder.add(copies.getFirst().key(), copies.getFirst().change(), false, Map.of()));
+            }
+            long features = features(replay);
+            losses.end(source.exists(DataDirectory.TLS), (features & ManifestState.LAST_WRITES) != 0);
+            return builder.finish(replayed, revision, totals, replay.past(), features);
+        }
+    }
+
+    private void nameHoles(Removals known, long revision, boolean mayLackEnd) {
+        List<Hole> holes = new ArrayList<>(files.holes);
+        long inTables = files.lastRevision();
+        holes.add(new Hole(
+                Hole.EVERYTHING,
+                files.reach() + 1,
+                inTables,
+                "are complete only if no file in tables/ is missing, which the manifest can no longer tell"));
+        holes.add(new Hole(Hole.EVERYTHING, inTables + 1, revision, "were in damaged or missing parts of the journal"));
+        for (Hole hole : holes) {
+            new Hole(hole.keys(), hole.from(), Math.min(hole.to(), revision), hole.cause())
+                    .without(known)
+                    .ifPresent(losses::hole);
+        }
+        if (mayLackEnd) {
+            losses.hole(
+                    new Hole(Hole.EVERYTHING, revision + 1, Long.MAX_VALUE, "are lost with the end of the journal"));
+        }
+    }
+
+    private void nameSettings(Applied replayed) {
+        losses.add(
+                SalvageLoss.Kind.SETTINGS,
+                Optional.empty(),
+                "a trim or a change of the settings may be lost, and then reads of a trimmed past lack versions. The new store has "
+                        + (replayed.horizon() == 0 ? "no horizon" : "the horizon " + replayed.horizon())
+                        + ", and these settings: " + replayed.settings());
+    }
+
+    /// Returns how many keys of programs exist.
+    private long copyRows(
+            List<TableRemains> journalRows, Removals known, Reach reach, OwnRowCopy own, StoreBuilder builder)
+            throws IOException {
+        try (JournalReader journal = new JournalReader(source, files.store);
+                RowMerge merge = new RowMerge()) {
+            VersionCopy versions = new VersionCopy(journal, builder, own, losses);
+            // Only the last rows tell whether this is a site, so deletes stay as they do at one.
+            HistoryFilter filter = new HistoryFilter(reach, true, true, _ -> 0, versions);
+            KeyChain chain = new KeyChain(reach, known, losses, filter);
+            merge.add(files.listed, RowMerge.Origin.LISTED);
+            merge.add(files.unlisted.reversed(), RowMerge.Origin.UNLISTED);
+            merge.add(journalRows, RowMerge.Origin.JOURNAL);
+            merge.run(copies -> {
+                RowMerge.Copy row = copies.getFirst();
+                progress.row();
+                if (row.origin() == RowMerge.Origin.LISTED || files.wants(row.key(), row.revision())) {
+                    losses.see(row.key(), row.change());
+                    own.see(row.change());
+                    if (StoredKeys.isOwn(row.key())) {
+                        own.row(row.key(), row.change());
+                    } else {
+                        chain.row(copies, versions.best(copies));
+                    }
+                }
+            });
+            filter.end();
+            return versions.end();
+        }
+    }
+
+    private long features(EntryReplay replay) {
+        long assumed = ASSUMED_FEATURES | (losses.isSite() ? ManifestState.LAST_WRITES : 0);
+        return (files.manifest.features().orElse(assumed) | replay.features()) & ~ManifestState.REPLICATED;
+    }
+}
