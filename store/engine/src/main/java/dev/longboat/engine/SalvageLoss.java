@@ -2,12 +2,12 @@ package dev.longboat.engine;
 
 import dev.longboat.api.KeyRange;
 import java.util.Optional;
+
 /// Something that a [salvage][StoreRecovery#salvage] could not bring over, or cannot vouch for.
 /// Immutable.
 ///
 /// @param keys the keys of programs that it concerns; empty if it concerns something else
 /// @param description a sentence for people, which names the keys
-
 public record SalvageLoss(Kind kind, Optional<KeyRange> keys, String description) {
     /// What is wrong, or may be.
     public enum Kind {

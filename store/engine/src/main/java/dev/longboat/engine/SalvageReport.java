@@ -3,6 +3,7 @@ package dev.longboat.engine;
 import dev.longboat.api.Finding;
 import dev.longboat.disk.DataDirectory;
 import java.util.List;
+
 /// What a [salvage][StoreRecovery#salvage] has made of a store. Immutable.
 ///
 /// @param lastRevision the newest revision that was found
@@ -12,7 +13,6 @@ import java.util.List;
 /// @param damage the first damage in each damaged file. It may have cost nothing
 /// @param losses how many [SalvageLoss]es there were. The file [#LOSSES] lists them
 /// @param advice what the operator must do before users or other sites can use the new store
-
 public record SalvageReport(
         long lastRevision,
         long lastCommitMillis,

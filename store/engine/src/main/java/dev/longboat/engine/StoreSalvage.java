@@ -25,6 +25,11 @@ import dev.longboat.manifest.Totals;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
 /// Makes a sound store from what is left of a damaged one, in a [StagedDirectory]. Confined to one
 /// thread.
 ///
@@ -36,11 +41,6 @@ import java.io.UncheckedIOException;
 ///
 /// @param source the directory of a single store or of a node
 /// @param ports its disk gets the new directory
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.function.Consumer;
-
 record StoreSalvage(Disk source, StorePorts ports, StoreOptions options, Consumer<String> out) {
     SalvageReport into(String name, Consumer<SalvageLoss> listener) throws IOException {
         boolean isNode = NodeLayout.isOn(source);

@@ -1,8 +1,6 @@
 package dev.longboat.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
-/// Damages, cuts and removes files of a store with a past, and compares the start and the salvage
-/// with the model: every key is right, or is named.
 
 import dev.longboat.api.CorruptionException;
 import dev.longboat.api.Key;
@@ -23,6 +21,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
+/// Damages, cuts and removes files of a store with a past, and compares the start and the salvage
+/// with the model: every key is right, or is named.
 final class SalvageModelTest {
     private static final Set<SalvageLoss.Kind> OF_THE_PRESENT =
             Set.of(SalvageLoss.Kind.LOST, SalvageLoss.Kind.OUTDATED, SalvageLoss.Kind.UNCERTAIN);

@@ -2,8 +2,6 @@ package dev.longboat.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-/// What each kind of damage costs. [SalvageModelTest] shows that no loss goes unnamed; these show
-/// that little is lost and little is named. With all seeds, the large store has a million keys.
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.longboat.api.Key;
@@ -45,6 +43,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+/// What each kind of damage costs. [SalvageModelTest] shows that no loss goes unnamed; these show
+/// that little is lost and little is named. With all seeds, the large store has a million keys.
 final class SalvageTest {
     private static final int KEYS = Effort.of(40_000, 1_000_000);
     private static final StoreOptions OPTIONS = StoreOptions.builder()
@@ -137,6 +137,15 @@ final class SalvageTest {
         disk.plan(Fault.nth(CallKind.READ, 1, FaultEffect.inputOutput())
                 .under("tables/")
                 .forGood());
+        assertNothingLost(disk, 2000);
+    }
+
+    @Test
+    void tableOfAnotherCopyOfTheStore_isNotTakenForTheListedOne() throws IOException {
+        SimDisk disk = filled(2000);
+        String table = largest(disk, "tables/");
+        disk.atRest().remove(table);
+        disk.atRest().put(table, filled(1500).atRest().bytes(table));
         assertNothingLost(disk, 2000);
     }
 

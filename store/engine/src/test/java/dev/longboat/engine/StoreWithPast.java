@@ -11,8 +11,6 @@ import dev.longboat.api.RevisionException;
 import dev.longboat.api.StoreSettings;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.TrimSettings;
-/// A stopped store with a random past, and the model of it: puts of all sizes, deletes, purges,
-/// erases, trims, reverts, leases, a horizon, restarts and kills. Confined to the test's thread.
 import dev.longboat.disk.Disk;
 import dev.longboat.testkit.CrashChoice;
 import dev.longboat.testkit.SimClock;
@@ -27,6 +25,8 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
+/// A stopped store with a random past, and the model of it: puts of all sizes, deletes, purges,
+/// erases, trims, reverts, leases, a horizon, restarts and kills. Confined to the test's thread.
 final class StoreWithPast {
     static final List<Key> KEYS =
             IntStream.range(0, 40).mapToObj(i -> Key.of("key/" + i)).toList();

@@ -10,11 +10,11 @@ import java.util.Deque;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
-/// Reads what is left of a segment that may be damaged or cut anywhere, even in its header. It finds
-/// the frames behind damage, and passes over the remains of batches that were abandoned. Confined
-/// to one thread.
 import org.jspecify.annotations.Nullable;
 
+/// Reads what is left of a segment that may be damaged or cut anywhere, even in its header. It
+/// finds the frames behind damage, and passes over the remains of batches that were abandoned.
+/// Confined to one thread.
 public final class SegmentRemains {
     /// Is shown the frames whose heads are whole and the gaps between them, in their order.
     public interface Visitor extends FrameSearch.Visitor {

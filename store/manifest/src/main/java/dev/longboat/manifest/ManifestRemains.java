@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
+
 /// What can be read of a manifest that may be damaged, cut or missing. Each record has its own
 /// checksum, so those behind damage are used too. Immutable once it has been read.
-
 public final class ManifestRemains {
     private final List<DamagedFileException> faults = new ArrayList<>();
     private final Map<Long, ManifestState.TableEntry> entries = new HashMap<>();

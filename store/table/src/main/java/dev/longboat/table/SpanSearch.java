@@ -6,11 +6,11 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.IntStream;
+
 /// Finds blocks of rows without the root of the index, by looking for index rows at every byte. The
 /// checksum of a span covers the store, the table and the offset, so a span and its block prove
 /// each other, wherever the span was found. Confined to one thread.
-import java.util.stream.IntStream;
-
 final class SpanSearch {
     private static final int CHUNK_BYTES = 256 << 10;
     private static final int CONTENTS_NUMBERS = 4;

@@ -9,11 +9,12 @@ import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.UUID;
+
 /// What can be read of a table that may be damaged or cut anywhere. Every row that it gives has
 /// passed a checksum (T3). It keeps nothing of the index, so many of these take little memory.
 /// Immutable.
-
 public final class TableRemains {
     /// Rows that are missing. All four bounds are included.
     public record Gap(byte[] firstKey, byte[] lastKey, long revisionMin, long revisionMax) {}
@@ -26,6 +27,7 @@ public final class TableRemains {
     private final byte[] firstKey;
     private final byte[] lastKey;
     private final long revisionMax;
+    private final OptionalInt footerCrc32c;
     private final int blocksHash;
 
     private TableRemains(Disk disk, TableIdentity identity, Contents listed) throws IOException {
@@ -40,6 +42,7 @@ public final class TableRemains {
             firstKey = survey.firstKey;
             lastKey = survey.lastKey;
             revisionMax = survey.revisionMax;
+            footerCrc32c = survey.footerCrc32c;
             blocksHash = survey.blocks.hashCode();
         }
     }
@@ -65,6 +68,11 @@ public final class TableRemains {
         return Layouts.intAt(header, HeaderLayout.CRC_OFFSET) == HeaderLayout.crc32c(header, HeaderLayout.CRC_OFFSET)
                 ? Optional.of(Layouts.uuidAt(header, HeaderLayout.STORE_OFFSET))
                 : Optional.empty();
+    }
+
+    /// Whether the footer is whole, and that of another table than the one with this checksum.
+    public boolean differsFrom(int listedCrc32c) {
+        return footerCrc32c.orElse(listedCrc32c) != listedCrc32c;
     }
 
     public List<Gap> gaps() {

@@ -6,10 +6,11 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
+
 /// Finds the blocks of a table that can be checked, and the gaps between them. It follows the index
 /// where that is whole, and [searches][SpanSearch] below each part that is not. Confined to one
 /// thread. Lifetime: borrows the file.
-
 final class TableSurvey {
     final List<Span> blocks = new ArrayList<>();
     final List<TableRemains.Gap> gaps = new ArrayList<>();
@@ -20,6 +21,7 @@ final class TableSurvey {
 
     byte[] lastKey = {-1};
     long revisionMax;
+    OptionalInt footerCrc32c = OptionalInt.empty();
 
     private final DiskFile file;
     private final TableIdentity identity;
@@ -63,7 +65,9 @@ final class TableSurvey {
                 throw new DamagedFileException(identity.file(), fileBytes, "the file was cut here");
             }
             ahead.read(fileBytes - last.length, last, last.length);
-            return Optional.of(FooterLayout.decode(last, fileBytes, identity));
+            Footer footer = FooterLayout.decode(last, fileBytes, identity);
+            footerCrc32c = OptionalInt.of(FooterLayout.crc32c(last));
+            return Optional.of(footer);
         } catch (DamagedFileException e) {
             faults.add(e);
             return Optional.empty();

@@ -25,14 +25,14 @@ import dev.longboat.rows.Removals;
 import dev.longboat.rows.Stored;
 import dev.longboat.rows.StoredKeys;
 import dev.longboat.rows.TrimState;
-/// Turns the entries that are left into rows, and follows the horizon and the settings through them.
-/// An entry holds effects and not requests, so it needs none of the entries before it. Confined to
-/// one thread.
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
+/// Turns the entries that are left into rows, and follows the horizon and the settings through
+/// them. An entry holds effects and not requests, so it needs none of the entries before it.
+/// Confined to one thread.
 final class EntryReplay {
     /// Stands for a value whose map is lost. No segment has these bytes.
     private static final Stored NOWHERE = new Stored.Framed(new Pointer(Integer.MAX_VALUE, 1, 0, 1, 0));

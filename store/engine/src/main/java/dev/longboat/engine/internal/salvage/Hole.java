@@ -3,15 +3,15 @@ package dev.longboat.engine.internal.salvage;
 import dev.longboat.api.KeyRange;
 import dev.longboat.rows.RangeSet;
 import dev.longboat.rows.Removals;
+import java.util.Arrays;
+import java.util.Optional;
+
 /// A rectangle of keys and revisions in which the listed tables may lack rows. Immutable.
 ///
 /// @param keys stored keys, of any keyspaces
 /// @param from the first revision
 /// @param to the last revision; [Long#MAX_VALUE] for all that follow
 /// @param cause ends the sentence that reports it
-import java.util.Arrays;
-import java.util.Optional;
-
 record Hole(KeyRange keys, long from, long to, String cause) {
     static final KeyRange EVERYTHING = KeyRange.ofStored(new byte[] {0}, new byte[] {-1, 0});
 

@@ -33,13 +33,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
-/// The files of a damaged store, and the [Hole]s in the tables that its manifest lists. Confined to
-/// one thread.
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+/// The files of a damaged store, and the [Hole]s in the tables that its manifest lists. Confined to
+/// one thread.
 final class Inventory {
     private static final Pattern TABLE_NAME = Pattern.compile("(\\d{8,18})\\.tbl");
 
@@ -153,6 +153,12 @@ final class Inventory {
         Map<Long, TableRemains> read = new HashMap<>();
         for (long id : tables) {
             TableRemains table = read(id);
+            ManifestState.TableEntry entry = manifest.entries().get(id);
+            if (entry != null && table.differsFrom(entry.footerCrc32c())) {
+                losses.damage(Table.nameOf(id), 0, "it is not the table that the manifest lists");
+                missing(entry, entries, Map.of());
+                continue;
+            }
             read.put(id, table);
             (live.contains(id) ? listed : unlisted).add(table);
             if (live.contains(id) || !manifest.isWhole()) {

@@ -11,8 +11,6 @@ import dev.longboat.journal.Pointer;
 import dev.longboat.journal.Position;
 import dev.longboat.journal.SegmentRemains;
 import dev.longboat.rows.UploadMaps;
-/// Passes the entries of a damaged journal that count to an [EntryReplay], in their order, and finds
-/// out whether entries may be missing at its end. Confined to one thread.
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -20,6 +18,8 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
+/// Passes the entries of a damaged journal that count to an [EntryReplay], in their order, and
+/// finds out whether entries may be missing at its end. Confined to one thread.
 final class JournalScan implements SegmentRemains.Visitor {
     private final Disk disk;
     private final Inventory files;

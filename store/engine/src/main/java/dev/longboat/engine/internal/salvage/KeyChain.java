@@ -1,12 +1,6 @@
 package dev.longboat.engine.internal.salvage;
 
 import dev.longboat.engine.SalvageLoss;
-/// Decides which rows of a key belong to its history, newest first.
-///
-/// The journal and unlisted tables may have rows that a merge has left out since, together with the
-/// removal or the delete that hid them. Each row names the revision before it. So such a row is safe
-/// while that chain is unbroken. Behind a break where something may have hidden it, it is left out
-/// and its key is named, so that a purged value does not come back. Confined to one thread.
 import dev.longboat.rows.Change;
 import dev.longboat.rows.HistoryFilter;
 import dev.longboat.rows.Moment;
@@ -16,6 +10,12 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 
+/// Decides which rows of a key belong to its history, newest first.
+///
+/// The journal and unlisted tables may have rows that a merge has left out since, together with the
+/// removal or the delete that hid them. Each row names the revision before it. So such a row is
+/// safe while that chain is unbroken. Behind a break where something may have hidden it, it is left
+/// out and its key is named, so that a purged value does not come back. Confined to one thread.
 final class KeyChain {
     private final Reach reach;
     private final Removals known;

@@ -5,8 +5,6 @@ import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;
 import dev.longboat.disk.SyncKind;
 import dev.longboat.disk.WriteMode;
-/// Writes the losses of a salvage to a text file in the new store, a line each. The file is made at
-/// the first loss. Confined to one thread. Lifetime: owns the file until closed.
 import dev.longboat.engine.SalvageLoss;
 import java.io.Closeable;
 import java.io.IOException;
@@ -15,6 +13,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
+/// Writes the losses of a salvage to a text file in the new store, a line each. The file is made at
+/// the first loss. Confined to one thread. Lifetime: owns the file until closed.
 public final class LossFile implements Consumer<SalvageLoss>, Closeable {
     private static final int BUFFER_CHARS = 64 << 10;
 

@@ -13,10 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-/// Puts the losses of a salvage into words, and passes each on at once, because there may be
-/// millions. Confined to one thread.
 import java.util.function.Consumer;
 
+/// Puts the losses of a salvage into words, and passes each on at once, because there may be
+/// millions. Confined to one thread.
 public final class Losses {
     private final Consumer<SalvageLoss> listener;
     private final Map<String, Finding> damage = new TreeMap<>();

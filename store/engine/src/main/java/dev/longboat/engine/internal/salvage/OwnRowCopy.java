@@ -5,8 +5,6 @@ import dev.longboat.engine.internal.lsm.ClockCorrections;
 import dev.longboat.engine.internal.lsm.TimeIndex;
 import dev.longboat.manifest.Applied;
 import dev.longboat.manifest.Totals;
-/// Copies the store's own rows, which come before all others, and makes them agree with the keys
-/// that are left. Leased keys and deadlines are written anew. Confined to one thread.
 import dev.longboat.rows.Author;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.DeadlineRows;
@@ -19,6 +17,8 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
+/// Copies the store's own rows, which come before all others, and makes them agree with the keys
+/// that are left. Leased keys and deadlines are written anew. Confined to one thread.
 final class OwnRowCopy {
     private final RowSorter rows;
     private final Map<Long, Change.Put> leases = new HashMap<>();
@@ -63,7 +63,8 @@ final class OwnRowCopy {
         }
     }
 
-    /// Writes a row of the time index. Its counts never fall, though entries behind a gap lack some.
+    /// Writes a row of the time index. Its counts never fall, though entries behind a gap lack
+    /// some.
     private void endSecond() throws IOException {
         Change.Put row = second;
         second = null;

@@ -4,8 +4,6 @@ import dev.longboat.rows.Change;
 import dev.longboat.rows.RowCodec;
 import dev.longboat.table.TableRemains;
 import dev.longboat.table.TableRow;
-/// Merges tables that may have rows in common. A table is open only while its keys pass. Confined to
-/// one thread. Lifetime: owns the open tables until closed.
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -16,6 +14,8 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Set;
 
+/// Merges tables that may have rows in common. A table is open only while its keys pass. Confined
+/// to one thread. Lifetime: owns the open tables until closed.
 final class RowMerge implements Closeable {
     /// Where rows come from, the most trusted first.
     enum Origin {

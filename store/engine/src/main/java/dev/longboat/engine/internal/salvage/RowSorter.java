@@ -6,14 +6,14 @@ import dev.longboat.rows.Change;
 import dev.longboat.table.Table;
 import dev.longboat.table.TableRemains;
 import dev.longboat.table.TableWriter;
-/// Sorts any number of rows in bounded memory, by writing them to temporary tables that a [RowMerge]
-/// reads. Confined to one thread. Lifetime: deletes these tables when closed.
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
+/// Sorts any number of rows in bounded memory, by writing them to temporary tables that a
+/// [RowMerge] reads. Confined to one thread. Lifetime: deletes these tables when closed.
 final class RowSorter implements Closeable {
     private static final long HEAP_BYTES_MAX = 16 << 20;
 

@@ -20,6 +20,13 @@ import dev.longboat.rows.StoredKeys;
 import dev.longboat.table.TableOptions;
 import dev.longboat.table.TableRemains;
 import dev.longboat.upgrade.Upgrade;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
 /// Salvages a store by one merge of all rows that pass their checksums.
 ///
 /// ```
@@ -31,13 +38,6 @@ import dev.longboat.upgrade.Upgrade;
 ///
 /// A row says the same wherever it is found, so the order of the tables need not be known. Memory
 /// grows with the leases and the number of files, and not with the keys. Confined to one thread.
-import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.UUID;
-
 public final class SalvageJob {
     /// The features that rows may need if the manifest no longer says which they do.
     private static final long ASSUMED_FEATURES = ManifestState.COMPRESSED_VALUES

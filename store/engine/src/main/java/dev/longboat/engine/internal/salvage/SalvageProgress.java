@@ -2,10 +2,10 @@ package dev.longboat.engine.internal.salvage;
 
 import dev.longboat.disk.Clock;
 import java.time.Duration;
-/// Reports each step of a salvage, and every few seconds how far it has come. Confined to one
-/// thread.
 import java.util.function.Consumer;
 
+/// Reports each step of a salvage, and every few seconds how far it has come. Confined to one
+/// thread.
 public final class SalvageProgress {
     private static final long PAUSE_NANOS = Duration.ofSeconds(5).toNanos();
 

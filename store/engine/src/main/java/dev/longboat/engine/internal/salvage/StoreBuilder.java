@@ -13,9 +13,6 @@ import dev.longboat.rows.Reach;
 import dev.longboat.table.Table;
 import dev.longboat.table.TableWriter;
 import dev.longboat.upgrade.ValueWriter;
-/// Writes the files of a new store: one run of tables, and a journal with their values. They get
-/// ids that the old store has not used, so that no backup takes them for files that it has.
-/// Confined to one thread. Lifetime: owns its open files until closed.
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -25,6 +22,9 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
+/// Writes the files of a new store: one run of tables, and a journal with their values. They get
+/// ids that the old store has not used, so that no backup takes them for files that it has.
+/// Confined to one thread. Lifetime: owns its open files until closed.
 final class StoreBuilder implements Closeable {
     /// Files with higher ids than those found may be lost, but hardly this many.
     private static final int IDS_SKIPPED = 10_000;

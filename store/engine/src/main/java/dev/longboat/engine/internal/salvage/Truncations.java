@@ -9,10 +9,10 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-/// The first pass over a damaged journal, which finds the entries that were taken back. A truncation
-/// takes entries back, and so does another entry with the same index, even if the truncation before
-/// it is lost. Confined to one thread.
 
+/// The first pass over a damaged journal, which finds the entries that were taken back. A
+/// truncation takes entries back, and so does another entry with the same index, even if the
+/// truncation before it is lost. Confined to one thread.
 final class Truncations implements SegmentRemains.Visitor {
     /// A start copies the last batch, which has fewer entries than this.
     private static final int RECENT_ENTRIES = 1 << 14;

@@ -4,8 +4,6 @@ import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.ExhaustedException;
 import dev.longboat.engine.SalvageLoss;
 import dev.longboat.engine.internal.lsm.ValueReader;
-/// Writes the rows that can be seen to the new store, each with its value. A version whose value
-/// fails its checksum is left out and named. Confined to one thread.
 import dev.longboat.journal.JournalFiles;
 import dev.longboat.journal.JournalReader;
 import dev.longboat.journal.Pointer;
@@ -22,6 +20,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
+/// Writes the rows that can be seen to the new store, each with its value. A version whose value
+/// fails its checksum is left out and named. Confined to one thread.
 final class VersionCopy implements HistoryFilter.Sink {
     private final JournalReader journal;
     private final StoreBuilder target;
@@ -46,8 +46,8 @@ final class VersionCopy implements HistoryFilter.Sink {
         this.losses = losses;
     }
 
-    /// Returns the first copy of a row whose value can be read. A merge may have moved the value, so
-    /// the copies may point to different places.
+    /// Returns the first copy of a row whose value can be read. A merge may have moved the value,
+    /// so the copies may point to different places.
     Change best(List<RowMerge.Copy> copies) throws IOException {
         for (RowMerge.Copy copy : copies.subList(0, copies.size() - 1)) {
             if (!(copy.change() instanceof Change.Put put) || isReadable(put.value())) {
