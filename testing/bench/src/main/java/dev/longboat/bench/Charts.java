@@ -66,13 +66,13 @@ final class Charts {
     static Map<String, String> draw(Results results, Path directory) throws IOException {
         Charts charts = new Charts(Files.createDirectories(directory));
         Rows merged = results.merged();
-        Rows scale = merged.where("experiment", ScaleExperiment.NAME);
+        Rows scale = merged.where("experiment", ExperimentNames.SCALE);
         Rows timeline = results.rows(Sheet.TIMELINE);
-        charts.latencies(merged.where("experiment", LatencyExperiment.NAME));
+        charts.latencies(merged.where("experiment", ExperimentNames.LATENCY));
         charts.clients(scale);
         charts.restarts(results.rows(Sheet.RESTARTS));
         for (String percent : scale.distinct("read_percent")) {
-            charts.timeLines(timeline.where("experiment", ScaleExperiment.NAME).where("read_percent", percent));
+            charts.timeLines(timeline.where("experiment", ExperimentNames.SCALE).where("read_percent", percent));
         }
         charts.loads(timeline.where("slice", "load"));
         charts.space(results.rows(Sheet.SPACE));

@@ -9,16 +9,11 @@ import picocli.CommandLine.Option;
 /// Measures clusters twice: their puts when each has had the same short time of traffic, and puts
 /// and reads when the JIT has settled. Confined to the main thread.
 @Command(
-        name = ClusterExperiment.NAME,
+        name = ExperimentNames.CLUSTER,
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = "Three nodes beside three of etcd: fresh, after a fixed time of traffic, and then warm.")
 final class ClusterExperiment implements Callable<Integer> {
-    static final String NAME = "three-nodes";
-
-    /// The name under which the figures of fresh clusters are kept.
-    static final String FRESH = "three-nodes-fresh";
-
     @Mixin
     private StoresOptions stores = new StoresOptions();
 
@@ -38,8 +33,8 @@ final class ClusterExperiment implements Callable<Integer> {
     public Integer call() throws Exception {
         String ours = "longboat" + Product.CLUSTER_SUFFIX;
         String[] systems = {ours, ours + "/unary", "etcd" + Product.CLUSTER_SUFFIX};
-        Experiment warm = new Experiment(NAME, stores, load, systems);
-        Experiment fresh = warm.named(FRESH);
+        Experiment warm = new Experiment(ExperimentNames.CLUSTER, stores, load, systems);
+        Experiment fresh = warm.named(ExperimentNames.FRESH_CLUSTER);
         for (Workload store : stores.workloads("512")) {
             Workload workload = load.applied(store);
             try (StoresUnderTest started = StoresUnderTest.open(warm.contestants(), workload, warm.line())) {

@@ -9,13 +9,11 @@ import picocli.CommandLine.Option;
 /// Compares libraries with each other and with the bare disk, in our process: durable puts of new
 /// and of known keys, and gets. Confined to the main thread.
 @Command(
-        name = EngineExperiment.NAME,
+        name = ExperimentNames.ENGINE,
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = "The embedded engine beside RocksDB, LMDB, MVStore and the bare disk.")
 final class EngineExperiment implements Callable<Integer> {
-    static final String NAME = "engine";
-
     @Mixin
     private StoresOptions stores = new StoresOptions();
 
@@ -26,7 +24,7 @@ final class EngineExperiment implements Callable<Integer> {
             names = "--as",
             paramLabel = "NAME",
             description = "Keep the results under this name, apart from others (default ${DEFAULT-VALUE}).")
-    private String name = NAME;
+    private String name = ExperimentNames.ENGINE;
 
     @Override
     public Integer call() throws Exception {

@@ -38,10 +38,10 @@ final class Goals {
     }
 
     private void engine() throws IOException {
-        Predicate<Row> puts = of(EngineExperiment.NAME, 0).and(row -> row.has("distribution", Distribution.GROWING));
+        Predicate<Row> puts = of(ExperimentNames.ENGINE, 0).and(row -> row.has("distribution", Distribution.GROWING));
         Predicate<Row> lone = puts.and(row -> row.has("clients", 1));
         Predicate<Row> shared = puts.and(row -> row.has("clients", 32));
-        Predicate<Row> warm = of(EngineExperiment.NAME, 100)
+        Predicate<Row> warm = of(ExperimentNames.ENGINE, 100)
                 .and(row -> row.whole("pairs") * row.whole("value_bytes") <= WARM_BYTES_MAX);
         atLeast(0.7, "durable puts, engine, 1 thread, against the bare disk", lone, "store", "disk", this::rate);
         atLeast(2, "durable puts, engine, 32 threads, against RocksDB", shared, "store", "rocksdb", this::rate);
@@ -60,10 +60,10 @@ final class Goals {
     }
 
     private void server() {
-        Predicate<Row> reads = of(ScaleExperiment.NAME, 100);
-        Predicate<Row> halves = of(ScaleExperiment.NAME, 50);
-        Predicate<Row> sizes = of(LatencyExperiment.NAME, 100).or(of(LatencyExperiment.NAME, 50));
-        Predicate<Row> large = row -> row.has("experiment", LatencyExperiment.NAME)
+        Predicate<Row> reads = of(ExperimentNames.SCALE, 100);
+        Predicate<Row> halves = of(ExperimentNames.SCALE, 50);
+        Predicate<Row> sizes = of(ExperimentNames.LATENCY, 100).or(of(ExperimentNames.LATENCY, 50));
+        Predicate<Row> large = row -> row.has("experiment", ExperimentNames.LATENCY)
                 && row.has("operation", "write")
                 && row.whole("value_bytes") >= MIB;
         // Results of a client without multiplexing have no such rows.

@@ -11,13 +11,11 @@ import picocli.CommandLine.Option;
 /// Experiment 1 measures how long one client waits, with values of 512 bytes to 4 MiB, for reads
 /// only and for half writes. Confined to the main thread.
 @Command(
-        name = LatencyExperiment.NAME,
+        name = ExperimentNames.LATENCY,
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = "Experiment 1: latency against the length of values, by one client.")
 final class LatencyExperiment implements Callable<Integer> {
-    static final String NAME = "latency";
-
     @Mixin
     private StoresOptions stores = new StoresOptions();
 
@@ -31,7 +29,7 @@ final class LatencyExperiment implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        Experiment experiment = new Experiment(NAME, stores, load, "longboat", "etcd", "redis", "echo", "disk");
+        Experiment experiment = new Experiment(ExperimentNames.LATENCY, stores, load, "longboat", "etcd", "redis", "echo", "disk");
         List<List<Workload>> lengths = new ArrayList<>();
         for (Workload store : stores.workloads("512", "4k", "512k", "1m", "4m")) {
             List<Workload> workloads = load.clients(1).stream()

@@ -15,12 +15,11 @@ import picocli.CommandLine.Option;
 /// The libraries run one after another and not in turn. Otherwise the background work of one
 /// library, which is a part of its costs, would fall into the slices of the next.
 @Command(
-        name = OverwriteExperiment.NAME,
+        name = ExperimentNames.OVERWRITE,
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = "Known pairs overwritten in rounds, embedded beside RocksDB: stalls, and space on disk.")
 final class OverwriteExperiment implements Callable<Integer> {
-    static final String NAME = "overwrite";
     private static final Duration ROUND_MAX = Duration.ofHours(1);
 
     @Mixin
@@ -37,7 +36,7 @@ final class OverwriteExperiment implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        Experiment experiment = new Experiment(NAME, stores, load, "store-newest", "rocksdb", "rocksdb-blob");
+        Experiment experiment = new Experiment(ExperimentNames.OVERWRITE, stores, load, "store-newest", "rocksdb", "rocksdb-blob");
         for (Workload store : stores.workloads("4k")) {
             for (int clients : load.clients(32)) {
                 Workload round = load.applied(store)
@@ -57,7 +56,7 @@ final class OverwriteExperiment implements Callable<Integer> {
             throws IOException, InterruptedException {
         List<Measured> measured = new ArrayList<>();
         List<Row> space = new ArrayList<>();
-        Row cell = Results.cell(NAME, contestant.name(), round);
+        Row cell = Results.cell(ExperimentNames.OVERWRITE, contestant.name(), round);
         try (StoresUnderTest started = StoresUnderTest.open(List.of(contestant), round, experiment.line());
                 Clients clients = new Clients(started.target(contestant), contestant.door(), round)) {
             for (int i = 1; i <= rounds; i++) {

@@ -22,14 +22,12 @@ import picocli.CommandLine.Option;
 /// The systems are read in turn. The first rounds count too, because a server's memory grows with
 /// its first long answer.
 @Command(
-        name = PrefixExperiment.NAME,
+        name = ExperimentNames.PREFIX,
         mixinStandardHelpOptions = true,
         sortOptions = false,
         modelTransformer = PrefixExperiment.HidingLoad.class,
         description = "All pairs of one prefix read at once, in rounds: speed, and memory of the server.")
 final class PrefixExperiment implements Callable<Integer> {
-    static final String NAME = "prefix";
-
     @Mixin
     private StoresOptions stores = new StoresOptions();
 
@@ -57,11 +55,11 @@ final class PrefixExperiment implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        Experiment experiment = new Experiment(NAME, stores, load, "longboat", "etcd");
+        Experiment experiment = new Experiment(ExperimentNames.PREFIX, stores, load, "longboat", "etcd");
         for (Workload workload : stores.workloads("4k")) {
             Rows known = experiment.results().rows(Sheet.PREFIXES);
             List<Contestant> open = experiment.contestants().stream()
-                    .filter(each -> known.where(row -> row.has(Results.cell(NAME, each.name(), workload)))
+                    .filter(each -> known.where(row -> row.has(Results.cell(ExperimentNames.PREFIX, each.name(), workload)))
                             .isEmpty())
                     .toList();
             if (!open.isEmpty()) {
@@ -84,7 +82,7 @@ final class PrefixExperiment implements Callable<Integer> {
                 for (Map.Entry<Contestant, Connection> each : connections.entrySet()) {
                     String name = each.getKey().name();
                     experiment.line().begin("round " + round + " " + name + ", " + workload.summary());
-                    rows.add(Results.cell(NAME, name, workload)
+                    rows.add(Results.cell(ExperimentNames.PREFIX, name, workload)
                             .with("slice", round)
                             .with(read(started.target(each.getKey()), each.getValue(), workload)));
                 }

@@ -44,7 +44,7 @@ final class Ratios {
     static Map<String, Grid> all(Results results) throws IOException {
         Ratios ratios = new Ratios(results);
         Map<String, Grid> all = new LinkedHashMap<>();
-        all.put(ClusterExperiment.NAME, ratios.clusters());
+        all.put(ExperimentNames.CLUSTER, ratios.clusters());
         all.put("small calls", ratios.smallCalls());
         all.put("aims", ratios.aims());
         all.put("headline", ratios.headline());
@@ -53,13 +53,13 @@ final class Ratios {
 
     private Grid clusters() {
         List<List<String>> rows = new ArrayList<>();
-        for (String experiment : List.of(ClusterExperiment.NAME, ClusterExperiment.FRESH)) {
+        for (String experiment : List.of(ExperimentNames.CLUSTER, ExperimentNames.FRESH_CLUSTER)) {
             Rows cells = merged.where("experiment", experiment);
             List<Beside> cases = new ArrayList<>(clusters(cells));
             cases.addAll(beside(cells, "longboat" + Product.CLUSTER_SUFFIX + UNARY, "etcd" + Product.CLUSTER_SUFFIX));
             for (Beside both : cases) {
                 rows.add(row(
-                        (experiment.equals(ClusterExperiment.FRESH) ? "fresh, " : "warm, ")
+                        (experiment.equals(ExperimentNames.FRESH_CLUSTER) ? "fresh, " : "warm, ")
                                 + Tables.workload(both.ours())
                                 + path(both.ours()),
                         both));
@@ -110,8 +110,8 @@ final class Ratios {
 
     private Grid aims() {
         Rows puts = cells(EMBEDDED, 0).where("clients", 1);
-        List<Beside> warm = clusters(cells(ClusterExperiment.NAME, 0).where(row -> row.whole("clients") <= 32));
-        List<Beside> halves = servers(cells(ScaleExperiment.NAME, 50).where(row -> row.whole("clients") <= 32));
+        List<Beside> warm = clusters(cells(ExperimentNames.CLUSTER, 0).where(row -> row.whole("clients") <= 32));
+        List<Beside> halves = servers(cells(ExperimentNames.SCALE, 50).where(row -> row.whole("clients") <= 32));
         Function<Row, String> keys = row -> row.has("distribution", Distribution.GROWING) ? "new keys" : "known keys";
         List<List<String>> rows = new ArrayList<>(List.of(
                 aim("gets of 512 B, beside etcd", "3.5", servers(cells(PUTS, 100))),
@@ -120,7 +120,7 @@ final class Ratios {
                 aim("half writes by threads of one client, beside Redis", "1", sharedClient()),
                 aim("half writes of 4 KiB, beside etcd", "2", halves),
                 aim("puts at three nodes, beside etcd", "1.8; 3", warm),
-                aim("the same at fresh nodes", "1.3; 2", clusters(cells(ClusterExperiment.FRESH, 0))),
+                aim("the same at fresh nodes", "1.3; 2", clusters(cells(ExperimentNames.FRESH_CLUSTER, 0))),
                 aim("embedded puts, beside bare synced writes", "0.8", beside(puts, "store", "disk"), keys, this::rate),
                 aim(
                         "their p99.9, beside RocksDB's",
@@ -159,15 +159,15 @@ final class Ratios {
         Map<String, List<Beside>> rates = new LinkedHashMap<>();
         rates.put(
                 "reads of 4 KiB a second, 32 clients",
-                servers(cells(ScaleExperiment.NAME, 100).where("clients", 32)));
+                servers(cells(ExperimentNames.SCALE, 100).where("clients", 32)));
         rates.put(
                 "operations of 4 KiB a second, half of them writes, 32 clients",
-                servers(cells(ScaleExperiment.NAME, 50).where("clients", 32)));
+                servers(cells(ExperimentNames.SCALE, 50).where("clients", 32)));
         rates.put("puts of 512 B a second, 1 client", servers(cells(PUTS, 0).where("clients", 1)));
         rates.put("the same", unary(cells(PUTS, 0).where("clients", 1)));
         rates.put(
                 "puts of 512 B a second at three nodes, 64 clients",
-                clusters(cells(ClusterExperiment.NAME, 0).where("clients", 64)));
+                clusters(cells(ExperimentNames.CLUSTER, 0).where("clients", 64)));
         List<List<String>> rows = new ArrayList<>();
         rates.forEach((what, cases) -> cases.forEach(both -> rows.add(List.of(
                 what + path(both.ours()), Tables.number(rate(both.ours())), Tables.number(rate(both.theirs()))))));

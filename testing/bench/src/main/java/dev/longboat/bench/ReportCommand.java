@@ -60,14 +60,10 @@ final class ReportCommand implements Callable<Integer> {
         Path plots = directory.resolve("plots");
         Map<String, String> titles = Charts.draw(results, plots);
         Map<String, Grid> tables = new LinkedHashMap<>(Tables.all(results));
-        Rows aged = results.rows(Sheet.AGED);
-        if (!aged.isEmpty()) {
-            tables.put(AgedExperiment.NAME, AgedReport.table(aged));
-        }
-        Rows quiet = results.rows(Sheet.QUIET);
-        if (!quiet.isEmpty()) {
-            tables.put(QuietExperiment.NAME, QuietReport.table(quiet));
-        }
+        tables.put(GrowthExperiment.NAME, GrowthExperiment.table(results.rows(Sheet.GROWTH)));
+        tables.put(AgedExperiment.NAME, AgedReport.table(results.rows(Sheet.AGED)));
+        tables.put(QuietExperiment.NAME, QuietReport.table(results.rows(Sheet.QUIET)));
+        tables.values().removeIf(table -> table.rows().isEmpty());
         Map<String, String> facts = Facts.read(directory);
         Path html = directory.resolve("report.html");
         Files.writeString(html, Paper.html(report(facts, titles, tables), directory));

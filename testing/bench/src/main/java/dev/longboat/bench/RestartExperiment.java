@@ -20,12 +20,11 @@ import picocli.CommandLine.Option;
 /// read, after an orderly stop and after a kill. It also compares the first gets with later ones.
 /// Confined to the main thread.
 @Command(
-        name = RestartExperiment.NAME,
+        name = ExperimentNames.RESTART,
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = "Experiment 2: loads many pairs, stops and kills the server, times its starts and first gets.")
 final class RestartExperiment implements Callable<Integer> {
-    static final String NAME = "restart";
     private static final Path DROP_CACHES = Path.of("/proc/sys/vm/drop_caches");
     private static final int LAST_WRITES = 1_000;
 
@@ -68,7 +67,7 @@ final class RestartExperiment implements Callable<Integer> {
         if (dropCaches && !Files.isWritable(DROP_CACHES)) {
             throw new IllegalArgumentException("--drop-caches: " + DROP_CACHES + " cannot be written");
         }
-        Experiment experiment = new Experiment(NAME, stores, new LoadOptions(), "longboat");
+        Experiment experiment = new Experiment(ExperimentNames.RESTART, stores, new LoadOptions(), "longboat");
         for (Workload workload : stores.workloads("4k")) {
             for (Contestant contestant : experiment.contestants()) {
                 Row store = store(contestant.product(), workload);
@@ -141,7 +140,7 @@ final class RestartExperiment implements Callable<Integer> {
             ticks.add(loaded.ticks().get(i));
         }
         Row slice =
-                Results.cell(NAME, product.name(), workload.withReadPercent(0)).with("slice", "load");
+                Results.cell(ExperimentNames.RESTART, product.name(), workload.withReadPercent(0)).with("slice", "load");
         experiment.results().append(Sheet.TIMELINE, Results.timeline(slice, ticks));
         experiment.line().end();
         Tables.loads(new Rows(List.of(load))).print();

@@ -87,7 +87,7 @@ record Results(Path directory) {
             forget(
                     sheet,
                     row -> isOfRestarts
-                            ? experiment.equals(RestartExperiment.NAME)
+                            ? experiment.equals(ExperimentNames.RESTART)
                             : row.has("experiment", experiment));
         }
     }

@@ -9,13 +9,11 @@ import picocli.CommandLine.Option;
 /// Experiment 3 adds more and more clients, for reads only and for half writes, until the
 /// throughput of no system grows any more. Confined to the main thread.
 @Command(
-        name = ScaleExperiment.NAME,
+        name = ExperimentNames.SCALE,
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = "Experiment 3: latency and throughput with more and more clients.")
 final class ScaleExperiment implements Callable<Integer> {
-    static final String NAME = "scale";
-
     /// The least factor between two throughputs that counts as growth.
     private static final double GROWTH = 1.05;
 
@@ -32,7 +30,7 @@ final class ScaleExperiment implements Callable<Integer> {
             names = "--as",
             paramLabel = "NAME",
             description = "Keep the results under this name, apart from others (default ${DEFAULT-VALUE}).")
-    private String name = NAME;
+    private String name = ExperimentNames.SCALE;
 
     @Override
     public Integer call() throws Exception {

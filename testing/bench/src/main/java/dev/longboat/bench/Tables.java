@@ -19,7 +19,7 @@ final class Tables {
     static Map<String, Grid> all(Results results) throws IOException {
         Map<String, Grid> all = new LinkedHashMap<>();
         Rows figures = results.rows(Sheet.FIGURES);
-        for (String experiment : List.of(LatencyExperiment.NAME, ScaleExperiment.NAME, EngineExperiment.NAME)) {
+        for (String experiment : List.of(ExperimentNames.LATENCY, ExperimentNames.SCALE, ExperimentNames.ENGINE)) {
             Rows merged = results.merged().where("experiment", experiment);
             all.put(
                     experiment + ": throughput and mean latency",
@@ -31,10 +31,9 @@ final class Tables {
             all.put(experiment + ": resources", matrix(merged, Tables::resources));
         }
         all.put("overwrite: stalls and space", overwrites(results));
-        all.put(PrefixExperiment.NAME, prefixes(results));
+        all.put(ExperimentNames.PREFIX, prefixes(results));
         all.put("loads", loads(results.rows(Sheet.LOADS)));
         all.put("restarts", restarts(results.rows(Sheet.RESTARTS)));
-        all.put(GrowthExperiment.NAME, GrowthExperiment.table(results.rows(Sheet.GROWTH)));
         all.putAll(Ratios.all(results));
         all.values().removeIf(grid -> grid.rows().isEmpty());
         if (!all.isEmpty()) {
@@ -96,7 +95,7 @@ final class Tables {
         return Bytes.text(row.whole("value_bytes")) + ", " + row.text("read_percent") + " % reads, "
                 + row.text("clients") + (row.has("clients", 1) ? " client" : " clients")
                 + (row.has("distribution", Distribution.UNIFORM) ? "" : ", " + row.text("distribution"))
-                + (row.has("experiment", EngineExperiment.NAME) ? ", " + count(row.whole("pairs")) + " pairs" : "");
+                + (row.has("experiment", ExperimentNames.ENGINE) ? ", " + count(row.whole("pairs")) + " pairs" : "");
     }
 
     private static String percentiles(Row row) {
@@ -122,7 +121,7 @@ final class Tables {
         Rows figures = results.rows(Sheet.FIGURES);
         Rows space = results.rows(Sheet.SPACE);
         List<List<String>> rows = new ArrayList<>();
-        for (Row row : results.merged().where("experiment", OverwriteExperiment.NAME)) {
+        for (Row row : results.merged().where("experiment", ExperimentNames.OVERWRITE)) {
             Rows rounds = space.where(round -> Sheet.SPACE.isOfOne(round, row));
             double live = row.number("pairs") * (row.number("key_bytes") + row.number("value_bytes"));
             rows.add(List.of(

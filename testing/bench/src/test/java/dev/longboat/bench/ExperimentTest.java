@@ -18,9 +18,9 @@ final class ExperimentTest {
     @ValueSource(strings = {"--value-bytes=4x", "--pairs=0", "--clients=1,0", "--reads=500", "--in-flight=0"})
     void wrongOption_leavesEarlierResults(String option) throws IOException {
         Results results = new Results(directory);
-        results.append(Sheet.FIGURES, List.of(Row.EMPTY.with("experiment", ClusterExperiment.NAME)));
+        results.append(Sheet.FIGURES, List.of(Row.EMPTY.with("experiment", ExperimentNames.CLUSTER)));
 
-        assertThat(LbBench.program().execute(ClusterExperiment.NAME, option, "--out=" + directory))
+        assertThat(LbBench.program().execute(ExperimentNames.CLUSTER, option, "--out=" + directory))
                 .isEqualTo(2);
 
         assertThat(results.rows(Sheet.FIGURES).list()).hasSize(1);

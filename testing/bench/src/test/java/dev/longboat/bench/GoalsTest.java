@@ -58,10 +58,10 @@ final class GoalsTest {
 
     @Test
     void session_isComparedWithAsManyOperationsUnderWay() throws IOException {
-        measure(ScaleExperiment.NAME, "longboat/session", halfWritten(1).withInFlight(32), 17_000);
-        measure(ScaleExperiment.NAME, "etcd", halfWritten(1).withInFlight(32), 900);
+        measure(ExperimentNames.SCALE, "longboat/session", halfWritten(1).withInFlight(32), 17_000);
+        measure(ExperimentNames.SCALE, "etcd", halfWritten(1).withInFlight(32), 900);
         assertThat(goal(SESSIONS)).contains("not measured");
-        measure(ScaleExperiment.NAME, "etcd", halfWritten(32).withInFlight(32), 3400);
+        measure(ExperimentNames.SCALE, "etcd", halfWritten(32).withInFlight(32), 3400);
         assertThat(goal(SESSIONS))
                 .containsExactly(
                         SESSIONS, "3.00", "5.00", "4 KiB, 50 % reads, 1 client, 32 operations under way", "yes");
@@ -139,11 +139,11 @@ final class GoalsTest {
     }
 
     private void scale(String system, int clients, int perSecond) throws IOException {
-        measure(ScaleExperiment.NAME, system, Workload.of(10, 4096).withClients(clients), perSecond);
+        measure(ExperimentNames.SCALE, system, Workload.of(10, 4096).withClients(clients), perSecond);
     }
 
     private void engine(String system, long pairs, int perSecond) throws IOException {
-        measure(EngineExperiment.NAME, system, Workload.of(pairs, 4096), perSecond);
+        measure(ExperimentNames.ENGINE, system, Workload.of(pairs, 4096), perSecond);
     }
 
     private void measure(String experiment, String system, Workload workload, int perSecond) throws IOException {
@@ -159,7 +159,7 @@ final class GoalsTest {
     }
 
     private void prefix(double[] seconds, long[] extraBytes, String system) throws IOException {
-        Row cell = Results.cell(PrefixExperiment.NAME, system, Workload.of(10, 4096));
+        Row cell = Results.cell(ExperimentNames.PREFIX, system, Workload.of(10, 4096));
         for (int i = 0; i < seconds.length; i++) {
             results.append(
                     Sheet.PREFIXES,

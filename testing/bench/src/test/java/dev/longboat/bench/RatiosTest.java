@@ -17,12 +17,12 @@ final class RatiosTest {
 
     @Test
     void freshAndWarmClusters_areComparedEachWithItsPeer() throws IOException {
-        puts(ClusterExperiment.FRESH, "longboat-cluster", 1, 500);
-        puts(ClusterExperiment.FRESH, "etcd-cluster", 1, 1000);
-        puts(ClusterExperiment.NAME, "longboat-cluster", 1, 3000);
-        puts(ClusterExperiment.NAME, "etcd-cluster", 1, 1500);
-        puts(ClusterExperiment.NAME, "longboat-cluster", 32, 9000);
-        puts(ClusterExperiment.NAME, "etcd-cluster", 32, 3000);
+        puts(ExperimentNames.FRESH_CLUSTER, "longboat-cluster", 1, 500);
+        puts(ExperimentNames.FRESH_CLUSTER, "etcd-cluster", 1, 1000);
+        puts(ExperimentNames.CLUSTER, "longboat-cluster", 1, 3000);
+        puts(ExperimentNames.CLUSTER, "etcd-cluster", 1, 1500);
+        puts(ExperimentNames.CLUSTER, "longboat-cluster", 32, 9000);
+        puts(ExperimentNames.CLUSTER, "etcd-cluster", 32, 3000);
         puts(Ratios.PUTS, "longboat", 1, 4000); // It has no peer.
 
         assertThat(Objects.requireNonNull(Ratios.all(new Results(directory)).get("aims"))

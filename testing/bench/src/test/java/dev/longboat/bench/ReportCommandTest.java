@@ -33,7 +33,7 @@ final class ReportCommandTest {
             Measured measured =
                     new Measured(1000L * clients, 1, reads, new Histogram(3), List.of(), Usage.NONE, Usage.NONE);
             Workload workload = Workload.of(10, 4096).withClients(clients);
-            results.add(Results.cell(ScaleExperiment.NAME, "longboat", workload), List.of(measured));
+            results.add(Results.cell(ExperimentNames.SCALE, "longboat", workload), List.of(measured));
         }
         Path page = directory.resolve("page.md");
         Files.writeString(page, """
