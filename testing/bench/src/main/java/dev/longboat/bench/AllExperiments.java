@@ -1,5 +1,10 @@
 package dev.longboat.bench;
 
+import dev.longboat.bench.results.Grid;
+import dev.longboat.bench.results.Results;
+import dev.longboat.bench.results.Row;
+import dev.longboat.bench.results.Rows;
+import dev.longboat.bench.results.Sheet;
 import dev.longboat.rig.Scratch;
 import java.io.IOException;
 import java.nio.file.Files;

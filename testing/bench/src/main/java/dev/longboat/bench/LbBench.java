@@ -1,5 +1,29 @@
 package dev.longboat.bench;
 
+import dev.longboat.bench.backup.BackupCostExperiment;
+import dev.longboat.bench.backup.BackupLossExperiment;
+import dev.longboat.bench.cluster.FailoverExperiment;
+import dev.longboat.bench.cluster.FrontsExperiment;
+import dev.longboat.bench.cluster.RejoinExperiment;
+import dev.longboat.bench.compare.ClusterExperiment;
+import dev.longboat.bench.compare.EngineExperiment;
+import dev.longboat.bench.compare.LatencyExperiment;
+import dev.longboat.bench.compare.OverwriteExperiment;
+import dev.longboat.bench.compare.PrefixExperiment;
+import dev.longboat.bench.compare.RestartExperiment;
+import dev.longboat.bench.compare.ScaleExperiment;
+import dev.longboat.bench.compare.SyncExperiment;
+import dev.longboat.bench.etcd.AgedExperiment;
+import dev.longboat.bench.etcd.BurstExperiment;
+import dev.longboat.bench.etcd.EtcdApiExperiment;
+import dev.longboat.bench.etcd.FirstCallsExperiment;
+import dev.longboat.bench.etcd.QuietExperiment;
+import dev.longboat.bench.growth.GrowthExperiment;
+import dev.longboat.bench.growth.MemoryExperiment;
+import dev.longboat.bench.load.Fill;
+import dev.longboat.bench.sites.CatchUpExperiment;
+import dev.longboat.bench.sites.SiteCostExperiment;
+import dev.longboat.bench.systems.EchoServer;
 import dev.longboat.labs.Labs;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -55,7 +79,7 @@ public final class LbBench implements Runnable {
 
     /// Returns the program with all its commands, including those of the laboratories. Wrong usage
     /// that a command detects is reported in the same way as that detected by picocli.
-    static CommandLine program() {
+    public static CommandLine program() {
         CommandLine program = new CommandLine(new LbBench());
         Labs.commands().forEach(program::addSubcommand);
         return program.setCaseInsensitiveEnumValuesAllowed(true).setExecutionExceptionHandler((failure, command, _) -> {

@@ -1,5 +1,6 @@
 package dev.longboat.bench;
 
+import dev.longboat.bench.results.Ratios;
 import java.util.List;
 
 /// The lists of experiments that `lbbench all` runs. Immutable; holds no state.

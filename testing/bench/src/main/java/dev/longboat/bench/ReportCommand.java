@@ -1,6 +1,18 @@
 package dev.longboat.bench;
 
 import com.google.gson.GsonBuilder;
+import dev.longboat.bench.etcd.AgedExperiment;
+import dev.longboat.bench.etcd.AgedReport;
+import dev.longboat.bench.etcd.QuietExperiment;
+import dev.longboat.bench.etcd.QuietReport;
+import dev.longboat.bench.growth.GrowthExperiment;
+import dev.longboat.bench.results.Charts;
+import dev.longboat.bench.results.Facts;
+import dev.longboat.bench.results.Grid;
+import dev.longboat.bench.results.Paper;
+import dev.longboat.bench.results.Results;
+import dev.longboat.bench.results.Sheet;
+import dev.longboat.bench.results.Tables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,6 +2,12 @@ package dev.longboat.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longboat.bench.compare.LoadOptions;
+import dev.longboat.bench.compare.PrefixExperiment;
+import dev.longboat.bench.compare.StoresOptions;
+import dev.longboat.bench.compare.SyncExperiment;
+import dev.longboat.bench.growth.MemoryExperiment;
+import dev.longboat.bench.load.Workload;
 import dev.longboat.rig.Door;
 import java.time.Duration;
 import java.util.stream.Stream;

@@ -2,6 +2,10 @@ package dev.longboat.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longboat.bench.results.ExperimentNames;
+import dev.longboat.bench.results.Results;
+import dev.longboat.bench.results.Row;
+import dev.longboat.bench.results.Sheet;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

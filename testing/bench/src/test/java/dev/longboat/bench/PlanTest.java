@@ -3,6 +3,9 @@ package dev.longboat.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longboat.bench.results.Results;
+import dev.longboat.bench.results.Row;
+import dev.longboat.bench.results.Sheet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

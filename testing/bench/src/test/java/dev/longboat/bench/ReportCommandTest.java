@@ -2,6 +2,12 @@ package dev.longboat.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longboat.bench.load.Measured;
+import dev.longboat.bench.load.Usage;
+import dev.longboat.bench.load.Workload;
+import dev.longboat.bench.results.ExperimentNames;
+import dev.longboat.bench.results.Grid;
+import dev.longboat.bench.results.Results;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

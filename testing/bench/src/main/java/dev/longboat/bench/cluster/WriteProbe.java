@@ -1,0 +1,80 @@
+package dev.longboat.bench.cluster;
+
+import java.util.Collection;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+/// Begins a put every 10 ms, whether or not earlier ones have been answered, and finds the pauses
+/// in which none was acknowledged. So the result does not depend on a client's timeout. Safe for
+/// concurrent use.
+final class WriteProbe implements AutoCloseable {
+    private static final long EVERY_MILLIS = 10;
+
+    /// A shorter time without an acknowledgement is not counted as lost.
+    private static final long PAUSE_NANOS_MIN = 50_000_000;
+
+    private final ScheduledExecutorService pace = Executors.newSingleThreadScheduledExecutor();
+    private final ExecutorService calls = Executors.newVirtualThreadPerTaskExecutor();
+    private final Queue<Long> acknowledgedNanos = new ConcurrentLinkedQueue<>();
+    private final AtomicLong begun = new AtomicLong();
+    private final AtomicLong failed = new AtomicLong();
+
+    /// What a fault has cost. Immutable.
+    ///
+    /// @param lostNanos the sum of the pauses
+    /// @param failed how many puts have ended with an error
+    record Loss(long lostNanos, long longestNanos, long failed) {
+        /// Finds the pauses between two moments. One that lasts until the end counts too.
+        static Loss of(Collection<Long> acknowledgedNanos, long fromNanos, long toNanos, long failed) {
+            long[] moments = LongStream.concat(
+                            LongStream.of(fromNanos, toNanos),
+                            acknowledgedNanos.stream()
+                                    .mapToLong(Long::longValue)
+                                    .filter(at -> at > fromNanos && at < toNanos))
+                    .sorted()
+                    .toArray();
+            long[] gaps = IntStream.range(1, moments.length)
+                    .mapToLong(i -> moments[i] - moments[i - 1])
+                    .toArray();
+            return new Loss(
+                    LongStream.of(gaps).filter(gap -> gap >= PAUSE_NANOS_MIN).sum(),
+                    LongStream.of(gaps).max().orElseThrow(),
+                    failed);
+        }
+    }
+
+    WriteProbe(Consumer<String> put) {
+        var _ = pace.scheduleAtFixedRate(() -> calls.execute(() -> run(put)), 0, EVERY_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    private void run(Consumer<String> put) {
+        try {
+            put.accept("probe/" + begun.incrementAndGet());
+            acknowledgedNanos.add(System.nanoTime());
+        } catch (RuntimeException _) {
+            failed.incrementAndGet();
+        }
+    }
+
+    /// Ends the probe, and returns what was lost since a moment.
+    Loss finish(long fromNanos) {
+        long toNanos = System.nanoTime();
+        close();
+        return Loss.of(acknowledgedNanos, fromNanos, toNanos, failed.get());
+    }
+
+    /// Begins no more puts, and waits for those under way.
+    @Override
+    public void close() {
+        pace.close();
+        calls.close();
+    }
+}

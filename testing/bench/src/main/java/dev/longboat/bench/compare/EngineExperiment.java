@@ -1,0 +1,64 @@
+package dev.longboat.bench.compare;
+
+import dev.longboat.bench.load.Distribution;
+import dev.longboat.bench.load.Workload;
+import dev.longboat.bench.results.ExperimentNames;
+import dev.longboat.bench.results.Row;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/// Compares libraries with each other and with the bare disk, in our process: durable puts of new
+/// and of known keys, and gets. Confined to the main thread.
+@Command(
+        name = ExperimentNames.ENGINE,
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        description = "The embedded engine beside RocksDB, LMDB, MVStore and the bare disk.")
+public final class EngineExperiment implements Callable<Integer> {
+    @Mixin
+    private StoresOptions stores = new StoresOptions();
+
+    @Mixin
+    private LoadOptions load = new LoadOptions();
+
+    @Option(
+            names = "--as",
+            paramLabel = "NAME",
+            description = "Keep the results under this name, apart from others (default ${DEFAULT-VALUE}).")
+    private String name = ExperimentNames.ENGINE;
+
+    @Override
+    public Integer call() throws Exception {
+        Experiment experiment =
+                new Experiment(name, stores, load, "store", "rocksdb", "rocksdb-blob", "lmdb", "mvstore", "disk");
+        for (Workload store : stores.workloads("4k")) {
+            Workload workload = load.applied(store);
+            try (StoresUnderTest started = experiment.start(workload)) {
+                for (Row loaded : started.loads()) {
+                    experiment.results().addLoad(loaded);
+                }
+                for (int percent : load.reads(100, 0)) {
+                    List<Distribution> distributions = percent == 0
+                            ? List.of(Distribution.GROWING, Distribution.UNIFORM)
+                            : List.of(workload.distribution());
+                    for (Distribution distribution : distributions) {
+                        for (int clients : percent == 0 ? load.clients(1, 32) : load.clients(1, 2)) {
+                            if (percent > 0) {
+                                started.fillPageCache();
+                            }
+                            experiment.measure(
+                                    started,
+                                    workload.withReadPercent(percent)
+                                            .withDistribution(distribution)
+                                            .withClients(clients));
+                        }
+                    }
+                }
+            }
+        }
+        return experiment.end();
+    }
+}

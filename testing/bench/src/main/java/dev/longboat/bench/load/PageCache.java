@@ -1,0 +1,40 @@
+package dev.longboat.bench.load;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+
+/// Warms the operating system's page cache. How much of a store is there after a load depends on
+/// how the store writes and on what ran beside it, so reads compare only once all files were read.
+/// Immutable; holds no state.
+public final class PageCache {
+    private PageCache() {}
+
+    /// Reads every file below a directory, in which stores may be at work.
+    ///
+    /// @return the number of bytes read
+    public static long fill(Path directory) throws IOException {
+        long bytes = 0;
+        try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
+            for (Path entry : entries) {
+                bytes += Files.isDirectory(entry) ? fill(entry) : read(entry);
+            }
+        }
+        return bytes;
+    }
+
+    private static long read(Path file) throws IOException {
+        if (file.endsWith("LOCK")) {
+            return 0; // Closing it would release the lock that our process holds on it.
+        }
+        try (InputStream in = Files.newInputStream(file)) {
+            return in.transferTo(OutputStream.nullOutputStream());
+        } catch (NoSuchFileException _) {
+            return 0; // A compaction has removed it.
+        }
+    }
+}

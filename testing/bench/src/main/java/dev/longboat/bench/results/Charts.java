@@ -1,0 +1,285 @@
+package dev.longboat.bench.results;
+
+import dev.longboat.bench.load.Bytes;
+import java.awt.Color;
+import java.awt.Font;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.knowm.xchart.BitmapEncoder;
+import org.knowm.xchart.BitmapEncoder.BitmapFormat;
+import org.knowm.xchart.CategoryChart;
+import org.knowm.xchart.XYChart;
+import org.knowm.xchart.XYSeries;
+import org.knowm.xchart.internal.chartpart.Chart;
+import org.knowm.xchart.style.AxesChartStyler;
+import org.knowm.xchart.style.lines.SeriesLines;
+import org.knowm.xchart.style.markers.SeriesMarkers;
+
+/// Draws the results of experiments as charts. Confined to one thread.
+public final class Charts {
+    private static final int WIDTH = 980;
+    private static final int HEIGHT = 560;
+    private static final int DOTS_PER_INCH = 144;
+    private static final int DENSE = 40;
+    private static final int TIMELINE_SYSTEMS_MAX = 6;
+    private static final String MEAN = "mean latency, us";
+    private static final String RATE = "operations per second";
+
+    /// The colour of each system, which is the same in all charts.
+    private static final Map<String, String> COLORS = Map.ofEntries(
+            Map.entry("longboat", "#1f5fbf"),
+            Map.entry("longboat/session", "#0b2f6b"),
+            Map.entry("longboat/unary", "#4f8fd9"),
+            Map.entry("longboat/shared", "#148f9c"),
+            Map.entry("longboat/basic", "#86b4ea"),
+            Map.entry("store", "#1f5fbf"),
+            Map.entry("store-newest", "#1f5fbf"),
+            Map.entry("etcd", "#e07b00"),
+            Map.entry("redis", "#c43131"),
+            Map.entry("echo", "#8a8a8a"),
+            Map.entry("disk", "#4b4b4b"),
+            Map.entry("rocksdb", "#2e9e4f"),
+            Map.entry("rocksdb-blob", "#7ccf94"),
+            Map.entry("lmdb", "#7a4fb5"),
+            Map.entry("mvstore", "#d06ab5"));
+
+    private static final Color[] BARS = Stream.of("#1f5fbf", "#e07b00", "#2e9e4f", "#c43131")
+            .map(Color::decode)
+            .toArray(Color[]::new);
+
+    private final Path directory;
+    private final Map<String, String> titles = new LinkedHashMap<>();
+
+    private Charts(Path directory) {
+        this.directory = directory;
+    }
+
+    /// Draws every chart for which there are results.
+    ///
+    /// @param directory where each chart becomes a PNG file
+    /// @return the titles of the charts, by the names of their files without `.png`
+    public static Map<String, String> draw(Results results, Path directory) throws IOException {
+        Charts charts = new Charts(Files.createDirectories(directory));
+        Rows merged = results.merged();
+        Rows scale = merged.where("experiment", ExperimentNames.SCALE);
+        Rows timeline = results.rows(Sheet.TIMELINE);
+        charts.latencies(merged.where("experiment", ExperimentNames.LATENCY));
+        charts.clients(scale);
+        charts.restarts(results.rows(Sheet.RESTARTS));
+        for (String percent : scale.distinct("read_percent")) {
+            charts.timeLines(timeline.where("experiment", ExperimentNames.SCALE).where("read_percent", percent));
+        }
+        charts.loads(timeline.where("slice", "load"));
+        charts.space(results.rows(Sheet.SPACE));
+        return charts.titles;
+    }
+
+    private void latencies(Rows rows) throws IOException {
+        for (Map.Entry<String, Rows> share : rows.by(Charts::share).entrySet()) {
+            XYChart chart = lines(
+                    "Experiment 1: one client, " + share.getKey(),
+                    share.getValue(),
+                    row -> log2(row.number("value_bytes")),
+                    row -> row.number("mean_us"));
+            axes(chart, "length of a value", MEAN);
+            chart.setCustomXAxisTickLabelsFormatter(powers(Bytes::text));
+            save("latency-" + percent(share.getValue()), chart);
+        }
+    }
+
+    private void clients(Rows rows) throws IOException {
+        for (Map.Entry<String, Rows> share : rows.by(Charts::share).entrySet()) {
+            String title = "Experiment 3: 4 KiB, " + share.getKey();
+            XYChart latency = lines(
+                    title + ", more and more clients",
+                    share.getValue(),
+                    row -> row.number("per_second"),
+                    row -> row.number("mean_us"));
+            axes(latency, RATE, MEAN);
+            latency.getStyler().setXAxisLogarithmic(true);
+            latency.setCustomXAxisTickLabelsFormatter(Charts::round);
+            save("scale-" + percent(share.getValue()), latency);
+            XYChart throughput = lines(
+                    title + ", throughput",
+                    share.getValue(),
+                    row -> log2(row.number("clients")),
+                    row -> row.number("per_second"));
+            axes(throughput, "clients", RATE);
+            throughput.setCustomXAxisTickLabelsFormatter(powers(clients -> Long.toString(clients)));
+            save("clients-" + percent(share.getValue()), throughput);
+        }
+    }
+
+    private void restarts(Rows restarts) throws IOException {
+        Map<String, Rows> stores = restarts.by(row -> row.text("system") + ", " + Tables.count(row.whole("pairs")));
+        if (!restarts.isEmpty()) {
+            Map<String, Function<Rows, Double>> ends = new LinkedHashMap<>();
+            for (String end : restarts.distinct("end")) {
+                ends.put("after a " + end, starts -> starts.where("end", end).median("first_read_s"));
+            }
+            save("restart", bars("Experiment 2: from exec to the first served read, seconds", "seconds", stores, ends));
+            Map<String, Function<Rows, Double>> gets = new LinkedHashMap<>();
+            for (String figure : List.of("cold p50", "cold p99", "warm p50", "warm p99")) {
+                gets.put(figure, starts -> starts.median(figure.replace(' ', '_') + "_us"));
+            }
+            String title = "Experiment 2: gets right after a start, and the same gets again";
+            save("cold-warm", bars(title, "latency, us", stores, gets));
+        }
+    }
+
+    /// Draws throughput and latency with 32 clients over time.
+    private void timeLines(Rows rows) throws IOException {
+        Rows busy = rows.where("clients", 32);
+        List<String> systems = busy.distinct("system");
+        Rows shown = busy.where(row -> systems.indexOf(row.text("system")) < TIMELINE_SYSTEMS_MAX);
+        for (String figure : shown.isEmpty() ? List.<String>of() : List.of("throughput", "p99")) {
+            boolean isRate = figure.equals("throughput");
+            XYChart chart = lines(
+                    "Time line: " + figure + ", 4 KiB, " + share(shown.first()) + ", 32 clients, slice after slice",
+                    shown,
+                    row -> row.number("second") + before(busy.where("system", row.text("system")), row),
+                    row -> row.number(isRate ? "per_second" : "p99_us"));
+            axes(chart, "seconds of the system's slices", isRate ? RATE : "p99 latency, us");
+            save("time-" + figure + "-" + percent(shown), chart);
+        }
+    }
+
+    /// Returns how long the slices of a system took that came before the slice of a row.
+    private static double before(Rows system, Row row) {
+        return system.by(tick -> tick.text("slice")).values().stream()
+                .filter(slice -> slice.first().whole("slice") < row.whole("slice"))
+                .mapToDouble(slice -> slice.most("second"))
+                .sum();
+    }
+
+    private void loads(Rows rows) throws IOException {
+        Rows named = new Rows(rows.list().stream()
+                .map(row -> row.with("system", row.text("system") + ", " + Tables.count(row.whole("pairs"))))
+                .toList());
+        XYChart chart = lines(
+                "Experiment 2: loading, pairs per second",
+                named,
+                row -> row.number("second"),
+                row -> row.number("per_second"));
+        axes(chart, "seconds", "pairs per second");
+        save("time-load", chart);
+    }
+
+    private void space(Rows rows) throws IOException {
+        XYChart chart = lines(
+                "Overwriting known pairs: the directory against what is alive",
+                rows,
+                row -> row.number("slice"),
+                row -> row.number("directory_bytes") / row.number("live_bytes"));
+        axes(chart, "times that all was overwritten", "bytes on disk / bytes alive");
+        chart.getStyler().setYAxisLogarithmic(false).setYAxisMin(0.0);
+        save("overwrite-space", chart);
+    }
+
+    // ---- Drawing ----
+
+    /// Returns a chart with a line for each system.
+    private static XYChart lines(String title, Rows rows, Function<Row, Double> xs, Function<Row, Double> ys) {
+        XYChart chart = new XYChart(WIDTH, HEIGHT);
+        chart.setTitle(title);
+        rows.where(row -> ys.apply(row) > 0).by(row -> row.text("system")).forEach((system, own) -> {
+            XYSeries series = chart.addSeries(
+                    system,
+                    own.list().stream().map(xs).toList(),
+                    own.list().stream().map(ys).toList());
+            boolean isDense = own.list().size() > DENSE;
+            series.setMarker(isDense ? SeriesMarkers.NONE : SeriesMarkers.CIRCLE);
+            series.setLineWidth(isDense ? 1 : 2);
+            series.setLineStyle(List.of("echo", "disk").contains(system) ? SeriesLines.DASH_DASH : SeriesLines.SOLID);
+            if (COLORS.containsKey(system)) {
+                Color color = Color.decode(COLORS.get(system));
+                series.setLineColor(color);
+                series.setMarkerColor(color);
+            }
+        });
+        return chart;
+    }
+
+    /// Returns a chart with a group of bars for each store.
+    private static CategoryChart bars(
+            String title, String label, Map<String, Rows> stores, Map<String, Function<Rows, Double>> figures) {
+        CategoryChart chart = new CategoryChart(WIDTH, HEIGHT);
+        chart.setTitle(title);
+        figures.forEach((name, figure) -> chart.addSeries(
+                name,
+                List.copyOf(stores.keySet()),
+                stores.values().stream()
+                        .map(figure)
+                        .map(value -> value < 100 ? value : Math.rint(value))
+                        .toList()));
+        style(chart.getStyler());
+        chart.setYAxisTitle(label);
+        double least = stores.values().stream()
+                .flatMap(rows -> figures.values().stream().map(figure -> figure.apply(rows)))
+                .filter(value -> value > 0)
+                .min(Double::compare)
+                .orElse(1.0);
+        chart.getStyler()
+                .setYAxisLogarithmic(true)
+                .setYAxisLogarithmicDecadeOnly(true)
+                .setYAxisMin(least / 2);
+        chart.getStyler().setLabelsVisible(true).setLabelsPosition(1.05).setSeriesColors(BARS);
+        return chart;
+    }
+
+    private static void axes(XYChart chart, String x, String y) {
+        chart.setXAxisTitle(x);
+        chart.setYAxisTitle(y);
+        style(chart.getStyler());
+        chart.getStyler().setYAxisLogarithmic(true);
+        chart.setCustomYAxisTickLabelsFormatter(Charts::round);
+    }
+
+    private static void style(AxesChartStyler style) {
+        style.setBaseFont(new Font(Font.SANS_SERIF, Font.PLAIN, 12));
+        style.setChartBackgroundColor(Color.WHITE).setPlotBorderVisible(false).setLegendBorderColor(Color.WHITE);
+        style.setPlotGridLinesColor(Color.decode("#e3e3e3")).setXAxisLogarithmicDecadeOnly(false);
+        style.setYAxisLogarithmicDecadeOnly(false).setDecimalPattern("#,##0.##");
+    }
+
+    private void save(String name, Chart<?, ?> chart) throws IOException {
+        if (!chart.getSeriesCollection().isEmpty()) {
+            BitmapEncoder.saveBitmapWithDPI(chart, directory.resolve(name).toString(), BitmapFormat.PNG, DOTS_PER_INCH);
+            titles.put(name, chart.getTitle());
+        }
+    }
+
+    /// Returns the label of a value on a logarithmic axis: `1 k`, `2 k`, `5 k`, and nothing for
+    /// values between them.
+    private static String round(double value) {
+        long digit = Math.round(value / Math.pow(10, Math.floor(Math.log10(value))));
+        return digit == 1 || digit == 2 || digit == 5 ? Tables.count(Math.round(value)) : "";
+    }
+
+    private static double log2(double value) {
+        return Math.log(value) / Math.log(2);
+    }
+
+    /// Returns the labels of an axis whose values are powers of two.
+    private static Function<Double, String> powers(Function<Long, String> text) {
+        return power -> power == Math.rint(power) ? text.apply(1L << power.intValue()) : "";
+    }
+
+    private static String percent(Rows rows) {
+        return rows.first().text("read_percent") + "r";
+    }
+
+    private static String share(Row row) {
+        return switch (row.text("read_percent")) {
+            case "100" -> "reads only";
+            case "0" -> "writes only";
+            default -> row.text("read_percent") + " % reads";
+        };
+    }
+}

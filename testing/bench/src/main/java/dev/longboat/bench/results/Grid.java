@@ -1,0 +1,31 @@
+package dev.longboat.bench.results;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// A table for readers. The first column holds names, and the others hold figures. Immutable.
+public record Grid(List<String> header, List<List<String>> rows) {
+    public Grid {
+        header = List.copyOf(header);
+        rows = rows.stream().map(List::copyOf).toList();
+    }
+
+    /// Returns the table as lines of Markdown.
+    public List<String> markdown() {
+        List<String> lines = new ArrayList<>();
+        lines.add(line(header));
+        lines.add("| --- |" + " ---: |".repeat(header.size() - 1));
+        rows.forEach(row -> lines.add(line(row)));
+        return lines;
+    }
+
+    private static String line(List<String> cells) {
+        return "| " + String.join(" | ", cells) + " |";
+    }
+
+    /// Prints the table after an empty line, because Markdown would join it to a table before it.
+    public void print() {
+        System.out.println();
+        markdown().forEach(System.out::println);
+    }
+}

@@ -1,0 +1,215 @@
+package dev.longboat.bench.results;
+
+import dev.longboat.bench.load.Distribution;
+import dev.longboat.bench.systems.Product;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The tables that set Longboat beside one other system, row by row: clusters, the aims, and the
+/// headline figures. A row is left out unless both were measured. Immutable.
+public final class Ratios {
+    /// The name under which puts and gets of short values at a single server are kept.
+    public static final String PUTS = "puts";
+
+    /// The name under which the figures of one embedded thread are kept.
+    public static final String EMBEDDED = "embedded";
+
+    /// The name under which the figures of threads that share one client are kept.
+    public static final String SHARED = "shared-client";
+
+    /// The name under which embedded gets of more pairs than the cache holds are kept.
+    public static final String BEYOND_CACHE = "beyond-cache";
+
+    private static final String UNARY = "/unary";
+
+    private final Rows figures;
+    private final Rows merged;
+    private final Rows restarts;
+
+    /// The figures of our system and of another under one workload.
+    private record Beside(Row ours, Row theirs) {}
+
+    private Ratios(Results results) throws IOException {
+        this.figures = results.rows(Sheet.FIGURES);
+        this.merged = results.merged();
+        this.restarts = results.rows(Sheet.RESTARTS);
+    }
+
+    /// Returns the tables by their names.
+    static Map<String, Grid> all(Results results) throws IOException {
+        Ratios ratios = new Ratios(results);
+        Map<String, Grid> all = new LinkedHashMap<>();
+        all.put(ExperimentNames.CLUSTER, ratios.clusters());
+        all.put("small calls", ratios.smallCalls());
+        all.put("aims", ratios.aims());
+        all.put("headline", ratios.headline());
+        return all;
+    }
+
+    private Grid clusters() {
+        List<List<String>> rows = new ArrayList<>();
+        for (String experiment : List.of(ExperimentNames.CLUSTER, ExperimentNames.FRESH_CLUSTER)) {
+            Rows cells = merged.where("experiment", experiment);
+            List<Beside> cases = new ArrayList<>(clusters(cells));
+            cases.addAll(beside(cells, "longboat" + Product.CLUSTER_SUFFIX + UNARY, "etcd" + Product.CLUSTER_SUFFIX));
+            for (Beside both : cases) {
+                rows.add(row(
+                        (experiment.equals(ExperimentNames.FRESH_CLUSTER) ? "fresh, " : "warm, ")
+                                + Tables.workload(both.ours())
+                                + path(both.ours()),
+                        both));
+            }
+        }
+        return new Grid(List.of("workload", "Longboat", "etcd", "ratio"), rows);
+    }
+
+    private Grid smallCalls() {
+        Rows cells = merged.where("experiment", PUTS);
+        List<List<String>> rows = new ArrayList<>();
+        Stream.concat(servers(cells).stream(), unary(cells).stream())
+                .forEach(both -> rows.add(row(Tables.workload(both.ours()) + path(both.ours()) + "; etcd", both)));
+        sharedClient()
+                .forEach(both -> rows.add(row(Tables.workload(both.ours()) + ", on one connection; Redis", both)));
+        beyondCache().forEach(both -> rows.add(row("embedded, " + Tables.workload(both.ours()) + "; RocksDB", both)));
+        return new Grid(List.of("workload; other system", "Longboat", "other", "ratio"), rows);
+    }
+
+    private List<Beside> sharedClient() {
+        return beside(cells(SHARED, 50), "longboat/shared", "redis");
+    }
+
+    private List<Beside> beyondCache() {
+        return beside(cells(BEYOND_CACHE, 100), "store", "rocksdb");
+    }
+
+    private List<String> row(String label, Beside both) {
+        return List.of(
+                label,
+                rateAndTail(both.ours()),
+                rateAndTail(both.theirs()),
+                Tables.number(rate(both.ours()) / rate(both.theirs())));
+    }
+
+    /// Says how the calls of a row have travelled, if both ways were measured.
+    private String path(Row ours) {
+        String system = ours.text("system");
+        if (system.endsWith(UNARY)) {
+            return ", unary calls";
+        }
+        return merged.where("system", system + UNARY).isEmpty() ? "" : ", multiplexed";
+    }
+
+    private String rateAndTail(Row row) {
+        return Tables.number(rate(row)) + " · " + Tables.number(row.number("p99_us") / 1e3);
+    }
+
+    private Grid aims() {
+        Rows puts = cells(EMBEDDED, 0).where("clients", 1);
+        List<Beside> warm = clusters(cells(ExperimentNames.CLUSTER, 0).where(row -> row.whole("clients") <= 32));
+        List<Beside> halves = servers(cells(ExperimentNames.SCALE, 50).where(row -> row.whole("clients") <= 32));
+        Function<Row, String> keys = row -> row.has("distribution", Distribution.GROWING) ? "new keys" : "known keys";
+        List<List<String>> rows = new ArrayList<>(List.of(
+                aim("gets of 512 B, beside etcd", "3.5", servers(cells(PUTS, 100))),
+                aim("puts of 512 B, beside etcd", "2; 3.5", servers(cells(PUTS, 0))),
+                aim("puts of 512 B, beside etcd", "1.8; 2.5", unary(cells(PUTS, 0))),
+                aim("half writes by threads of one client, beside Redis", "1", sharedClient()),
+                aim("half writes of 4 KiB, beside etcd", "2", halves),
+                aim("puts at three nodes, beside etcd", "1.8; 3", warm),
+                aim("the same at fresh nodes", "1.3; 2", clusters(cells(ExperimentNames.FRESH_CLUSTER, 0))),
+                aim("embedded puts, beside bare synced writes", "0.8", beside(puts, "store", "disk"), keys, this::rate),
+                aim(
+                        "their p99.9, beside RocksDB's",
+                        "at most 3",
+                        beside(puts, "store", "rocksdb"),
+                        keys,
+                        row -> row.number("p999_us")),
+                aim("embedded gets of a million pairs, beside RocksDB", "1", beyondCache()),
+                aim("embedded warm gets, beside LMDB", "1", beside(cells(EMBEDDED, 100), "store", "lmdb"))));
+        rows.removeIf(row -> row.get(1).isEmpty());
+        return new Grid(List.of("workload", "clients or keys", "ratio", "aim"), rows);
+    }
+
+    private List<String> aim(String what, String aim, List<Beside> cases) {
+        return aim(
+                what + (cases.isEmpty() ? "" : path(cases.getFirst().ours())),
+                aim,
+                cases,
+                row -> row.text("clients"),
+                this::rate);
+    }
+
+    private static List<String> aim(
+            String what, String aim, List<Beside> cases, Function<Row, String> label, ToDoubleFunction<Row> figure) {
+        return List.of(
+                what,
+                cases.stream().map(both -> label.apply(both.ours())).collect(Collectors.joining("; ")),
+                cases.stream()
+                        .map(both ->
+                                Tables.number(figure.applyAsDouble(both.ours()) / figure.applyAsDouble(both.theirs())))
+                        .collect(Collectors.joining("; ")),
+                aim);
+    }
+
+    private Grid headline() {
+        Map<String, List<Beside>> rates = new LinkedHashMap<>();
+        rates.put(
+                "reads of 4 KiB a second, 32 clients",
+                servers(cells(ExperimentNames.SCALE, 100).where("clients", 32)));
+        rates.put(
+                "operations of 4 KiB a second, half of them writes, 32 clients",
+                servers(cells(ExperimentNames.SCALE, 50).where("clients", 32)));
+        rates.put("puts of 512 B a second, 1 client", servers(cells(PUTS, 0).where("clients", 1)));
+        rates.put("the same", unary(cells(PUTS, 0).where("clients", 1)));
+        rates.put(
+                "puts of 512 B a second at three nodes, 64 clients",
+                clusters(cells(ExperimentNames.CLUSTER, 0).where("clients", 64)));
+        List<List<String>> rows = new ArrayList<>();
+        rates.forEach((what, cases) -> cases.forEach(both -> rows.add(List.of(
+                what + path(both.ours()), Tables.number(rate(both.ours())), Tables.number(rate(both.theirs()))))));
+        Row largest = restarts.where("system", "etcd").largest("pairs");
+        Rows starts = restarts.where("pairs", largest.text("pairs"));
+        if (!starts.where("system", "longboat").isEmpty()) {
+            rows.add(List.of(
+                    "from the start to the first read, " + Tables.pairs(largest),
+                    Tables.number(starts.where("system", "longboat").median("first_read_s")) + " s",
+                    Tables.number(starts.where("system", "etcd").median("first_read_s")) + " s"));
+        }
+        return new Grid(List.of("", "Longboat", "etcd"), rows);
+    }
+
+    private Rows cells(String experiment, int readPercent) {
+        return merged.where("experiment", experiment).where("read_percent", readPercent);
+    }
+
+    private static List<Beside> servers(Rows cells) {
+        return beside(cells, "longboat", "etcd");
+    }
+
+    private static List<Beside> unary(Rows cells) {
+        return beside(cells, "longboat" + UNARY, "etcd");
+    }
+
+    private static List<Beside> clusters(Rows cells) {
+        return beside(cells, "longboat" + Product.CLUSTER_SUFFIX, "etcd" + Product.CLUSTER_SUFFIX);
+    }
+
+    private static List<Beside> beside(Rows cells, String ours, String theirs) {
+        List<Beside> pairs = new ArrayList<>();
+        for (Row own : cells.where("system", ours)) {
+            cells.where(row -> Sheet.FIGURES.isOfOne(row, own.with("system", theirs)))
+                    .forEach(other -> pairs.add(new Beside(own, other)));
+        }
+        return pairs;
+    }
+
+    private double rate(Row cell) {
+        return Tables.median(figures, cell);
+    }
+}

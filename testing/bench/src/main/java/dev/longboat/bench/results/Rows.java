@@ -1,0 +1,72 @@
+package dev.longboat.bench.results;
+
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/// Rows of results that can be filtered, grouped and summed up. Immutable.
+public record Rows(List<Row> list) implements Iterable<Row> {
+    public Rows {
+        list = List.copyOf(list);
+    }
+
+    @Override
+    public Iterator<Row> iterator() {
+        return list.iterator();
+    }
+
+    public boolean isEmpty() {
+        return list.isEmpty();
+    }
+
+    Row first() {
+        return list.getFirst();
+    }
+
+    public Rows where(Predicate<Row> wanted) {
+        return new Rows(list.stream().filter(wanted).toList());
+    }
+
+    public Rows where(String column, Object value) {
+        return where(row -> row.has(column, value));
+    }
+
+    /// Returns the different texts in a column, each once.
+    public List<String> distinct(String column) {
+        return List.copyOf(by(row -> row.text(column)).keySet());
+    }
+
+    /// Groups the rows by a name. The names have the order in which they first appear.
+    public Map<String, Rows> by(Function<Row, String> name) {
+        return list.stream()
+                .collect(Collectors.groupingBy(
+                        name, LinkedHashMap::new, Collectors.collectingAndThen(Collectors.toList(), Rows::new)));
+    }
+
+    /// Returns the median of a column; 0 when there are no rows.
+    public double median(String column) {
+        return median(row -> row.number(column));
+    }
+
+    double median(Function<Row, Double> number) {
+        List<Double> sorted = list.stream().map(number).sorted().toList();
+        return sorted.isEmpty() ? 0 : sorted.get(sorted.size() / 2);
+    }
+
+    /// Returns the row with the largest number in a column; an empty row when there are none.
+    Row largest(String column) {
+        return list.stream()
+                .max(Comparator.comparingDouble(row -> row.number(column)))
+                .orElse(Row.EMPTY);
+    }
+
+    /// Returns the largest number in a column; 0 when there are no rows.
+    public double most(String column) {
+        return largest(column).number(column);
+    }
+}

@@ -1,0 +1,261 @@
+package dev.longboat.bench.results;
+
+import dev.longboat.bench.load.Bytes;
+import dev.longboat.bench.load.Distribution;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
+
+/// Makes tables of the figures. Throughput is that of the median slice, and latencies are those of
+/// all slices together. Immutable; holds no state.
+public final class Tables {
+    private static final String PER_SECOND = "per second";
+
+    private Tables() {}
+
+    /// Returns all tables for which there are results, by their names.
+    public static Map<String, Grid> all(Results results) throws IOException {
+        Map<String, Grid> all = new LinkedHashMap<>();
+        Rows figures = results.rows(Sheet.FIGURES);
+        for (String experiment : List.of(ExperimentNames.LATENCY, ExperimentNames.SCALE, ExperimentNames.ENGINE)) {
+            Rows merged = results.merged().where("experiment", experiment);
+            all.put(
+                    experiment + ": throughput and mean latency",
+                    matrix(
+                            merged,
+                            row -> number(median(figures, row)) + " · " + number(row.number("mean_us")) + " us"));
+            all.put(experiment + ": p50, p99 and p99.9", matrix(merged, Tables::percentiles));
+            all.put(experiment + ": throughput as a multiple", matrix(merged, row -> multiple(figures, merged, row)));
+            all.put(experiment + ": resources", matrix(merged, Tables::resources));
+        }
+        all.put("overwrite: stalls and space", overwrites(results));
+        all.put(ExperimentNames.PREFIX, prefixes(results));
+        all.put("loads", loads(results.rows(Sheet.LOADS)));
+        all.put("restarts", restarts(results.rows(Sheet.RESTARTS)));
+        all.putAll(Ratios.all(results));
+        all.values().removeIf(grid -> grid.rows().isEmpty());
+        if (!all.isEmpty()) {
+            all.put("goals", Goals.grid(results));
+        }
+        return all;
+    }
+
+    /// Returns the table of one workload of an experiment, with a row for each system.
+    ///
+    /// @param figures all figures, including those of slices
+    /// @param merged  the row of each system that sums up all operations and slices
+    public static Grid cell(Rows figures, List<Row> merged) {
+        Row first = merged.isEmpty() ? Row.EMPTY : merged.getFirst();
+        return new Grid(
+                List.of(
+                        "system",
+                        PER_SECOND,
+                        "mean us",
+                        "p50 us",
+                        "p99 us",
+                        "p99.9 us",
+                        "CPU us each",
+                        "x " + first.text("system")),
+                merged.stream()
+                        .map(row -> List.of(
+                                row.text("system"),
+                                number(median(figures, row)),
+                                number(row.number("mean_us")),
+                                number(row.number("p50_us")),
+                                number(row.number("p99_us")),
+                                number(row.number("p999_us")),
+                                number(row.number("server_cpu_s") * 1e6 / row.number("operations")),
+                                decimal(median(figures, row) / median(figures, first))))
+                        .toList());
+    }
+
+    /// Returns a table with a row for each workload and a column for each system.
+    private static Grid matrix(Rows merged, Function<Row, String> text) {
+        List<String> systems = merged.distinct("system");
+        List<String> header = new ArrayList<>(List.of("workload"));
+        header.addAll(systems);
+        List<List<String>> rows = new ArrayList<>();
+        merged.by(Tables::workload).forEach((workload, cells) -> {
+            List<String> line = new ArrayList<>(List.of(workload));
+            for (String system : systems) {
+                Rows cell = cells.where("system", system);
+                line.add(cell.isEmpty() ? "" : text.apply(cell.first()));
+            }
+            rows.add(line);
+        });
+        return new Grid(header, rows);
+    }
+
+    /// Describes a workload, such as `4 KiB, 50 % reads, 8 clients`. For libraries it adds the
+    /// number of pairs, such as `…, 40 k pairs`, because it matters whether all of them fit into
+    /// the caches.
+    static String workload(Row row) {
+        return Bytes.text(row.whole("value_bytes")) + ", " + row.text("read_percent") + " % reads, "
+                + row.text("clients") + (row.has("clients", 1) ? " client" : " clients")
+                + (row.has("distribution", Distribution.UNIFORM) ? "" : ", " + row.text("distribution"))
+                + (row.has("experiment", ExperimentNames.ENGINE) ? ", " + count(row.whole("pairs")) + " pairs" : "");
+    }
+
+    private static String percentiles(Row row) {
+        return number(row.number("p50_us")) + " / " + number(row.number("p99_us")) + " / "
+                + number(row.number("p999_us"));
+    }
+
+    /// Returns the throughput as a multiple of that of the first system under the same workload,
+    /// which is ours.
+    private static String multiple(Rows figures, Rows merged, Row row) {
+        Row first = merged.where(other -> workload(other).equals(workload(row))).first();
+        return decimal(median(figures, row) / median(figures, first));
+    }
+
+    private static String resources(Row row) {
+        double operations = row.number("operations");
+        return number(row.number("server_cpu_s") * 1e6 / operations) + " us, " + mib(row.number("server_rss_bytes"))
+                + ", " + number(row.number("server_written_bytes") / operations) + " B, " + row.whole("server_gc")
+                + " gc";
+    }
+
+    private static Grid overwrites(Results results) throws IOException {
+        Rows figures = results.rows(Sheet.FIGURES);
+        Rows space = results.rows(Sheet.SPACE);
+        List<List<String>> rows = new ArrayList<>();
+        for (Row row : results.merged().where("experiment", ExperimentNames.OVERWRITE)) {
+            Rows rounds = space.where(round -> Sheet.SPACE.isOfOne(round, row));
+            double live = row.number("pairs") * (row.number("key_bytes") + row.number("value_bytes"));
+            rows.add(List.of(
+                    store(row) + ", " + row.text("clients") + " clients",
+                    Long.toString(row.whole("operations") / row.whole("pairs")),
+                    number(median(figures, row)),
+                    percentiles(row),
+                    number(row.number("max_us") / 1e3) + " ms",
+                    number(rounds.median("directory_bytes") / live) + " / "
+                            + number(rounds.most("directory_bytes") / live),
+                    number(row.number("server_written_bytes")
+                            / live
+                            * row.number("pairs")
+                            / row.number("operations"))));
+        }
+        return new Grid(
+                List.of(
+                        "overwritten",
+                        "rounds",
+                        PER_SECOND,
+                        "p50 / p99 / p99.9 us",
+                        "longest",
+                        "on disk / live bytes: median, most",
+                        "written / user bytes"),
+                rows);
+    }
+
+    public static Grid prefixes(Results results) throws IOException {
+        List<List<String>> rows = new ArrayList<>();
+        results.rows(Sheet.PREFIXES)
+                .by(Tables::store)
+                .forEach((store, rounds) -> rows.add(List.of(
+                        store,
+                        Integer.toString(rounds.list().size()),
+                        number(prefixSpeed(rounds)),
+                        number(rounds.median("server_cpu_s")) + " s",
+                        mib(rounds.most("extra_rss_bytes")))));
+        return new Grid(
+                List.of("prefix read", "rounds", "MB/s, median", "CPU of the server", "memory it took more, at most"),
+                rows);
+    }
+
+    /// Returns how many MB of values were read in a second, in the median round.
+    static double prefixSpeed(Rows rounds) {
+        return rounds.median("user_bytes") / rounds.median("seconds") / 1e6;
+    }
+
+    public static Grid loads(Rows loads) {
+        return new Grid(
+                List.of(
+                        "load",
+                        "time",
+                        "pairs per second",
+                        "MB/s",
+                        "written / user bytes",
+                        "on disk / user bytes",
+                        "memory"),
+                loads.list().stream()
+                        .map(row -> List.of(
+                                store(row),
+                                number(row.number("seconds")) + " s",
+                                number(row.number("per_second")),
+                                number(row.number("user_bytes") / row.number("seconds") / 1e6),
+                                decimal(row.number("written_bytes") / row.number("user_bytes")),
+                                decimal(row.number("directory_bytes") / row.number("user_bytes")),
+                                mib(row.number("rss_bytes"))))
+                        .toList());
+    }
+
+    public static Grid restarts(Rows restarts) {
+        List<List<String>> rows = new ArrayList<>();
+        restarts.by(row -> row.text("system") + ", " + count(row.whole("pairs")) + ", after a " + row.text("end")
+                        + (row.has("cache_dropped", true) ? ", caches dropped" : ""))
+                .forEach((kind, starts) -> rows.add(List.of(
+                        kind,
+                        decimal(starts.most("first_read_s")) + " s",
+                        number(starts.median("cold_p50_us")) + " / " + number(starts.median("cold_p99_us")),
+                        decimal(starts.median("cold_done_s")) + " s",
+                        number(starts.median("warm_p50_us")) + " / " + number(starts.median("warm_p99_us")),
+                        mib(starts.median("rss_bytes")))));
+        return new Grid(
+                List.of(
+                        "start",
+                        "first read, slowest",
+                        "cold get p50 / p99 us",
+                        "all cold gets by",
+                        "warm get p50 / p99 us",
+                        "memory"),
+                rows);
+    }
+
+    /// Returns the throughput of the median slice of a cell.
+    ///
+    /// @param merged the row of the cell that sums up all its slices
+    static double median(Rows figures, Row merged) {
+        return figures.where("operation", merged.text("operation"))
+                .where(row -> !row.has("slice", Results.ALL) && Sheet.FIGURES.isOfOne(row, merged))
+                .median("per_second");
+    }
+
+    // ---- Words ----
+
+    /// Returns a text such as `etcd, 100 k pairs of 4 KiB`.
+    private static String store(Row row) {
+        return row.text("system") + ", " + pairs(row);
+    }
+
+    /// Returns a text such as `100 k pairs of 4 KiB`.
+    static String pairs(Row row) {
+        return count(row.whole("pairs")) + " pairs of " + Bytes.text(row.whole("value_bytes"));
+    }
+
+    /// Returns a text such as `100 k` or `1.5 M`.
+    public static String count(long number) {
+        if (number >= 1_000_000 && number % 100_000 == 0) {
+            return String.format(Locale.ROOT, number % 1_000_000 == 0 ? "%.0f M" : "%.1f M", number / 1e6);
+        }
+        return number >= 1000 && number % 1000 == 0 ? number / 1000 + " k" : Long.toString(number);
+    }
+
+    /// Returns a text such as `0.93`, `12.4`, `483` or `53,122`.
+    public static String number(double value) {
+        String form = value >= 100 ? "%,.0f" : value >= 10 ? "%.1f" : "%.2f";
+        return String.format(Locale.ROOT, form, value);
+    }
+
+    private static String decimal(double value) {
+        return String.format(Locale.ROOT, "%.2f", value);
+    }
+
+    /// Returns a text such as `312 MiB`.
+    static String mib(double bytes) {
+        return Bytes.text((long) bytes >> 20 << 20);
+    }
+}

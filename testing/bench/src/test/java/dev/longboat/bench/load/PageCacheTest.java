@@ -1,0 +1,24 @@
+package dev.longboat.bench.load;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Tests which files are read to warm the page cache.
+final class PageCacheTest {
+    @Test
+    void fill_readsTheFilesOfAllStores_butNoLockAndNoneThatIsGone(@TempDir Path directory) throws IOException {
+        Path tables = Files.createDirectories(directory.resolve("one/tables"));
+        Path other = Files.createDirectory(directory.resolve("other"));
+        Files.write(tables.resolve("1.table"), new byte[100_000]);
+        Files.write(other.resolve("2.sst"), new byte[30]);
+        Files.write(other.resolve("LOCK"), new byte[7]);
+        Files.createSymbolicLink(other.resolve("3.sst"), other.resolve("gone"));
+
+        assertThat(PageCache.fill(directory)).isEqualTo(100_030);
+    }
+}

@@ -1,0 +1,48 @@
+package dev.longboat.bench.results;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.longboat.bench.load.Measured;
+import dev.longboat.bench.load.Usage;
+import dev.longboat.bench.load.Workload;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import org.HdrHistogram.Histogram;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Tests that a ratio is taken only between figures of the same experiment and workload.
+final class RatiosTest {
+    @TempDir
+    private Path directory = Path.of("none");
+
+    @Test
+    void freshAndWarmClusters_areComparedEachWithItsPeer() throws IOException {
+        puts(ExperimentNames.FRESH_CLUSTER, "longboat-cluster", 1, 500);
+        puts(ExperimentNames.FRESH_CLUSTER, "etcd-cluster", 1, 1000);
+        puts(ExperimentNames.CLUSTER, "longboat-cluster", 1, 3000);
+        puts(ExperimentNames.CLUSTER, "etcd-cluster", 1, 1500);
+        puts(ExperimentNames.CLUSTER, "longboat-cluster", 32, 9000);
+        puts(ExperimentNames.CLUSTER, "etcd-cluster", 32, 3000);
+        puts(Ratios.PUTS, "longboat", 1, 4000); // It has no peer.
+
+        assertThat(Objects.requireNonNull(Ratios.all(new Results(directory)).get("aims"))
+                        .rows())
+                .containsExactly(
+                        List.of("puts at three nodes, beside etcd", "1; 32", "2.00; 3.00", "1.8; 3"),
+                        List.of("the same at fresh nodes", "1", "0.50", "1.3; 2"));
+    }
+
+    private void puts(String experiment, String system, int clients, long perSecond) throws IOException {
+        Histogram writes = new Histogram(3);
+        writes.recordValueWithCount(200_000, perSecond);
+        Workload workload = Workload.of(10, 512).withReadPercent(0).withClients(clients);
+        new Results(directory)
+                .add(
+                        Results.cell(experiment, system, workload),
+                        List.of(new Measured(
+                                perSecond, 1, new Histogram(3), writes, List.of(), Usage.NONE, Usage.NONE)));
+    }
+}
