@@ -4,6 +4,7 @@ import dev.longboat.bench.backup.BackupCostExperiment;
 import dev.longboat.bench.backup.BackupLossExperiment;
 import dev.longboat.bench.cluster.FailoverExperiment;
 import dev.longboat.bench.cluster.FrontsExperiment;
+import dev.longboat.bench.cluster.NodeRestartExperiment;
 import dev.longboat.bench.cluster.RejoinExperiment;
 import dev.longboat.bench.compare.ClusterExperiment;
 import dev.longboat.bench.compare.EngineExperiment;
@@ -20,6 +21,7 @@ import dev.longboat.bench.etcd.FirstCallsExperiment;
 import dev.longboat.bench.etcd.QuietExperiment;
 import dev.longboat.bench.growth.GrowthExperiment;
 import dev.longboat.bench.growth.MemoryExperiment;
+import dev.longboat.bench.kubernetes.KubernetesExperiment;
 import dev.longboat.bench.load.Fill;
 import dev.longboat.bench.sites.CatchUpExperiment;
 import dev.longboat.bench.sites.SiteCostExperiment;
@@ -51,6 +53,7 @@ import picocli.CommandLine.Spec;
             BurstExperiment.class,
             RejoinExperiment.class,
             FailoverExperiment.class,
+            NodeRestartExperiment.class,
             FrontsExperiment.class,
             CatchUpExperiment.class,
             SiteCostExperiment.class,
@@ -60,6 +63,7 @@ import picocli.CommandLine.Spec;
             AgedExperiment.class,
             FirstCallsExperiment.class,
             QuietExperiment.class,
+            KubernetesExperiment.class,
             AllExperiments.class,
             ReportCommand.class,
             Fill.class,

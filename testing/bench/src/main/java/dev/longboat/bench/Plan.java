@@ -30,6 +30,7 @@ final class Plan {
                     .replaceAll("--(slices|rounds)=\\S+", "--$1=1")
                     .replaceAll("--(seconds|traffic)=\\S+", "--$1=0.05")
                     .replaceAll("--(warm-up|settle)=\\S+", "--$1=0")
+                    .replaceAll("--nodes=\\S+", "--nodes=10")
                     .replaceAll("--days=\\S+", "--days=0.001")
                     .replaceFirst("^aged", "aged --objects=1000 --scenes=lock,churn")
                     .replaceAll("--gets=\\S+", "--gets=20");
@@ -92,6 +93,7 @@ final class Plan {
                             + " --pairs=10000 --clients=1 --settle=6" + FIVE_SLICES,
                     60),
             new Part("quiet --seconds=60 --days=1 --warm-up=15", 800),
+            new Part("kubernetes --nodes=5000 --seconds=30 --warm-up=30", 480, 5),
             new Part("growth --changes=100000,1000000", 120),
             new Part("aged --days=1 --seconds=4 --warm-up=3 --ignore-aims", 420, 6));
 

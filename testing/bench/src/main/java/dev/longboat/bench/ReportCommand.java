@@ -6,6 +6,7 @@ import dev.longboat.bench.etcd.AgedReport;
 import dev.longboat.bench.etcd.QuietExperiment;
 import dev.longboat.bench.etcd.QuietReport;
 import dev.longboat.bench.growth.GrowthExperiment;
+import dev.longboat.bench.kubernetes.KubernetesExperiment;
 import dev.longboat.bench.results.Charts;
 import dev.longboat.bench.results.Facts;
 import dev.longboat.bench.results.Grid;
@@ -75,6 +76,7 @@ final class ReportCommand implements Callable<Integer> {
         tables.put(GrowthExperiment.NAME, GrowthExperiment.table(results.rows(Sheet.GROWTH)));
         tables.put(AgedExperiment.NAME, AgedReport.table(results.rows(Sheet.AGED)));
         tables.put(QuietExperiment.NAME, QuietReport.table(results.rows(Sheet.QUIET)));
+        tables.put(KubernetesExperiment.NAME, KubernetesExperiment.table(results.rows(Sheet.KUBERNETES)));
         tables.values().removeIf(table -> table.rows().isEmpty());
         Map<String, String> facts = Facts.read(directory);
         Path html = directory.resolve("report.html");

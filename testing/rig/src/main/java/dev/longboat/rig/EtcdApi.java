@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /// Starts servers for clients of the etcd API. The port of each process is that of this API. Holds
 /// no state.
@@ -27,10 +26,13 @@ public final class EtcdApi {
 
     /// Like [#launchLongboat(Path, Path)], with a value for `--http-port`.
     public static ServerProcess launchLongboat(Path program, Path directory, String httpPort) throws IOException {
+        return launchLongboat(ServerSettings.below(directory).launcher(program), httpPort);
+    }
+
+    /// Like [#launchLongboat(Path, Path, String)], with any settings but their options.
+    public static ServerProcess launchLongboat(ServerSettings given, String httpPort) throws IOException {
         int port = Ports.free();
-        ServerSettings settings = ServerSettings.below(directory)
-                .launcher(program)
-                .arguments("--etcd-port=" + port, "--http-port=" + httpPort);
+        ServerSettings settings = given.arguments("--etcd-port=" + port, "--http-port=" + httpPort);
         return launch(settings.command(0), settings, port, 0);
     }
 
@@ -47,7 +49,7 @@ public final class EtcdApi {
 
     private static ServerProcess launch(List<String> command, ServerSettings settings, int port, int stopped)
             throws IOException {
-        Child child = new Child(command, Map.of(), settings.log());
+        Child child = new Child(command, settings.environment(), settings.log());
         return new ServerProcess(child, settings.data(), port, stopped, "", (_, _) -> Peer.ETCD.connect(port));
     }
 }

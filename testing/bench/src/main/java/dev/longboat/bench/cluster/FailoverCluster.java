@@ -12,7 +12,7 @@ import io.grpc.netty.NettyChannelBuilder;
 import java.io.IOException;
 import java.util.function.Consumer;
 
-/// Three nodes with their default settings, as the [FailoverExperiment] needs them. Nodes are named
+/// Three nodes with their default settings, for experiments that end the leader. Nodes are named
 /// by their index. Confined to the main thread.
 interface FailoverCluster {
     /// A connection. Safe for concurrent use.
@@ -35,6 +35,7 @@ interface FailoverCluster {
 
     void kill(int node);
 
+    /// Starts a node that has ended, and waits until it is ready.
     void restart(int node) throws IOException;
 
     /// Our cluster, with the Java client given all nodes.
@@ -63,6 +64,7 @@ interface FailoverCluster {
         @Override
         public void restart(int node) throws IOException {
             cluster.nodes().get(node).start();
+            cluster.nodes().get(node).awaitReady();
         }
     }
 

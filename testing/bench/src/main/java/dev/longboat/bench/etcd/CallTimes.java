@@ -6,7 +6,7 @@ import java.util.List;
 
 /// The durations of a series of calls, and the messages of those that were refused. Confined to one
 /// thread at a time.
-final class CallTimes {
+public final class CallTimes {
     private final List<Long> nanos = new ArrayList<>();
     private final List<String> refusals = new ArrayList<>();
 
@@ -21,7 +21,7 @@ final class CallTimes {
         }
     }
 
-    void add(long callNanos) {
+    public void add(long callNanos) {
         nanos.add(callNanos);
     }
 
@@ -34,7 +34,7 @@ final class CallTimes {
     }
 
     /// Returns a percentile by nearest rank, or NaN if no call has succeeded.
-    double millis(int percentile) {
+    public double millis(int percentile) {
         return nanos.isEmpty()
                 ? Double.NaN
                 : nanos.stream().sorted().toList().get(Math.ceilDiv(nanos.size() * percentile, 100) - 1) / 1e6;

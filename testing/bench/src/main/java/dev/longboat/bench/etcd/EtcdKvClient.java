@@ -35,7 +35,7 @@ public final class EtcdKvClient implements AutoCloseable {
         revision();
     }
 
-    long callNanosTotal() {
+    public long callNanosTotal() {
         return callNanosTotal;
     }
 
@@ -75,7 +75,7 @@ public final class EtcdKvClient implements AutoCloseable {
                 .build();
     }
 
-    static RequestOp deleteOp(ByteString key) {
+    public static RequestOp deleteOp(ByteString key) {
         return RequestOp.newBuilder()
                 .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(key))
                 .build();

@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.function.DoubleConsumer;
 
 /// What a client does ten times a second in [QuietExperiment]. Immutable.
-enum QuietJob {
+public enum QuietJob {
     GET,
     /// A Txn compares the value of a key, and writes it again.
     TXN,
@@ -32,7 +32,7 @@ enum QuietJob {
     /// Writes the keys of [#LOCK] and [#AGED_LIST], with 1.2 million changes for each day.
     ///
     /// @param progress is told the finished share, from 0 to 1
-    static void loadAged(EtcdKvClient client, double days, DoubleConsumer progress) {
+    public static void loadAged(EtcdKvClient client, double days, DoubleConsumer progress) {
         AgedScene.LOCK.load(client, LOCKS, days, share -> progress.accept(share / 2));
         AgedScene.CHURN.load(client, CHURNED, days, share -> progress.accept((1 + share) / 2));
     }
@@ -40,7 +40,7 @@ enum QuietJob {
     /// Does the job once, and returns whether every response was right.
     ///
     /// @param call counts the calls, and so chooses the key
-    boolean run(EtcdKvClient client, long call) {
+    public boolean run(EtcdKvClient client, long call) {
         long number = call % SMALL.liveCount();
         return switch (this) {
             case GET -> get(client, SMALL.key(number), SMALL.value(number));

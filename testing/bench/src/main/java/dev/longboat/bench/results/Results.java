@@ -6,8 +6,10 @@ import dev.longboat.bench.load.Workload;
 import dev.longboat.rig.Target;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
@@ -229,6 +231,11 @@ public record Results(Path directory) {
             return files.filter(Files::isRegularFile)
                     .mapToLong(file -> file.toFile().length())
                     .sum();
+        } catch (UncheckedIOException e) {
+            if (e.getCause() instanceof NoSuchFileException) { // A running store has just deleted it.
+                return bytesIn(directory);
+            }
+            throw e;
         }
     }
 }

@@ -45,7 +45,7 @@ public record Row(Map<String, String> cells) {
         return cells.entrySet().containsAll(some.cells.entrySet());
     }
 
-    boolean has(String column, Object value) {
+    public boolean has(String column, Object value) {
         return text(column).equals(value.toString());
     }
 }

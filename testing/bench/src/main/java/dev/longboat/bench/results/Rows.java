@@ -24,7 +24,7 @@ public record Rows(List<Row> list) implements Iterable<Row> {
         return list.isEmpty();
     }
 
-    Row first() {
+    public Row first() {
         return list.getFirst();
     }
 

@@ -7,7 +7,8 @@ import java.util.stream.Stream;
 ///
 /// The columns of all sheets:
 /// - `experiment`: `latency`, `scale`, `engine`, `overwrite`, `prefix`, `sync`, `restart`,
-///   `growth`, `aged`, `quiet`, `three-nodes`, `three-nodes-fresh`, or the name after `--as`
+///   `growth`, `aged`, `quiet`, `kubernetes`, `three-nodes`, `three-nodes-fresh`, or the name after
+///   `--as`
 /// - `system`: the system, by its name in `docs/bench.md`
 /// - `clients`: clients at once, each with a connection of its own
 /// - `in_flight`: operations that one client has in flight in a session
@@ -63,6 +64,10 @@ import java.util.stream.Stream;
 /// - `phase`: `warm`, or `restarted`
 /// - `p50_ms`: median time of a job's calls
 /// - `p95_ms`: 95th percentile
+/// - `p99_ms`: 99th percentile
+/// - `scene`: the scene of `kubernetes`
+/// - `list_s`: time of its list
+/// - `longest_ms_by_second`: the slowest of the writes that were due in each second
 /// - `start_ms`: time of the server's start
 /// - `first_ms`: time of the job's first call
 /// - `writer_max_ms`: the longest wait of the writer beside it
@@ -95,6 +100,10 @@ public enum Sheet {
     AGED("aged.csv", "experiment job system phase", "p50_ms p95_ms start_ms first_ms writer_max_ms refused"),
     /// A row has the times of a job at a quiet system, in the slice that ends at `second`.
     QUIET("quiet.csv", "experiment layout second system job", "p50_ms p95_ms server_cpu_s server_rss_bytes"),
+    /// A row has the figures of one system in one scene.
+    KUBERNETES("kubernetes.csv", "experiment scene system", """
+            p50_ms p99_ms list_s start_ms server_rss_bytes directory_bytes server_cpu_s client_cpu_s
+            longest_ms_by_second"""),
 
     /// A row names a part of a `Plan` that has ended well, and says how long it took.
     PARTS("parts.csv", "command", "seconds"),

@@ -1,0 +1,43 @@
+package dev.longboat.bench.etcd;
+
+import dev.longboat.bench.results.Grid;
+import dev.longboat.bench.results.Rows;
+import dev.longboat.bench.results.Tables;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// A table with a row for each scene and system, and with the ratios to etcd. Holds no state.
+public final class SceneTable {
+    private SceneTable() {}
+
+    /// One kind of figure. Immutable.
+    ///
+    /// @param name the column of the rows that has it
+    /// @param unit what it is divided by
+    public record Column(String title, String name, double unit) {}
+
+    /// Returns the table. Where a scene was repeated, the median counts.
+    public static Grid of(Rows figures, Column... columns) {
+        List<List<String>> lines = new ArrayList<>();
+        figures.by(row -> row.text("scene"))
+                .forEach((scene, all) -> all.by(row -> row.text("system")).forEach((system, own) -> {
+                    Rows etcd = all.where("system", EtcdSystem.ETCD.name()).where(row -> !row.has("system", system));
+                    lines.add(line(scene + ": " + system, Stream.of(columns).map(column -> cell(column, own, etcd))));
+                }));
+        return new Grid(line("scene (× etcd)", Stream.of(columns).map(Column::title)), lines);
+    }
+
+    private static List<String> line(String name, Stream<String> cells) {
+        return Stream.concat(Stream.of(name), cells).toList();
+    }
+
+    private static String cell(Column column, Rows own, Rows etcd) {
+        if (own.first().text(column.name()).isEmpty()) {
+            return "";
+        }
+        double figure = own.median(column.name());
+        double other = etcd.median(column.name());
+        return Tables.number(figure / column.unit()) + (other > 0 ? " (" + Tables.number(figure / other) + ")" : "");
+    }
+}

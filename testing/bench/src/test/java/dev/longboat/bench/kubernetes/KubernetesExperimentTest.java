@@ -1,0 +1,136 @@
+package dev.longboat.bench.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import dev.longboat.bench.etcd.EtcdKvClient;
+import dev.longboat.bench.results.Row;
+import dev.longboat.bench.results.Rows;
+import dev.longboat.etcdproto.KVGrpc;
+import dev.longboat.etcdproto.KeyValue;
+import dev.longboat.etcdproto.RangeRequest;
+import dev.longboat.etcdproto.RequestOp;
+import dev.longboat.etcdproto.TxnRequest;
+import dev.longboat.junit.EtcdExtension;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The load of `lbbench kubernetes` at a small size, and what its checks notice.
+
+@Tag("ci")
+final class KubernetesExperimentTest {
+    @RegisterExtension
+    final EtcdExtension server = new EtcdExtension();
+
+    private int filled() {
+        int port = server.endpoint().getPort();
+        new History(1, 0, History.Mix.HEARTBEATS).fill(port, _ -> {});
+        return port;
+    }
+
+    @Test
+    void history_hasTheWritesOfItsTime_andEventsLastAnHour() throws InterruptedException {
+        int port = server.endpoint().getPort();
+        new History(2, 120, History.Mix.ALL).fill(port, _ -> {});
+
+        try (Wire wire = new Wire(port)) {
+            assertThat(versions(wire, Kind.LEASE)).containsExactly(721L, 721L);
+            assertThat(versions(wire, Kind.STATUS)).containsExactly(24L, 24L);
+            assertThat(versions(wire, Kind.POD))
+                    .hasSize(60)
+                    .filteredOn(version -> version == 2)
+                    .hasSize(50);
+            assertThat(versions(wire, Kind.EVENT)).hasSize(25);
+        }
+        assertThat(new Traffic(new SteadyWrites(2, 500, 0.1), true).run(port).cells())
+                .containsKeys("p99_ms", "list_s");
+    }
+
+    private static List<Long> versions(Wire wire, Kind kind) {
+        return KVGrpc.newBlockingStub(wire.channel())
+                .range(RangeRequest.newBuilder()
+                        .setKey(kind.key(0))
+                        .setRangeEnd(kind.end())
+                        .build())
+                .getKvsList()
+                .stream()
+                .map(KeyValue::getVersion)
+                .toList();
+    }
+
+    @Test
+    void list_noticesMissingKeysAndShortValues() {
+        int port = filled();
+        PodList list = new PodList(30, 7);
+        assertThat(list.run(port)).isPositive();
+        try (Wire wire = new Wire(port)) {
+            write(wire, EtcdKvClient.deleteOp(Kind.POD.key(29)));
+            assertThatThrownBy(() -> list.run(port)).hasMessageContaining("29 Pods instead of 30");
+            write(wire, EtcdKvClient.deleteOp(Kind.POD.key(7)));
+            assertThatThrownBy(() -> list.run(port))
+                    .hasMessageContaining(Kind.POD.key(7).toStringUtf8());
+            write(wire, EtcdKvClient.putOp(Kind.POD.key(0), ByteString.EMPTY));
+            assertThatThrownBy(() -> list.run(port)).hasStackTraceContaining("wrong value");
+        }
+    }
+
+    private static void write(Wire wire, RequestOp operation) {
+        wire.txn(TxnRequest.newBuilder().addSuccess(operation).build()).join();
+    }
+
+    @Test
+    void watch_noticesAMissedEvent() {
+        try (Wire wire = new Wire(filled())) {
+            SteadyWrites writes = new SteadyWrites(1, 1000, 0.002);
+            List<SteadyWrites.Written> all = new ArrayList<>(writes.run(wire::txn, 0));
+            CheckedWatch late = new CheckedWatch();
+            late.begin(wire);
+            all.addAll(writes.run(wire::txn, 0));
+
+            assertThatThrownBy(() -> late.expect(all.stream().map(SteadyWrites.Written::change)))
+                    .hasMessageContaining("instead of");
+        }
+    }
+
+    @Test
+    void write_toALostKey_endsTheRun() {
+        int port = filled();
+        assertThatThrownBy(() -> new Traffic(new SteadyWrites(2, 1000, 0.01), false).run(port))
+                .hasMessageContaining("did not find");
+    }
+
+    @Test
+    void keptDirectory_isUsedAgainOnlyWithItsWholeHistory(@TempDir Path path) throws IOException {
+        FilledDirectory directory = new FilledDirectory(path, new History(1, 1, History.Mix.ALL));
+        assertThat(directory.isFilled()).isFalse();
+        Files.createDirectory(path.resolve("data"));
+        assertThatThrownBy(directory::isFilled).hasMessageContaining("no finished filling");
+
+        directory.fill(server.endpoint().getPort());
+
+        assertThat(directory.isFilled()).isTrue();
+        assertThatThrownBy(new FilledDirectory(path, directory.history().atMost(0))::isFilled)
+                .hasMessageContaining("--minutes 1");
+    }
+
+    @Test
+    void table_comparesWithEtcdInTheSameScene() {
+        Rows figures = new Rows(List.of(row("a", "longboat", 6), row("b", "longboat", 5), row("a", "etcd", 2)));
+
+        assertThat(KubernetesExperiment.table(figures).rows())
+                .map(line -> String.join(" ", line).strip())
+                .containsExactly("a: longboat 6.00 (3.00)", "a: etcd 2.00", "b: longboat 5.00");
+    }
+
+    private static Row row(String scene, String system, double millis) {
+        return Row.EMPTY.with("scene", scene).with("system", system).with("p50_ms", millis);
+    }
+}
