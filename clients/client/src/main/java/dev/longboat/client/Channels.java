@@ -43,9 +43,8 @@ final class Channels {
                 .maxInboundMessageSize(ANSWER_BYTES_MAX)
                 .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
                 .keepAliveTimeout(KEEP_ALIVE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        if (threads.isPresent()) {
-            channel.eventLoopGroup(threads.get()).channelType(NioSocketChannel.class);
-        }
+        threads.or(NetworkDriver::shared)
+                .ifPresent(loops -> channel.eventLoopGroup(loops).channelType(NioSocketChannel.class));
         if (options.tls().isEncrypted()) {
             channel.sslContext(Encryption.context(options.tls()));
         } else {

@@ -14,7 +14,7 @@
 ///
 /// **Threads.** `main` opens the store and waits for the end. Meanwhile `lb-logging` starts the
 /// logging and `lb-network` prepares the network side; both then end.
-/// - `lb-accept`, `lb-loop-…` (one for each CPU), `lb-text-…` and `lb-web-accept` are event loops.
+/// - `lb-accept`, `lb-loop-…` (up to one a CPU), `lb-text-…` and `lb-web-accept` are event loops.
 ///   They answer from memory, and compress up to 1 MiB at a time.
 /// - `lb-reader-N` wait for the disk. They wait for a commit only for logins, users and tokens, for
 ///   the leader only for writes and lists of leases, and never for a client or a ReadIndex.

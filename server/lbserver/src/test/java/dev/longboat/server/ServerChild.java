@@ -105,6 +105,13 @@ final class ServerChild implements AutoCloseable {
         return launch(Machine.USUAL, Map.of("JDK_JAVA_OPTIONS", "'-Dos.name=" + system + "'"), directory);
     }
 
+    /// Starts a server that sees this many cores, and waits until it is ready.
+    static ServerChild startWithCores(int cores, Machine machine, Path directory, String... options)
+            throws IOException {
+        return launch(machine, Map.of("JDK_JAVA_OPTIONS", "-XX:ActiveProcessorCount=" + cores), directory, options)
+                .ready();
+    }
+
     private static ServerChild launch(Machine machine, Map<String, String> variables, Path directory, String... options)
             throws IOException {
         Path log = Files.createTempFile("lbserver", ".log");
@@ -124,8 +131,10 @@ final class ServerChild implements AutoCloseable {
                 machine.classPath(),
                 LbServer.class.getName(),
                 "--data",
-                directory.toString(),
-                "--memory=64MiB"));
+                directory.toString()));
+        if (Arrays.stream(options).noneMatch(option -> option.startsWith("--memory"))) {
+            command.add("--memory=64MiB");
+        }
         if (Arrays.stream(options).noneMatch(option -> option.startsWith("--port"))) {
             command.add("--port=0");
         }

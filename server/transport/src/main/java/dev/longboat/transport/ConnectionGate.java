@@ -80,6 +80,7 @@ public final class ConnectionGate extends ChannelInboundHandlerAdapter {
             if (http.isEmpty()) {
                 admit(listener, connection, FirstBytes.Protocol.GRPC);
             } else {
+                LoggingAllocator.addTo(connection, log);
                 ProtocolSwitch.begin(
                         connection, listener.channel().eventLoop(), protocol -> admit(listener, connection, protocol));
             }

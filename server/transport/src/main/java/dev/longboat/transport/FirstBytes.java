@@ -36,6 +36,13 @@ public final class FirstBytes extends ChannelInboundHandlerAdapter {
         this.log = log;
     }
 
+    /// By now the server of the connection has chosen its allocator.
+    @Override
+    public void channelRegistered(ChannelHandlerContext ctx) {
+        LoggingAllocator.addTo(ctx.channel(), log);
+        ctx.fireChannelRegistered();
+    }
+
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
         ByteBuf came = (ByteBuf) message;

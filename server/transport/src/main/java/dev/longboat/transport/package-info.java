@@ -6,6 +6,7 @@
 /// draws the pipeline. The [ReadThrottle] applies backpressure, [TlsHandshakes] limits concurrent
 /// handshakes, and [Http2Streams] limits what the streams of a connection hold. [SocketTransport]
 /// chooses between epoll and NIO. A [ProtocolSwitch] lets gRPC and HTTP/1.1 share a port.
+/// [NetworkSizes] fits the event loops and their buffers to the memory.
 ///
 /// **Files.** None.
 ///

@@ -9,6 +9,9 @@ import java.util.concurrent.Semaphore;
 /// and a whole processor core. A [Lane] gets one place at most, and never waits for it on a thread
 /// that others need. Strangers together cannot take the last place. Safe for concurrent use.
 final class HashingSlots {
+    /// A hash takes 19 MiB, and most of the heap is needed for other things.
+    private static final long HEAP_BYTES_PER_PLACE = 128 << 20;
+
     private final Semaphore free;
 
     /// The places that strangers may still take.
@@ -23,9 +26,11 @@ final class HashingSlots {
         this.open = new Semaphore(count - 1);
     }
 
-    /// Returns places for this machine.
+    /// Returns places for this machine: one for two cores, as far as the heap has room.
     static HashingSlots here() {
-        return new HashingSlots(Math.max(2, Runtime.getRuntime().availableProcessors() / 2));
+        Runtime runtime = Runtime.getRuntime();
+        return new HashingSlots((int)
+                Math.max(2, Math.min(runtime.availableProcessors() / 2, runtime.maxMemory() / HEAP_BYTES_PER_PLACE)));
     }
 
     /// A place that is held until it is closed.

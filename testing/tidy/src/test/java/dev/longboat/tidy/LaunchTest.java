@@ -33,7 +33,7 @@ final class LaunchTest {
         shell.write("java home/release", "JAVA_VERSION=\"25.0.1\"\n");
         shell.program(
                 "java home/bin/java",
-                "#!/bin/sh\necho pid=$$\nenv | grep -E '^L[BC]_'\nprintf '<%s>' \"$@\"\nexit 42\n");
+                "#!/bin/sh\necho pid=$$\nenv | grep -E '^(L[BC]|LBBENCH|MALLOC)_'\nprintf '<%s>' \"$@\"\nexit 42\n");
     }
 
     @Test
@@ -132,6 +132,51 @@ final class LaunchTest {
                 shell.root() + "/mac:" + System.getenv("PATH"));
 
         assertThat(shell.run(own, "bin/lbserver").output()).contains("<-Xmx1536m>");
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+        256,   2,   '',                          cpu.max,              max 100000,    '', ''
+        256,   64,  '',                          cpu.max,              max 100000,    2,  16
+        256,   2,   -XX:ActiveProcessorCount=64, cpu.max,              max 100000,    2,  ''
+        1024,  192, '',                          cpu/cpu.cfs_quota_us, -1,            4,  32
+        1024,  192, '',                          cpu/cpu.cfs_quota_us, 200000,        '', 32
+        1024,  192, '',                          cpu.max,              200000 100000, '', 32
+        1024,  192, '',                          cpu.max,              800000 100000, 4,  32
+        16384, 64,  '',                          cpu.max,              max 100000,    '', ''
+        """)
+    void server_boundsThreadsAndArenas_onlyWithMoreCoresThanItsMemorySuits(
+            long limitMib, int cores, String options, String file, String quota, String collectors, String arenas)
+            throws Exception {
+        mockSystem("0::/\n");
+        shell.write("sys/fs/cgroup/memory.max", (limitMib << 20) + "\n");
+        shell.write("sys/fs/cgroup/cpu/cpu.cfs_period_us", "100000\n");
+        shell.write("sys/fs/cgroup/" + file, quota + "\n");
+        shell.program("host/nproc", "#!/bin/sh\necho " + cores + "\n");
+        shell.program("host/getconf", "#!/bin/sh\necho " + cores + "\n");
+        Map<String, String> own = Map.of(
+                "JAVA_HOME",
+                environment.getOrDefault("JAVA_HOME", ""),
+                "PATH",
+                shell.root() + "/host:" + System.getenv("PATH"),
+                "LB_JAVA_OPTS",
+                options,
+                "MALLOC_ARENA_MAX",
+                "");
+
+        String output = shell.run(own, "bin/lbserver").output();
+
+        assertThat(output).contains("MALLOC_ARENA_MAX=" + arenas + "\n");
+        Matcher threads = Pattern.compile("ParallelGCThreads=(\\d+)").matcher(output);
+        assertThat(threads.find() ? threads.group(1) : "").isEqualTo(collectors);
+    }
+
+    @Test
+    void bench_isToldItsJavaOptions_forItsServers() throws Exception {
+        shell.write("target/lib-bench/longboat-bench-1.jar", "");
+        Map<String, String> own =
+                Map.of("JAVA_HOME", environment.getOrDefault("JAVA_HOME", ""), "LB_JAVA_OPTS", "-Da -Db");
+        assertThat(shell.run(own, "bin/lbbench").output()).contains("LBBENCH_SERVER_OPTS=-Da -Db\n");
     }
 
     /// Points the copy of the launcher at files of the test, on a machine of 24 GiB.

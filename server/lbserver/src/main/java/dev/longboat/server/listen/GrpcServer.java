@@ -30,6 +30,7 @@ import dev.longboat.server.tls.ClientCertificates;
 import dev.longboat.server.tls.Tls;
 import dev.longboat.transport.ConnectionGate;
 import dev.longboat.transport.ConnectionSlots;
+import dev.longboat.transport.NetworkSizes;
 import dev.longboat.transport.SocketTransport;
 import dev.longboat.transport.TlsHandshakes;
 import io.grpc.Attributes;
@@ -46,6 +47,7 @@ import io.grpc.protobuf.services.ChannelzService;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.grpc.protobuf.services.ProtoReflectionService;
 import io.grpc.protobuf.services.ProtoReflectionServiceV1;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -103,9 +105,8 @@ public final class GrpcServer implements Listener {
     /// too.
     record Loops(EventLoopGroup accepting, EventLoopGroup serving) {
         private static Loops start() {
-            // They never block, so more loops than processors would only sleep and wake more often.
-            int processors = Runtime.getRuntime().availableProcessors();
-            return new Loops(SocketTransport.loops(1, "lb-accept"), SocketTransport.loops(processors, "lb-loop"));
+            return new Loops(
+                    SocketTransport.loops(1, "lb-accept"), SocketTransport.loops(NetworkSizes.HERE.loops(), "lb-loop"));
         }
 
         private void end() {
@@ -139,6 +140,7 @@ public final class GrpcServer implements Listener {
                 .channelFactory(() -> SocketTransport.listener(gate))
                 .bossEventLoopGroup(loops.accepting())
                 .workerEventLoopGroup(loops.serving())
+                .withChildOption(ChannelOption.ALLOCATOR, NetworkSizes.POOL)
                 .directExecutor()
                 .initialFlowControlWindow(CONNECTION_WINDOW_BYTES)
                 .maxInboundMessageSize(Limits.INBOUND_BYTES_MAX)
