@@ -2,7 +2,6 @@ package dev.longboat.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import dev.longboat.client.LongboatClient;
@@ -57,7 +56,7 @@ final class ManyCoresTest {
             assertThatThrownBy(() -> putAndGet(etcdPort(server), 10_000_000))
                     .isInstanceOf(StatusRuntimeException.class);
 
-            await().until(() -> server.log().contains("the network buffers are used up"));
+            assertThat(server.log()).contains("the network buffers are used up");
         }
     }
 

@@ -352,7 +352,8 @@ final class Http2Streams implements StreamControl {
     void shed(long bytes) {
         context.executor().execute(() -> {
             if (bytesUnsent() > bytesOfRequests()) {
-                var _ = context.pipeline().firstContext().close(); // HTTP/2 and TLS would wait to say goodbye.
+                // HTTP/2 and TLS would wait to say goodbye.
+                Guards.cutOff(context.pipeline().firstContext(), "its unread responses hold too many network buffers");
                 return;
             }
             List<Http2Stream> longestFirst = open();

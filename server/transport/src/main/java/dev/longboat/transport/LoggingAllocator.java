@@ -32,11 +32,16 @@ final class LoggingAllocator extends AbstractByteBufAllocator {
         try {
             return pool.directBuffer(bytes, bytesMax);
         } catch (OutOfMemoryError e) {
-            log.warn("a client at " + connection.remoteAddress()
-                    + " loses a call or its connection, because the network buffers are used up (" + e.getMessage()
-                    + "): give the server more memory, or raise LB_DIRECT");
+            report(e);
             throw e;
         }
+    }
+
+    /// Logs that a buffer could not be made, or could not grow.
+    void report(OutOfMemoryError e) {
+        log.warn("a client at " + connection.remoteAddress()
+                + " loses a call or its connection, because the network buffers are used up (" + e.getMessage()
+                + "): give the server more memory, or raise LB_DIRECT");
     }
 
     @Override

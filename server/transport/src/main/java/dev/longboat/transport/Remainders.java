@@ -45,7 +45,14 @@ final class Remainders extends ChannelInboundHandlerAdapter {
 
     private static ByteBuf cumulate(ByteBufAllocator allocator, ByteBuf kept, ByteBuf came) {
         if (came.isReadable() || !kept.isReadable()) {
-            return ByteToMessageDecoder.MERGE_CUMULATOR.cumulate(allocator, kept, came);
+            try {
+                return ByteToMessageDecoder.MERGE_CUMULATOR.cumulate(allocator, kept, came);
+            } catch (OutOfMemoryError e) { // A buffer grows without asking the allocator.
+                if (allocator instanceof LoggingAllocator logging) {
+                    logging.report(e);
+                }
+                throw e;
+            }
         }
         came.release();
         int bytes = kept.readableBytes();
