@@ -22,7 +22,8 @@ import java.util.regex.Pattern;
 /// A volume is expected where `/etc/fstab` or a mount unit of systemd has one, and where an earlier
 /// check has seen one. A system without `/proc` is not checked.
 final class BackupVolume {
-    private static final Pattern SECOND_FIELD = Pattern.compile("(?m)^\\h*[^#\\s]\\S*\\h+(/\\S*)");
+    private static final Pattern FSTAB_LINE = Pattern.compile("(?m)^\\h*([^#\\s]\\S*)\\h+(/\\S*)");
+    private static final Pattern WHAT = Pattern.compile("(?m)^What\\h*=\\h*(/.*\\S)");
     private static final Pattern WHERE = Pattern.compile("(?m)^Where\\h*=\\h*(/.*\\S)");
     private static final Pattern OCTAL = Pattern.compile("\\\\([01][0-7]{2})");
 
@@ -39,7 +40,9 @@ final class BackupVolume {
     /// @throws BackupException when a volume above the directory is expected, and is not mounted
     void requireMounted() throws IOException {
         Path real = resolved(directory);
-        List<String> mounted = mountPoints(system.resolve("proc/self/mounts"), SECOND_FIELD);
+        List<String> mounted = Mount.volumePoints(read(system.resolve("proc/self/mountinfo"))).stream()
+                .map(BackupVolume::unescaped)
+                .toList();
         if (mounted.isEmpty()) {
             return;
         }
@@ -54,14 +57,24 @@ final class BackupVolume {
         }
     }
 
-    /// Returns the mount points, each with the way to make it no longer expected.
+    /// Returns the mount points, each with the way to make it no longer expected. A directory that
+    /// is to be bound onto itself is left out.
     private Map<String, String> expected() {
         Map<String, String> expected = new TreeMap<>();
         seen.forEach(point -> expected.put(point, "start this program again"));
         Path table = system.resolve("etc/fstab");
-        mountPoints(table, SECOND_FIELD).forEach(point -> expected.put(point, "remove it from " + table));
+        FSTAB_LINE
+                .matcher(read(table))
+                .results()
+                .filter(line -> !line.group(1).equals(line.group(2)))
+                .map(line -> unescaped(line.group(2)))
+                .forEach(point -> expected.put(point, "remove it from " + table));
         try (DirectoryStream<Path> units = Files.newDirectoryStream(system.resolve("etc/systemd/system"), "*.mount")) {
-            units.forEach(unit -> mountPoints(unit, WHERE).forEach(point -> expected.put(point, "remove " + unit)));
+            for (Path unit : units) {
+                paths(unit, WHERE).stream()
+                        .filter(point -> !paths(unit, WHAT).contains(point))
+                        .forEach(point -> expected.put(point, "remove " + unit));
+            }
         } catch (IOException _) {
             // This system has no systemd.
         }
@@ -74,15 +87,19 @@ final class BackupVolume {
         return (path + "/").startsWith(point.endsWith("/") ? point : point + "/");
     }
 
-    /// Returns none if the file cannot be read.
-    private static List<String> mountPoints(Path file, Pattern line) {
+    private static List<String> paths(Path unit, Pattern line) {
+        return line.matcher(read(unit))
+                .results()
+                .map(found -> unescaped(found.group(1)))
+                .toList();
+    }
+
+    /// Returns an empty text if the file cannot be read.
+    private static String read(Path file) {
         try {
-            return line.matcher(new String(Files.readAllBytes(file), UTF_8))
-                    .results()
-                    .map(found -> unescaped(found.group(1)))
-                    .toList();
+            return new String(Files.readAllBytes(file), UTF_8);
         } catch (IOException _) {
-            return List.of();
+            return "";
         }
     }
 

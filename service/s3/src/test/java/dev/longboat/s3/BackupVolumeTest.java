@@ -8,6 +8,7 @@ import dev.longboat.testkit.SimDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,18 +19,24 @@ final class BackupVolumeTest {
     private final Path system;
     private final Path point;
     private final String line;
+    private final String escaped;
+    private final String mounted;
 
     BackupVolumeTest(@TempDir Path directory) throws IOException {
         system = directory.toRealPath();
         point = Files.createDirectory(system.resolve("my nas"));
-        line = "nas:/export " + system + "/my\\040nas nfs defaults 0 0\n";
+        escaped = system + "/my\\040nas";
+        line = "nas:/export " + escaped + " nfs defaults 0 0\n";
+        mounted = "3 1 0:50 / " + escaped + " rw - nfs nas:/export rw\n";
         Files.createDirectories(system.resolve("proc/self"));
         Files.createDirectories(system.resolve("etc/systemd/system"));
         mount("");
     }
 
     private void mount(String lines) throws IOException {
-        Files.writeString(system.resolve("proc/self/mounts"), "proc /proc proc rw 0 0\n" + lines);
+        Files.writeString(
+                system.resolve("proc/self/mountinfo"),
+                "1 0 0:9 /@ / rw shared:1 - btrfs /dev/a rw,subvolid=256\n" + lines);
     }
 
     @ParameterizedTest
@@ -41,8 +48,31 @@ final class BackupVolumeTest {
 
         assertThatThrownBy(volume::requireMounted).hasMessageContainingAll("mount " + point, "fstab");
         new BackupVolume(system.resolve("my nas2"), system).requireMounted();
-        mount(line);
+        mount(mounted);
         volume.requireMounted();
+    }
+
+    private String bound(String root, int subvolume) {
+        return "2 1 0:9 " + root + " " + escaped + " rw - btrfs /dev/a rw,subvolid=" + subvolume + "\n";
+    }
+
+    @Test
+    void directoryThatIsBoundOntoItself_isNoVolume() throws IOException {
+        Files.writeString(system.resolve("etc/fstab"), line);
+        String once = bound("/@" + escaped, 256);
+        for (String lines : List.of(once, once + once.replaceFirst("2 1", "4 2"))) {
+            mount(lines);
+            assertThatThrownBy(new BackupVolume(point, system)::requireMounted).hasMessageContaining("not mounted");
+        }
+        for (String lines : List.of(
+                mounted + mounted.replaceFirst("3 1", "4 3"), bound("/@/other", 256), bound("/@" + escaped, 257))) {
+            mount(lines);
+            new BackupVolume(point, system).requireMounted();
+        }
+
+        Files.writeString(system.resolve("etc/fstab"), escaped + " " + escaped + " none bind,noexec\n");
+        mount(once);
+        new BackupVolume(point, system).requireMounted();
     }
 
     @Test
@@ -59,7 +89,7 @@ final class BackupVolumeTest {
     @Test
     void volumeThatIsUnmountedMeanwhile_stopsTheNextWrite() throws IOException {
         ObjectStore objects = new SharedDirectory(ObjectStore.on(new SimDisk()), new BackupVolume(point, system));
-        mount(line);
+        mount(mounted);
         objects.create("f/first", new byte[1]);
 
         mount("");
