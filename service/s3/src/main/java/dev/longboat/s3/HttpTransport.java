@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.SequenceInputStream;
+import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -28,6 +29,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.http.AbortableInputStream;
 import software.amazon.awssdk.http.ContentStreamProvider;
 import software.amazon.awssdk.http.ExecutableHttpRequest;
@@ -44,6 +46,7 @@ import software.amazon.awssdk.http.SdkHttpResponse;
 /// touches one: it watches the bytes move, and can always cancel.
 final class HttpTransport implements SdkHttpClient {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
+    private static final int CONTINUE = 100;
     private static final int PROXY_AUTHENTICATION_REQUIRED = 407;
 
     /// A service that refuses a longer upload may close the connection before it has read the body,
@@ -61,6 +64,7 @@ final class HttpTransport implements SdkHttpClient {
     private final HttpClient client;
     private final ProxyVariables proxies;
     private final S3Timeouts timeouts;
+    private volatile boolean asksFirst = true;
 
     HttpTransport(AwsSettings settings, S3Timeouts timeouts) {
         this.proxies = new ProxyVariables(settings::variable);
@@ -100,11 +104,12 @@ final class HttpTransport implements SdkHttpClient {
 
         @Override
         public HttpExecuteResponse call() throws IOException {
-            pending = client.sendAsync(translated(), HttpResponse.BodyHandlers.ofByteArrayConsumer(bytes -> {
-                noteProgress();
-                bytes.map(ByteArrayInputStream::new).ifPresent(received::add);
-            }));
+            pending = client.sendAsync(translated(), this::receiver);
             HttpResponse<Void> response = awaitResponse();
+            if (response.statusCode() == CONTINUE) {
+                asksFirst = false;
+                throw new IOException(route() + ": it has sent 100 Continue twice");
+            }
             if (response.statusCode() == PROXY_AUTHENTICATION_REQUIRED) {
                 throw new IllegalArgumentException(
                         "the proxy refuses the login (407): give it as http://USER:PASSWORD@HOST:PORT");
@@ -119,6 +124,28 @@ final class HttpTransport implements SdkHttpClient {
                     .build();
         }
 
+        /// HTTP allows `100 Continue` several times, but the JDK takes a second one for the
+        /// response. That attempt fails, and [S3Retries] repeats it without the question.
+        private HttpResponse.BodySubscriber<Void> receiver(HttpResponse.ResponseInfo response) {
+            if (response.statusCode() == CONTINUE) {
+                return HttpResponse.BodySubscribers.mapping(
+                        HttpResponse.BodySubscribers.ofInputStream(), Exchange::hangUp);
+            }
+            return HttpResponse.BodySubscribers.ofByteArrayConsumer(bytes -> {
+                noteProgress();
+                bytes.map(ByteArrayInputStream::new).ifPresent(received::add);
+            });
+        }
+
+        /// Closing a body before its end closes the connection, on which the real response is due.
+        private static @Nullable Void hangUp(InputStream body) {
+            try (body) {
+                return null;
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+
         private HttpRequest translated() {
             long length = request.firstMatchingHeader("Content-Length")
                     .map(Long::parseLong)
@@ -129,7 +156,7 @@ final class HttpTransport implements SdkHttpClient {
                             HttpRequest.BodyPublishers.ofInputStream(this::openContent), length);
             HttpRequest.Builder builder = HttpRequest.newBuilder(request.getUri())
                     .method(request.method().name(), body)
-                    .expectContinue(length > UNASKED_BYTES_MAX);
+                    .expectContinue(asksFirst && length > UNASKED_BYTES_MAX);
             request.forEachHeader((name, values) -> {
                 if (!RESTRICTED.contains(name.toLowerCase(Locale.ROOT))) {
                     values.forEach(value -> builder.header(name, value));
